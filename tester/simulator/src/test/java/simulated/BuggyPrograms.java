@@ -14,15 +14,15 @@ import java.util.concurrent.locks.ReentrantLock;
 import simulated.Threads.Code;
 
 /**
- * Small programs with the mistakes that benchmarks of concurrency testing have (those of SCTBench,
- * Thomson et al., PPoPP 2014, in other words): each goes wrong with some schedules only.
+ * Small programs with classic concurrency bugs, modeled on SCTBench (Thomson et al., PPoPP 2014).
+ * Each one fails only under some schedules.
  */
 public final class BuggyPrograms {
 
-  /** What runs; false: it went wrong. If its threads wait for ever, it has, too. */
+  /** A program fails if it returns false or deadlocks. */
   @FunctionalInterface
   private interface Program {
-    boolean isRight() throws InterruptedException;
+    boolean passes() throws InterruptedException;
   }
 
   private static final Map<String, Program> ALL = new LinkedHashMap<>();
@@ -42,15 +42,15 @@ public final class BuggyPrograms {
 
   private BuggyPrograms() {}
 
-  /** What is wrong in each of them. */
+  /** Each name describes the program's bug. */
   public static List<String> names() {
     return List.copyOf(ALL.keySet());
   }
 
-  /** Runs one; throws if it went wrong. */
+  /** Throws if the bug shows. */
   public static void run(String name) throws InterruptedException {
     Program program = ALL.get(name);
-    if (program == null || !program.isRight()) {
+    if (program == null || !program.passes()) {
       throw new AssertionError(name);
     }
   }
@@ -122,7 +122,7 @@ public final class BuggyPrograms {
     Lock first = new ReentrantLock();
     Lock second = new ReentrantLock();
     int[] stages = {0, 0};
-    boolean[] isRight = {true};
+    boolean[] isCorrect = {true};
     together(
         () -> {
           locked(first, () -> stages[0] = 1);
@@ -131,9 +131,9 @@ public final class BuggyPrograms {
         () -> {
           int[] seen = {0};
           locked(first, () -> seen[0] = stages[0]);
-          locked(second, () -> isRight[0] = seen[0] == 0 || stages[1] == 1);
+          locked(second, () -> isCorrect[0] = seen[0] == 0 || stages[1] == 1);
         });
-    return isRight[0];
+    return isCorrect[0];
   }
 
   private static final class Pair {
@@ -148,21 +148,21 @@ public final class BuggyPrograms {
 
   private static boolean halfSetBy(int writers) throws InterruptedException {
     Pair pair = new Pair();
-    boolean[] isRight = {true};
+    boolean[] isCorrect = {true};
     Code[] bodies = new Code[writers + 1];
     for (int i = 0; i < writers; i++) {
       bodies[i] = pair::set;
     }
-    bodies[writers] = () -> isRight[0] = pair.first == 0 || pair.second == 1;
+    bodies[writers] = () -> isCorrect[0] = pair.first == 0 || pair.second == 1;
     together(bodies);
-    return isRight[0];
+    return isCorrect[0];
   }
 
   private static boolean wrongLock() throws InterruptedException {
     Lock one = new ReentrantLock();
     Lock another = new ReentrantLock();
     Pair pair = new Pair();
-    @SuppressWarnings("NonAtomicVolatileUpdate") // that is the mistake
+    @SuppressWarnings("NonAtomicVolatileUpdate") // the bug
     Code count = () -> pair.first++;
     together(
         () -> locked(one, count),
@@ -208,7 +208,7 @@ public final class BuggyPrograms {
         () -> {
           if (ready.first == 0) {
             synchronized (signal) {
-              signal.wait(); // the mistake: not in a loop
+              signal.wait(); // the bug: not in a loop
             }
           }
         },
@@ -225,7 +225,9 @@ public final class BuggyPrograms {
     volatile Node next;
   }
 
-  /** Between its reads another thread may take two nodes and bring the first one back. */
+  /**
+   * The ABA problem: between two reads, another thread pops two nodes and pushes the first back.
+   */
   private static boolean reusedNodes() throws InterruptedException {
     Node first = new Node();
     Node second = new Node();

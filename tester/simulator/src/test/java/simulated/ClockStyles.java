@@ -14,7 +14,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** Every clock moves while a thread sleeps, and by as much. */
+/** Every clock must advance by the time that a thread sleeps. */
 final class ClockStyles {
 
   private static final long SLEEP_MS = 300;
@@ -24,13 +24,17 @@ final class ClockStyles {
 
   static List<Style> all() {
     return List.of(
-        new Style("clocks/nanoTime", "moves", () -> moves(() -> System.nanoTime() / 1_000_000)),
-        new Style("clocks/currentTimeMillis", "moves", () -> moves(System::currentTimeMillis)),
-        new Style("clocks/Instant", "moves", () -> moves(() -> Instant.now().toEpochMilli())),
-        new Style("clocks/Clock", "moves", () -> moves(Clock.systemUTC()::millis)),
-        new Style("clocks/tick", "moves", () -> moves(Clock.tickMillis(ZoneId.of("Z"))::millis)),
-        new Style("clocks/Date", "moves", () -> moves(() -> new Date().getTime())),
-        new Style("clocks/Calendar", "moves", () -> moves(ClockStyles::calendar)),
+        new Style(
+            "clocks/nanoTime", "moves", () -> checkAdvances(() -> System.nanoTime() / 1_000_000)),
+        new Style(
+            "clocks/currentTimeMillis", "moves", () -> checkAdvances(System::currentTimeMillis)),
+        new Style(
+            "clocks/Instant", "moves", () -> checkAdvances(() -> Instant.now().toEpochMilli())),
+        new Style("clocks/Clock", "moves", () -> checkAdvances(Clock.systemUTC()::millis)),
+        new Style(
+            "clocks/tick", "moves", () -> checkAdvances(Clock.tickMillis(ZoneId.of("Z"))::millis)),
+        new Style("clocks/Date", "moves", () -> checkAdvances(() -> new Date().getTime())),
+        new Style("clocks/Calendar", "moves", () -> checkAdvances(ClockStyles::calendar)),
         new Style("clocks/LocalDateTime", "moves", ClockStyles::localDateTime),
         new Style("clocks/Duration", "moves", ClockStyles::duration),
         new Style("clocks/TimeUnit", "moves", ClockStyles::timeUnit),
@@ -39,7 +43,7 @@ final class ClockStyles {
         new Style("clocks/all the same", "same", ClockStyles::allTheSame));
   }
 
-  private static Object moves(LongSupplier clockMs) throws Exception {
+  private static Object checkAdvances(LongSupplier clockMs) throws Exception {
     long before = clockMs.getAsLong();
     Thread.sleep(SLEEP_MS);
     long passed = clockMs.getAsLong() - before;
@@ -65,7 +69,9 @@ final class ClockStyles {
     return Duration.between(before, Instant.now()).toMillis() >= SLEEP_MS - 1 ? "moves" : "stands";
   }
 
-  /** The JDK multiplies large numbers by tasks of fork/join, which it does not fork here. */
+  /**
+   * Duration uses BigInteger, whose multiplication creates fork/join tasks without forking them.
+   */
   private static Object halved() {
     return Duration.ofMillis(2 * SLEEP_MS).multipliedBy(2).dividedBy(2);
   }
@@ -81,7 +87,7 @@ final class ClockStyles {
     return System.nanoTime() - before >= 3 * (SLEEP_MS - 1) * 1_000_000 ? "moves" : "stands";
   }
 
-  /** Clients that are made one after another, each named by the time. */
+  /** Clients created in quick succession derive their names from the clock. */
   private static Object names() {
     Set<String> names = new HashSet<>();
     for (int i = 0; i < CLIENTS; i++) {

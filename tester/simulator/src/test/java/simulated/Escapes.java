@@ -34,8 +34,9 @@ import java.util.random.RandomGeneratorFactory;
 import java.util.stream.IntStream;
 
 /**
- * Code that sees what differs from run to run on a JVM; in a simulation it must not. What it sees
- * goes into the log of the run: the thread sleeps for so long.
+ * Samples that observe something nondeterministic on a normal JVM, which must be deterministic in a
+ * simulation. Each one sleeps for a time derived from its observation, to get it into the run's
+ * log.
  */
 public final class Escapes {
 
@@ -123,20 +124,20 @@ public final class Escapes {
     return List.copyOf(ALL.keySet());
   }
 
-  /** Looks, and leaves what it saw in the log. */
+  /** Runs a sample and logs what it observed. */
   public static void run(String name) throws Exception {
     for (int i = 0; i < 2; i++) {
       log(ALL.get(name).call());
     }
   }
 
-  /** Sleeps for a time that tells what was seen. */
+  /** Sleeps for a time derived from the value. */
   public static void log(Object seen) throws InterruptedException {
     Thread.sleep(0, 1 + Math.floorMod(String.valueOf(seen).hashCode(), 900_000));
     Thread.sleep(1 + Math.floorMod(String.valueOf(seen).hashCode(), 1_000_003));
   }
 
-  /** What tells of the machine: its settings, its user, the country and the time zone. */
+  /** Machine-specific values: environment variables, properties, the locale and the time zone. */
   public static List<Object> environment() {
     return List.of(
         System.getenv(),
@@ -151,7 +152,7 @@ public final class Escapes {
         TimeZone.getDefault().getID());
   }
 
-  /** Counts in a property, where an earlier run must have left nothing. */
+  /** Increments a system property, which must not survive from an earlier run. */
   private static Object countInAProperty() {
     int count = Integer.getInteger("simulated.count", 0) + 1;
     System.setProperty("simulated.count", String.valueOf(count));
@@ -197,8 +198,8 @@ public final class Escapes {
         new HashMap<>(Map.of(new Plain(), 1)).toString());
   }
 
-  /** Of so many objects; one hash for two of them is not impossible, but not for a third. */
-  public static int differentHashes(int objects) {
+  /** A rare collision is acceptable. */
+  public static int countDistinctHashes(int objects) {
     Set<Integer> hashes = new HashSet<>();
     for (int i = 0; i < objects / 2; i++) {
       hashes.add(new Plain().hashCode());

@@ -15,24 +15,24 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Executors. */
+/** {@link Style}s that use executors. */
 final class ExecutorStyles {
 
   private ExecutorStyles() {}
 
   static List<Style> all() {
     return List.of(
-        new Style("executors/fixed", "45", () -> sums(Executors.newFixedThreadPool(3))),
-        new Style("executors/cached", "45", () -> sums(Executors.newCachedThreadPool())),
-        new Style("executors/single", "45", () -> sums(Executors.newSingleThreadExecutor())),
+        new Style("executors/fixed", "45", () -> sumOn(Executors.newFixedThreadPool(3))),
+        new Style("executors/cached", "45", () -> sumOn(Executors.newCachedThreadPool())),
+        new Style("executors/single", "45", () -> sumOn(Executors.newSingleThreadExecutor())),
         new Style(
-            "executors/virtual", "45", () -> sums(Executors.newVirtualThreadPerTaskExecutor())),
+            "executors/virtual", "45", () -> sumOn(Executors.newVirtualThreadPerTaskExecutor())),
         new Style(
             "executors/per task",
             "45",
-            () -> sums(Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory()))),
+            () -> sumOn(Executors.newThreadPerTaskExecutor(Thread.ofPlatform().factory()))),
         new Style(
-            "executors/scheduled as any", "45", () -> sums(Executors.newScheduledThreadPool(2))),
+            "executors/scheduled as any", "45", () -> sumOn(Executors.newScheduledThreadPool(2))),
         new Style("executors/unconfigurable", "45", ExecutorStyles::unconfigurable),
         new Style("executors/invokeAll", "[0, 1, 2]", ExecutorStyles::invokeAll),
         new Style("executors/invokeAny", "quick", ExecutorStyles::invokeAny),
@@ -46,7 +46,7 @@ final class ExecutorStyles {
         new Style("executors/future task", "7", ExecutorStyles::futureTask));
   }
 
-  private static Object sums(ExecutorService executor) throws Exception {
+  private static Object sumOn(ExecutorService executor) throws Exception {
     int sum = 0;
     try (executor) {
       List<Future<Integer>> futures = new ArrayList<>();
@@ -66,7 +66,7 @@ final class ExecutorStyles {
   }
 
   private static Object unconfigurable() throws Exception {
-    return sums(Executors.unconfigurableExecutorService(Executors.newFixedThreadPool(2)));
+    return sumOn(Executors.unconfigurableExecutorService(Executors.newFixedThreadPool(2)));
   }
 
   private static Object invokeAll() throws Exception {
@@ -97,7 +97,7 @@ final class ExecutorStyles {
       AtomicInteger beats = new AtomicInteger();
       ScheduledFuture<?> beating =
           ticker.scheduleAtFixedRate(beats::incrementAndGet, 5, 5, TimeUnit.MILLISECONDS);
-      return afterFive(beats, beating);
+      return cancelAfterFiveBeats(beats, beating);
     }
   }
 
@@ -106,11 +106,11 @@ final class ExecutorStyles {
       AtomicInteger beats = new AtomicInteger();
       ScheduledFuture<?> beating =
           ticker.scheduleWithFixedDelay(beats::incrementAndGet, 0, 5, TimeUnit.MILLISECONDS);
-      return afterFive(beats, beating);
+      return cancelAfterFiveBeats(beats, beating);
     }
   }
 
-  private static Object afterFive(AtomicInteger beats, ScheduledFuture<?> beating)
+  private static Object cancelAfterFiveBeats(AtomicInteger beats, ScheduledFuture<?> beating)
       throws InterruptedException {
     while (beats.get() < 5) {
       Thread.sleep(1);

@@ -9,7 +9,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 
-/** Completable futures: a submit waits for one that the applier completes. */
+/** {@link Style}s that use completable futures, as when a submit waits for the applier. */
 final class FutureStyles {
 
   private FutureStyles() {}

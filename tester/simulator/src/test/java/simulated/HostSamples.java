@@ -25,22 +25,22 @@ import raft.ApplyMsg;
 import raft.Persister;
 import simulated.Threads.Code;
 
-/** What threads on hosts do, and threads that wait for each other. */
+/** Samples with hosts that crash or suffer faults, and with threads that block each other. */
 public final class HostSamples {
 
   private static final long MS = 1_000_000;
 
   private HostSamples() {}
 
-  /** What is found, in words. */
-  static List<String> found() {
+  /** The text of every finding and its details. */
+  static List<String> findingLines() {
     return Simulation.findings().stream()
         .flatMap(finding -> Stream.concat(Stream.of(finding.what()), finding.details().stream()))
         .map(ThreadSentence::text)
         .toList();
   }
 
-  /** Runs code on a thread of a new host, and waits for its end. */
+  /** Runs code on a new host, and waits for it to finish. */
   static void onHost(Code code) throws InterruptedException {
     start(Simulation.newHost("m"), code).join();
   }
@@ -52,7 +52,7 @@ public final class HostSamples {
     });
   }
 
-  /** A thread that is to write one word each 10 ms, on a host that crashes after 35 ms. */
+  /** A thread writes a word every 10 ms, on a host that crashes after 35 ms. */
   public static List<String> crash() throws InterruptedException {
     SimulatedHost host = Simulation.newHost("m");
     List<String> words = new ArrayList<>();
@@ -69,7 +69,7 @@ public final class HostSamples {
                 words.add("finally");
               }
             });
-    Thread child = startedFrom(host, () -> words.add("child"));
+    Thread child = startChild(host, () -> words.add("child"));
     Thread.sleep(35);
     host.crash();
     writer.interrupt();
@@ -80,8 +80,8 @@ public final class HostSamples {
     return words;
   }
 
-  /** A thread that a thread of a host starts, and that sleeps for 50 ms first. */
-  private static Thread startedFrom(SimulatedHost host, Runnable code) throws InterruptedException {
+  /** Has a thread on the host start a child, which sleeps for 50 ms before running the code. */
+  private static Thread startChild(SimulatedHost host, Runnable code) throws InterruptedException {
     Runnable later =
         () -> {
           Threads.sleep(50);
@@ -92,7 +92,7 @@ public final class HostSamples {
     return started.getFirst();
   }
 
-  /** How much later than asked for a thread of a host wakes up from short sleeps, at worst. */
+  /** The worst oversleep in a series of short sleeps on a host. */
   public static long longestDelayMs() throws InterruptedException {
     long[] longest = {0};
     onHost(() -> {
@@ -105,19 +105,19 @@ public final class HostSamples {
     return longest[0];
   }
 
-  /** How much a host's clock shows in percent of the test's, while it sleeps for ten seconds. */
+  /** The rate of a host's clock as a percentage of the test's, measured over ten seconds. */
   public static long clockPercent() throws InterruptedException {
-    long[] ofMachine = {0};
+    long[] onHostClock = {0};
     long before = System.nanoTime();
     onHost(() -> {
       long start = System.nanoTime();
       Threads.sleep(10_000);
-      ofMachine[0] = System.nanoTime() - start;
+      onHostClock[0] = System.nanoTime() - start;
     });
-    return Math.round(100.0 * ofMachine[0] / (System.nanoTime() - before));
+    return Math.round(100.0 * onHostClock[0] / (System.nanoTime() - before));
   }
 
-  /** How long a hundred writes of so many bytes take. */
+  /** How long a hundred writes of the given size take. */
   public static long writesMs(int bytes) throws InterruptedException {
     long before = System.nanoTime();
     onHost(() -> {
@@ -129,24 +129,23 @@ public final class HostSamples {
     return (System.nanoTime() - before) / MS;
   }
 
-  /** Two threads that take a monitor and a lock, each in the other order; what is found then. */
+  /** Two threads take a monitor and a lock in opposite orders. */
   public static List<Event.Warned> deadlock() throws InterruptedException {
     return monitorAndLock(lock -> lock.lock());
   }
 
-  /** The same, but one of the two gives up after a while; looked at before that. */
+  /** Like {@link #deadlock}, but one thread's wait has a timeout, which has not expired yet. */
   public static List<Event.Warned> noDeadlock() throws InterruptedException {
     return monitorAndLock(lock -> {
       boolean _ = lock.tryLock(30, TimeUnit.SECONDS);
     });
   }
 
-  /** Takes a lock. */
-  private interface Taking {
-    void take(ReentrantLock lock) throws InterruptedException;
+  private interface LockAction {
+    void acquire(ReentrantLock lock) throws InterruptedException;
   }
 
-  private static List<Event.Warned> monitorAndLock(Taking second) throws InterruptedException {
+  private static List<Event.Warned> monitorAndLock(LockAction second) throws InterruptedException {
     Object monitor = new Object();
     ReentrantLock lock = new ReentrantLock();
     CountDownLatch bothHold = new CountDownLatch(2);
@@ -154,7 +153,7 @@ public final class HostSamples {
       Thread.currentThread().setName("first");
       synchronized (monitor) {
         meet(bothHold);
-        second.take(lock);
+        second.acquire(lock);
       }
     });
     Threads.start(() -> {
@@ -169,15 +168,15 @@ public final class HostSamples {
     return Simulation.findings();
   }
 
-  /** An applier that sends with its lock held, to a service that calls back; what is found. */
-  public static List<String> circleThroughTheChannel() throws InterruptedException {
+  /** An applier sends while holding its lock, and the service then asks for that lock. */
+  public static List<String> deadlockThroughTheChannel() throws InterruptedException {
     ReentrantLock lock = new ReentrantLock();
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
     start(host, () -> sendAll(lock, channel)).setName("applier");
     start(host, () -> receiveAll(lock, channel)).setName("service");
     Thread.sleep(Duration.ofSeconds(5));
-    return found();
+    return findingLines();
   }
 
   private static void sendAll(ReentrantLock lock, ApplyChannel channel)
@@ -197,8 +196,8 @@ public final class HostSamples {
     }
   }
 
-  /** A service that does not receive again, because it waits for a signal; who is in demand. */
-  public static List<String> receiverThatWaits() throws InterruptedException {
+  /** A service stops receiving because it is waiting for a signal. */
+  public static List<String> blockedReceiver() throws InterruptedException {
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
     start(host, () -> sendAll(new ReentrantLock(), channel)).setName("applier");
@@ -223,16 +222,14 @@ public final class HostSamples {
   /** The only service that {@link #joinsWhileLocked} calls. */
   public static final class Echo {
 
-    /** What it gets, and answers with. */
     public record Text(String text) {}
 
-    /** Answers with what it gets. */
     public Text echo(Text text) {
       return text;
     }
   }
 
-  /** A thread that holds a lock, or none, and joins a future that calls; what is found. */
+  /** A thread joins a future that makes an RPC, optionally while holding a lock. */
   public static List<String> joinsWhileLocked(boolean locked) throws InterruptedException {
     Network network = new Network(new Random(1));
     network.addServer(
@@ -249,10 +246,10 @@ public final class HostSamples {
               () -> end.call("Echo.echo", new Echo.Text("x"), Echo.Text.class))
           .join();
     });
-    return found();
+    return findingLines();
   }
 
-  /** Two locks on two hosts, which are servers 4 and 2. */
+  /** Threads on servers 4 and 2 take two locks in opposite orders. */
   public static List<Event.Warned> deadlockOfServers() throws InterruptedException {
     ReentrantLock lock = new ReentrantLock();
     ReentrantLock other = new ReentrantLock();
@@ -275,10 +272,10 @@ public final class HostSamples {
     latch.await();
   }
 
-  /** Starts threads until it cannot; what it is told then. */
-  public static String leakOfThreads() throws InterruptedException {
+  /** Starts threads until that fails, and returns the error message. */
+  public static String leakThreads() throws InterruptedException {
     for (int i = 0; i < 60_000; i++) {
-      Thread.startVirtualThread(() -> {}).join(); // those that have ended do not count
+      Thread.startVirtualThread(() -> {}).join(); // ended threads do not count
     }
     List<Thread> leak = new ArrayList<>();
     try {
@@ -291,8 +288,8 @@ public final class HostSamples {
     }
   }
 
-  /** The same with threads that never wait. */
-  public static String leakOfBusyThreads() {
+  /** Like {@link #leakThreads}, but the threads never block. */
+  public static String leakBusyThreads() {
     AtomicBoolean isOver = new AtomicBoolean();
     try {
       while (true) {

@@ -31,7 +31,7 @@ final class InitializerStyles {
           ANSWERS.put(QUESTIONS.take().replace('i', 'o'));
         }
       } catch (InterruptedException _) {
-        // The end of its loop.
+        // Ends the loop.
       }
     }
   }

@@ -4,7 +4,7 @@ import static simulated.Threads.startAndJoin;
 
 import java.util.List;
 
-/** Values that belong to a thread. */
+/** {@link Style}s that use thread-local and scoped values. */
 final class LocalStyles {
 
   private static final ThreadLocal<Integer> COUNT = ThreadLocal.withInitial(() -> 0);

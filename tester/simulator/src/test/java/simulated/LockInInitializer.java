@@ -3,14 +3,14 @@ package simulated;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Supplier;
 
-/** Takes a lock in a static initializer, in the middle of which the JVM lets nobody else run. */
+/** Takes a lock in a static initializer, where the JVM pins the thread. */
 public final class LockInInitializer {
 
   private static final ThreadLocal<Lock> LOCKS = new ThreadLocal<>();
 
   private LockInInitializer() {}
 
-  /** Uses the class whose initializer takes it. */
+  /** Triggers the initializer. */
   public static int use(Supplier<Lock> lock) {
     LOCKS.set(lock.get());
     return Locking.value;
@@ -21,7 +21,7 @@ public final class LockInInitializer {
 
     static {
       Lock lock = LOCKS.get();
-      if (lock != null) { // null where a later run sets static fields back
+      if (lock != null) { // null when a later run resets static state
         lock.lock();
         lock.unlock();
       }

@@ -8,7 +8,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.concurrent.locks.StampedLock;
 
-/** The locks of java.util.concurrent. */
+/** {@link Style}s that use the locks in java.util.concurrent. */
 final class LockStyles {
 
   private LockStyles() {}
@@ -16,12 +16,12 @@ final class LockStyles {
   static List<Style> all() {
     return List.of(
         new Style("locks/condition", "applied 10", LockStyles::condition),
-        new Style("locks/timed await", "timed out", () -> awaits(LockStyles::timedAwait)),
-        new Style("locks/awaitNanos", "timed out", () -> awaits(LockStyles::awaitNanos)),
-        new Style("locks/awaitUntil", "timed out", () -> awaits(LockStyles::awaitUntil)),
+        new Style("locks/timed await", "timed out", () -> awaitUnsignaled(LockStyles::timedAwait)),
+        new Style("locks/awaitNanos", "timed out", () -> awaitUnsignaled(LockStyles::awaitNanos)),
+        new Style("locks/awaitUntil", "timed out", () -> awaitUnsignaled(LockStyles::awaitUntil)),
         new Style("locks/tryLock", "false false true", LockStyles::tryLock),
         new Style("locks/lockInterruptibly", "interrupted, cleared", LockStyles::lockInterruptibly),
-        new Style("locks/fair", "200", () -> counted(new ReentrantLock(true))),
+        new Style("locks/fair", "200", () -> countUnder(new ReentrantLock(true))),
         new Style("locks/read-write", "400 400", LockStyles::readWrite),
         new Style("locks/stamped", "300 300", LockStyles::stamped),
         new Style("locks/not owner", "refused", LockStyles::notOwner));
@@ -64,8 +64,8 @@ final class LockStyles {
     return "applied " + commitAndApplied[1];
   }
 
-  /** Waits, in a way that gives up, for a condition that nobody signals. */
-  private static Object awaits(Waiting waiting) throws Exception {
+  /** Does a timed wait on a condition that is never signaled. */
+  private static Object awaitUnsignaled(Waiting waiting) throws Exception {
     ReentrantLock lock = new ReentrantLock();
     lock.lock();
     try {
@@ -121,7 +121,7 @@ final class LockStyles {
     }
   }
 
-  private static Object counted(ReentrantLock lock) throws Exception {
+  private static Object countUnder(ReentrantLock lock) throws Exception {
     int[] count = new int[1];
     Threads.hundredTimes(
         2,

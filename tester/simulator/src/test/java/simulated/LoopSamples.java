@@ -4,30 +4,30 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.simulator.Simulation;
 
-/** Loops that compute, and loops that only wait for another thread. */
+/** Loops that compute, and loops that spin waiting for another thread. */
 public final class LoopSamples {
 
   private static final long MS = 1_000_000;
 
   private static volatile boolean isOver;
-  private static boolean isOverUnseen;
+  private static boolean isOverPlain;
   private static int sum;
 
   private LoopSamples() {}
 
-  /** What is found of a server that computes something each 10 ms, for a minute. */
-  public static List<String> computesNowAndThen(int rounds) throws InterruptedException {
+  /** Returns the findings for a server that computes every 10 ms for a minute. */
+  public static List<String> computePeriodically(int iterations) throws InterruptedException {
     HostSamples.onHost(() -> {
       for (int i = 0; i < 6000; i++) {
         Threads.sleep(10);
-        compute(rounds);
+        compute(iterations);
       }
     });
-    return HostSamples.found();
+    return HostSamples.findingLines();
   }
 
-  /** The same for one that counts its rounds in a way that other threads can see. */
-  public static List<String> countsNowAndThen() throws InterruptedException {
+  /** Like {@link #computePeriodically}, but the loop updates shared state. */
+  public static List<String> countPeriodically() throws InterruptedException {
     AtomicInteger count = new AtomicInteger();
     HostSamples.onHost(() -> {
       for (int i = 0; i < 6000; i++) {
@@ -35,24 +35,23 @@ public final class LoopSamples {
         while (count.incrementAndGet() % 1500 != 0) {}
       }
     });
-    return HostSamples.found();
+    return HostSamples.findingLines();
   }
 
-  /** How long a computation takes. */
-  public static long computationMs(int rounds) throws InterruptedException {
+  public static long computationMs(int iterations) throws InterruptedException {
     long before = System.nanoTime();
-    HostSamples.onHost(() -> compute(rounds));
+    HostSamples.onHost(() -> compute(iterations));
     return (System.nanoTime() - before) / MS;
   }
 
-  private static void compute(int rounds) {
-    for (int i = 0; i < rounds; i++) {
+  private static void compute(int iterations) {
+    for (int i = 0; i < iterations; i++) {
       sum += i;
     }
   }
 
-  /** What is found of a server with a thread that waits for a volatile field in a busy loop. */
-  public static List<String> asks() throws InterruptedException {
+  /** Returns the findings for a server thread that spins. */
+  public static List<String> spinOnVolatileField() throws InterruptedException {
     isOver = false;
     return findingsOf(
         () -> {
@@ -61,23 +60,22 @@ public final class LoopSamples {
         () -> isOver = true);
   }
 
-  /** The same for a field that is not volatile. */
-  public static List<String> asksUnseen() throws InterruptedException {
-    isOverUnseen = false;
+  public static List<String> spinOnPlainField() throws InterruptedException {
+    isOverPlain = false;
     return findingsOf(
         () -> {
-          while (!isOverUnseen) {}
+          while (!isOverPlain) {}
         },
-        () -> isOverUnseen = true);
+        () -> isOverPlain = true);
   }
 
   private static List<String> findingsOf(Threads.Code loop, Runnable end)
       throws InterruptedException {
-    Thread asking = HostSamples.start(Simulation.newHost("m"), loop);
+    Thread spinner = HostSamples.start(Simulation.newHost("m"), loop);
     Thread.sleep(10_000);
-    List<String> findings = HostSamples.found();
+    List<String> findings = HostSamples.findingLines();
     end.run();
-    asking.join();
+    spinner.join();
     return findings;
   }
 }

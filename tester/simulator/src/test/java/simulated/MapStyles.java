@@ -10,7 +10,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Collections that threads share. */
+/** {@link Style}s that share collections between threads. */
 final class MapStyles {
 
   private MapStyles() {}
@@ -41,7 +41,7 @@ final class MapStyles {
     return clients.get("client").equals("client1") ? "made once" : clients;
   }
 
-  /** Keys that meet in one bin of the table. */
+  /** Uses keys that collide in one hash bin. */
   private static Object oneBin() throws Exception {
     Map<Integer, Integer> sessions = new ConcurrentHashMap<>(16);
     AtomicInteger next = new AtomicInteger();

@@ -5,7 +5,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
 
-/** {@code synchronized}, wait and notify. */
+/** {@link Style}s that use {@code synchronized}, wait and notify. */
 final class MonitorStyles {
 
   private static final Object CLASS_LOCK = new Object();
@@ -23,17 +23,17 @@ final class MonitorStyles {
         new Style("monitors/wait keeps the count", "held false", MonitorStyles::waitKeepsCount),
         new Style("monitors/interrupted wait", "interrupted, cleared", MonitorStyles::interrupted),
         new Style("monitors/interrupted before", "interrupted", MonitorStyles::interruptedBefore),
-        new Style("monitors/exception leaves", "free free free", MonitorStyles::exceptionLeaves),
+        new Style("monitors/exception leaves", "free free free", MonitorStyles::exceptionReleases),
         new Style("monitors/not owner", "4 refused", MonitorStyles::notOwner),
         new Style("monitors/not owner, interrupted", "not owner", MonitorStyles::notOwnerFirst),
         new Style("monitors/wrong arguments", "3 refused", MonitorStyles::wrongArguments),
         new Style("monitors/notify wakes one", "1 then 3", MonitorStyles::notifyWakesOne),
-        new Style("monitors/null", "NullPointerException", MonitorStyles::ofNull),
+        new Style("monitors/null", "NullPointerException", MonitorStyles::nullMonitor),
         new Style("monitors/held during entry", "interrupted later", MonitorStyles::entering),
         new Style("monitors/super.notifyAll", "woken", MonitorStyles::superNotifyAll));
   }
 
-  /** A server whose applier hands commands over to those who wait for them. */
+  /** A server whose applier wakes the clients that are waiting for their commands. */
   private static final class Server {
 
     private final Queue<String> log = new ArrayDeque<>();
@@ -192,7 +192,7 @@ final class MonitorStyles {
     throw new IllegalStateException("static");
   }
 
-  private static Object exceptionLeaves() {
+  private static Object exceptionReleases() {
     StringBuilder found = new StringBuilder();
     Object lock = new Object();
     try {
@@ -293,7 +293,7 @@ final class MonitorStyles {
     return first + " then " + woken[0];
   }
 
-  private static Object ofNull() {
+  private static Object nullMonitor() {
     Object lock = counted < 0 ? new Object() : null;
     try {
       synchronized (lock) {

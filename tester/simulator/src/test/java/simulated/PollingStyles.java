@@ -7,7 +7,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Loops that look again and again. */
+/** {@link Style}s that poll in a loop. */
 final class PollingStyles {
 
   private static volatile boolean flag;

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Threads that print to one place, whose monitor is the JVM's. */
+/** Threads that print to one destination, which is guarded by a real JVM monitor. */
 public final class PrintSamples {
 
   private static final int THREADS = 3;
@@ -14,14 +14,14 @@ public final class PrintSamples {
 
   private PrintSamples() {}
 
-  /** Where another thread may go on while this one is in the middle of its line. */
+  /** A preemption point in the middle of printing a line. */
   @Override
   public synchronized String toString() {
     printed++;
     return "line %d%n".formatted(printed);
   }
 
-  /** Prints some lines, each of which is made while it is printed. */
+  /** Prints lines that are built lazily, while the destination is locked. */
   public static void print(Consumer<Object> to) throws InterruptedException {
     PrintSamples counter = new PrintSamples();
     List<Thread> threads = new ArrayList<>();

@@ -12,7 +12,7 @@ import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
 
-/** Queues between threads: a server's applier takes from one. */
+/** {@link Style}s that pass messages through blocking queues. */
 final class QueueStyles {
 
   private static final int MESSAGES = 50;
@@ -22,20 +22,20 @@ final class QueueStyles {
   static List<Style> all() {
     String sum = "1225";
     return List.of(
-        new Style("queues/array", sum, () -> passes(new ArrayBlockingQueue<>(3))),
-        new Style("queues/linked", sum, () -> passes(new LinkedBlockingQueue<>())),
-        new Style("queues/deque", sum, () -> passes(new LinkedBlockingDeque<>(2))),
-        new Style("queues/synchronous", sum, () -> passes(new SynchronousQueue<>())),
-        new Style("queues/fair synchronous", sum, () -> passes(new SynchronousQueue<>(true))),
-        new Style("queues/transfer", sum, () -> passes(new LinkedTransferQueue<>())),
-        new Style("queues/priority", sum, () -> passes(new PriorityBlockingQueue<>())),
+        new Style("queues/array", sum, () -> sumThrough(new ArrayBlockingQueue<>(3))),
+        new Style("queues/linked", sum, () -> sumThrough(new LinkedBlockingQueue<>())),
+        new Style("queues/deque", sum, () -> sumThrough(new LinkedBlockingDeque<>(2))),
+        new Style("queues/synchronous", sum, () -> sumThrough(new SynchronousQueue<>())),
+        new Style("queues/fair synchronous", sum, () -> sumThrough(new SynchronousQueue<>(true))),
+        new Style("queues/transfer", sum, () -> sumThrough(new LinkedTransferQueue<>())),
+        new Style("queues/priority", sum, () -> sumThrough(new PriorityBlockingQueue<>())),
         new Style("queues/transfer waits", "taken true", QueueStyles::transferWaits),
         new Style("queues/delay", "ab in time", QueueStyles::delay),
         new Style("queues/timeouts", "null false", QueueStyles::timeouts),
         new Style("queues/interrupted take", "interrupted, cleared", QueueStyles::interruptedTake));
   }
 
-  private static Object passes(BlockingQueue<Integer> queue) throws Exception {
+  private static Object sumThrough(BlockingQueue<Integer> queue) throws Exception {
     int[] sum = new int[1];
     Thread applier =
         Threads.start(() -> {
@@ -56,7 +56,7 @@ final class QueueStyles {
     Thread taker =
         Threads.start(() -> {
           String taken = null;
-          while (taken == null) { // a busy machine may keep the other thread for longer
+          while (taken == null) { // a busy machine may delay the other thread
             Threads.sleep(5);
             taken = queue.poll();
           }

@@ -39,14 +39,14 @@ import java.util.function.Supplier;
 import java.util.stream.StreamSupport;
 import java.util.zip.ZipFile;
 
-/** What cannot be simulated; each must be refused by its name and line. */
+/** Calls that cannot be simulated. Each must be refused, with its name and line. */
 public final class Refusals {
 
   /**
-   * One of them.
+   * One unsupported call.
    *
-   * @param what the name by which it is refused
-   * @param line where it begins in this file
+   * @param what the name that the refusal should report
+   * @param line its line in this file
    */
   public record Refusal(String what, int line, Callable<Object> body) {}
 
@@ -70,17 +70,17 @@ public final class Refusals {
     add("ProcessHandle.current", () -> ProcessHandle.current().pid());
     add("System.in", () -> System.in.read());
     add("System.loadLibrary", Refusals::loadLibrary);
-    add("Socket", () -> new Socket("localhost", 1));
-    add("ServerSocket", () -> new ServerSocket(0));
-    add("DatagramSocket", () -> new DatagramSocket());
+    add("Socket", () -> new Socket());
+    add("ServerSocket", () -> new ServerSocket());
+    add("DatagramSocket", () -> new DatagramSocket(null));
     add("SocketChannel.open", () -> SocketChannel.open());
     add("AsynchronousSocketChannel.open", () -> AsynchronousSocketChannel.open());
     add("Selector.open", () -> Selector.open());
     add("Pipe.open", () -> Pipe.open());
     add("PipedInputStream", () -> new PipedInputStream());
     add("HttpClient.newHttpClient", () -> HttpClient.newHttpClient());
-    add("URL.openStream", () -> URI.create("http://localhost:1").toURL().openStream());
-    add("InetAddress.getLocalHost", () -> InetAddress.getLocalHost());
+    add("URL.openStream", () -> URI.create("file:build/sim.args").toURL().openStream());
+    add("InetAddress.getByName", () -> InetAddress.getByName("127.0.0.1"));
     add("FileSystem.newWatchService", () -> FileSystems.getDefault().newWatchService());
     add("FileChannel.lock", Refusals::fileLock);
     add("File.createTempFile", () -> File.createTempFile("a", "b"));
@@ -119,7 +119,7 @@ public final class Refusals {
     return List.copyOf(ALL);
   }
 
-  /** Exceptions do nothing, whatever their package. */
+  /** Exception classes are allowed, even from refused packages. */
   public static void exceptions() {
     Throwable[] all = {new RemoteException("away"), new HttpTimeoutException("late")};
     if (all[0].getMessage().equals(all[1].getMessage())) {
@@ -127,12 +127,12 @@ public final class Refusals {
     }
   }
 
-  /** The code goes on as if nothing had been refused. */
-  public static void hiddenPool() {
+  /** Carries on as if nothing had been refused. */
+  public static void swallowRefusal() {
     try {
       new ForkJoinPool(2).shutdown();
     } catch (RuntimeException _) {
-      // as students write it
+      // swallowed, as student code often does
     }
   }
 
@@ -193,7 +193,7 @@ public final class Refusals {
     return values[1];
   }
 
-  /** Uses a class whose initializer waits, in the middle of which the JVM lets nobody else run. */
+  /** Uses a class whose static initializer blocks while the JVM has the thread pinned. */
   public static int waitingInitializer() {
     return Waiting.value;
   }

@@ -3,14 +3,14 @@ package simulated;
 import java.util.concurrent.Callable;
 
 /**
- * A way to use threads.
+ * A small program that uses threads in one particular way.
  *
- * @param name such as {@code monitors/timed wait}
- * @param expected what the body returns, whoever runs first
+ * @param name for example, {@code monitors/timed wait}
+ * @param expected what the body must return under any schedule
  */
 public record Style(String name, String expected, Callable<Object> body) {
 
-  /** Runs it; throws if the outcome is not the expected one. */
+  /** Throws unless the body returns the expected result. */
   public void run() throws Exception {
     String found = String.valueOf(body.call());
     if (!found.equals(expected)) {

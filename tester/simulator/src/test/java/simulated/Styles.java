@@ -3,7 +3,7 @@ package simulated;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** All ways to use threads that work the same in real time and simulated. */
+/** Every {@link Style}. Each must behave the same in real time and in simulation. */
 public final class Styles {
 
   private Styles() {}
@@ -33,7 +33,6 @@ public final class Styles {
     return all().stream().map(Style::name).toList();
   }
 
-  /** Runs the one of this name. */
   public static void run(String name) throws Exception {
     all().stream().filter(style -> style.name().equals(name)).findFirst().orElseThrow().run();
   }

@@ -7,11 +7,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What the samples are compared with: they have their outcome on real threads, too.
+ * Checks that the styles' expected results are also what real threads produce.
  *
- * <p>A sample sleeps until others have come to where it wants them. In simulation they always have;
- * on real threads of a busy machine not always. So it is asked whether real threads can have the
- * outcome, and a sample may try more than once.
+ * <p>The styles use sleeps to order their threads. That is reliable in simulation but not on a busy
+ * machine, so this test only requires one of several attempts to give the expected result.
  */
 @Tag("long")
 class StylesInRealTimeTest {
@@ -21,13 +20,13 @@ class StylesInRealTimeTest {
   @ParameterizedTest
   @MethodSource("simulated.Styles#all")
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
-  void hasItsOutcome(Style style) throws Exception {
+  void givesTheExpectedResult(Style style) throws Exception {
     for (int i = 1; i < TRIES; i++) {
       try {
         style.run();
         return;
       } catch (AssertionError _) {
-        // Another try.
+        // Try again.
       }
     }
     style.run();

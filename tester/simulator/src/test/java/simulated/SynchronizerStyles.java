@@ -11,7 +11,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 
-/** Semaphores, latches, barriers. */
+/** {@link Style}s that use semaphores, latches and barriers. */
 final class SynchronizerStyles {
 
   private SynchronizerStyles() {}

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Monitors in all places that Java's syntax has for them. */
+/** {@link Style}s that use monitors in every syntactic position. */
 final class SyntaxStyles {
 
   private static final Object LOCK = new Object();

@@ -8,7 +8,7 @@ import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 
-/** Platform and virtual threads. */
+/** {@link Style}s that use platform and virtual threads. */
 final class ThreadStyles {
 
   private ThreadStyles() {}

@@ -5,10 +5,9 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.Lock;
 
-/** What the samples need often. */
+/** Thread helpers for the samples. */
 public final class Threads {
 
-  /** What a thread does. */
   @FunctionalInterface
   public interface Code {
     void run() throws Exception;
@@ -16,7 +15,7 @@ public final class Threads {
 
   private Threads() {}
 
-  /** Starts a virtual thread; a checked exception is an error. */
+  /** Starts a virtual thread. A checked exception becomes an AssertionError. */
   public static Thread start(Code code) {
     return start(Thread.ofVirtual(), code);
   }
@@ -25,13 +24,12 @@ public final class Threads {
     return builder.start(() -> run(code));
   }
 
-  /** Starts a thread and waits for its end. */
   static void startAndJoin(Thread thread) {
     thread.start();
     run(thread::join);
   }
 
-  /** Runs the code while it holds a lock. */
+  /** Runs the code while holding the lock. */
   public static void locked(Lock lock, Code code) {
     lock.lock();
     try {
@@ -51,7 +49,7 @@ public final class Threads {
     }
   }
 
-  /** Runs each on a virtual thread, and waits for them. */
+  /** Runs each task on its own virtual thread, and waits for them all. */
   static void together(Code... all) throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (Code code : all) {
@@ -62,14 +60,14 @@ public final class Threads {
     }
   }
 
-  /** The same with one code for all threads. */
+  /** Runs the same code on several threads. */
   static void together(int count, Code code) throws InterruptedException {
     Code[] all = new Code[count];
     Arrays.fill(all, code);
     together(all);
   }
 
-  /** The same, a hundred times on each thread. */
+  /** Runs the code a hundred times on each of several threads. */
   static void hundredTimes(int threads, Code code) throws InterruptedException {
     together(
         threads,
@@ -80,7 +78,7 @@ public final class Threads {
         });
   }
 
-  /** Interrupts a thread that waits; says whether it notices, and whether its status is cleared. */
+  /** Interrupts a blocked thread, and reports whether it noticed and its status was cleared. */
   static String interrupt(Thread.Builder builder, Code waits) throws InterruptedException {
     StringBuffer found = new StringBuffer();
     Thread thread =
@@ -99,7 +97,7 @@ public final class Threads {
     return found.toString();
   }
 
-  /** Sleeps; an interrupt is an error. */
+  /** Sleeps, and treats an interrupt as an error. */
   static void sleep(long millis) {
     run(() -> Thread.sleep(millis));
   }

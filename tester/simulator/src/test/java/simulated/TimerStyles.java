@@ -7,7 +7,7 @@ import java.util.TimerTask;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
-/** {@link Timer}. */
+/** {@link Style}s that use {@link Timer}. */
 final class TimerStyles {
 
   private TimerStyles() {}

@@ -3,15 +3,15 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * A choice that took an adverse value, not the usual one.
+ * A choice that took its adverse value instead of its default; see {@link Choices}.
  *
- * @param number its index among the run's choices that were drawn adverse, allowed or not; from 0
- * @param id made of its kind, its chooser and its index there; the same in all runs of all seeds
- * @param value what was chosen, in the unit of its kind
- * @param nanos when, from the start of the run
- * @param who the thread or host that chose; empty without {@link ChoiceRecorder#WORDS}
- * @param place file and line where a thread was; empty if there is none
- * @param about the message that it concerns; empty if none
+ * @param number its index among the run's choices that drew an adverse value, allowed or not
+ * @param id identifies the choice across runs and seeds
+ * @param value the chosen value, in the unit of its kind
+ * @param nanos virtual time since the start of the run
+ * @param who the thread or host that chose; empty unless details are recorded
+ * @param place the thread's source location, or empty
+ * @param about the RPC concerned, or empty
  */
 public record AdverseChoice(
     long number,
@@ -34,6 +34,6 @@ public record AdverseChoice(
         who,
         place.isEmpty() ? "" : " at " + place,
         about.isEmpty() ? "" : " (" + about + ")",
-        kind.words(value));
+        kind.describe(value));
   }
 }

@@ -22,26 +22,28 @@ import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.CodeUnderTest;
 import labkit.simulator.rewriting.ConcurrencyRewriter;
 import labkit.simulator.rewriting.JdkRewriter;
-import labkit.simulator.rewriting.RewritingGoal;
+import labkit.simulator.rewriting.RaceInstrumentation;
 import labkit.simulator.rewriting.RewrittenClasses;
 import org.jspecify.annotations.Nullable;
 
-/** The Java agent of simulated runs: rewrites classes when they are loaded. */
+/** The simulator's Java agent, which rewrites classes as they load. */
 public final class Agent {
 
-  /** Why this JVM cannot look for races; found out before any class of a solution is loaded. */
-  private static final Optional<String> NO_RACES = findWhyNoRaces();
+  /** Why this JVM cannot detect races. Determined before any solution class is loaded. */
+  private static final Optional<String> WHY_NO_RACES = findWhyNoRaces();
 
-  private static final RewritingGoal LOOKS_FOR =
-      NO_RACES.isPresent()
-          ? RewritingGoal.NOTHING
+  private static final RaceInstrumentation INSTRUMENTATION =
+      WHY_NO_RACES.isPresent()
+          ? RaceInstrumentation.NONE
           : Boolean.getBoolean(Simulation.STALE)
-              ? RewritingGoal.RACES_AND_OLD_VALUES
-              : RewritingGoal.RACES;
+              ? RaceInstrumentation.RACES_AND_STALE_READS
+              : RaceInstrumentation.RACES;
 
-  /** Those of the JDK and the kit, if somebody has kept them. */
-  private static final Map<String, byte[]> KEPT =
-      LOOKS_FOR == RewritingGoal.NOTHING && !Standalone.isOn() ? RewrittenClasses.read() : Map.of();
+  /** JDK and kit classes that an earlier process has already rewritten. */
+  private static final Map<String, byte[]> CACHED =
+      INSTRUMENTATION == RaceInstrumentation.NONE && !Standalone.isOn()
+          ? RewrittenClasses.read()
+          : Map.of();
 
   private static volatile boolean isPresent;
 
@@ -52,9 +54,9 @@ public final class Agent {
       throws UnmodifiableClassException {
     warmUp();
     IdentityHashes.load();
-    JdkRewriter.load(LOOKS_FOR);
-    instrumentation.addTransformer(new Rewriting(), true);
-    // Rewrite the JDK's classes that are loaded already.
+    JdkRewriter.load(INSTRUMENTATION);
+    instrumentation.addTransformer(new Transformer(), true);
+    // Rewrite the JDK classes that are already loaded.
     Class<?>[] loaded =
         Arrays.stream(instrumentation.getAllLoadedClasses())
             .filter(type -> JdkRewriter.rewrites(type.getName().replace('.', '/')))
@@ -65,18 +67,18 @@ public final class Agent {
   }
 
   /**
-   * Loads the classes that the rewriting itself needs. A class cannot be rewritten by code that
-   * waits for that class, and while a transformer runs, the JVM does not pass other classes to it.
+   * Loads the classes that the rewriter depends on. Loading one during a transformation would be
+   * circular, and the JVM would not pass it to the transformer.
    */
   private static void warmUp() {
-    Stream.of(ConcurrentHashMap.class, SimulatedLocks.class).forEach(Agent::loadNested);
-    HappensBeforeHooks.acquire(new Object()); // called by each monitor that is entered
-    ReferenceHooks.retainReferent(null); // called by each weak reference that is created
-    if (LOOKS_FOR != RewritingGoal.NOTHING) {
+    Stream.of(ConcurrentHashMap.class, SimulatedMonitors.class).forEach(Agent::loadNested);
+    HappensBeforeHooks.acquire(new Object()); // called on every monitor entry
+    ReferenceHooks.retainReferent(null); // called for every new weak reference
+    if (INSTRUMENTATION != RaceInstrumentation.NONE) {
       RaceDetector.load(Agent.class.getClassLoader());
     }
     JdkRewriter.rewrite(bytesOf(Thread.class));
-    ClassRewriter.rewrite(bytesOf(Agent.class), Agent.class.getClassLoader(), LOOKS_FOR);
+    ClassRewriter.rewrite(bytesOf(Agent.class), Agent.class.getClassLoader(), INSTRUMENTATION);
     CodeUnderTest.contains("raft/Raft", Agent.class.getProtectionDomain());
   }
 
@@ -92,18 +94,18 @@ public final class Agent {
     }
   }
 
-  /** Must not throw: a simulation needs no races. */
+  /** Must not throw, because simulation works without race detection. */
   private static Optional<String> findWhyNoRaces() {
     if (!Boolean.getBoolean(Simulation.RACES)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES + "=true");
     }
-    Optional<String> unknown = RaceDetector.whyNot(Runtime.version().feature());
-    if (unknown.isPresent()) {
-      return unknown;
+    Optional<String> unsupported = RaceDetector.whyUnsupported(Runtime.version().feature());
+    if (unsupported.isPresent()) {
+      return unsupported;
     }
     try {
       ConcurrencyRewriter.load();
-      RaceDetector.tryOut();
+      RaceDetector.selfTest();
       return Optional.empty();
     } catch (RuntimeException | LinkageError e) {
       return Optional.of("this JVM is not supported: " + e.getMessage());
@@ -111,14 +113,14 @@ public final class Agent {
   }
 
   static Optional<String> whyNoRaces() {
-    return NO_RACES;
+    return WHY_NO_RACES;
   }
 
   static boolean isPresent() {
     return isPresent;
   }
 
-  private static final class Rewriting implements ClassFileTransformer {
+  private static final class Transformer implements ClassFileTransformer {
 
     @Override
     public byte @Nullable [] transform(
@@ -134,13 +136,13 @@ public final class Agent {
         if (loader == null ? !JdkRewriter.rewrites(name) : !CodeUnderTest.contains(name, domain)) {
           return CodeUnderTest.needsVirtualClock(name, bytes) ? JdkRewriter.rewrite(bytes) : null;
         }
-        byte[] kept = loader == null || CodeUnderTest.isInKit(domain) ? KEPT.get(name) : null;
-        return kept != null
-            ? kept
+        byte[] cached = loader == null || CodeUnderTest.isInKit(domain) ? CACHED.get(name) : null;
+        return cached != null
+            ? cached
             : loader == null
                 ? JdkRewriter.rewrite(bytes)
-                : ClassRewriter.rewrite(bytes, loader, LOOKS_FOR);
-      } catch (Throwable failure) { // the JVM would ignore it and run the original class
+                : ClassRewriter.rewrite(bytes, loader, INSTRUMENTATION);
+      } catch (Throwable failure) { // the JVM would swallow it and load the original class
         System.err.println("simulator: cannot rewrite " + name + ": " + failure);
         Runtime.getRuntime().halt(2);
         throw failure;

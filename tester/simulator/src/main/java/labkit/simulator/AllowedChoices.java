@@ -3,19 +3,18 @@ package labkit.simulator;
 import java.util.Set;
 
 /**
- * Which choices of a run may be adverse; all others take their usual value. A choice's value
- * depends only on the seed and the choice's identity, so the remaining adverse choices keep theirs.
+ * Selects which {@link Choices} may be adverse; the rest take their defaults. A choice's value
+ * depends only on the seed and its ID, so disallowing one does not change the others.
  */
 @SuppressWarnings("ClassInitializationDeadlock") // the records have nothing to initialize
 public sealed interface AllowedChoices {
 
-  /** All choices: the normal run of the seed. */
+  /** The seed's normal run. */
   record All() implements AllowedChoices {}
 
-  /** No choice: the usual run. */
+  /** A run in which every choice takes its default. */
   record None() implements AllowedChoices {}
 
-  /** The choices of some kinds. */
   record Kinds(Set<ChoiceKind> kinds) implements AllowedChoices {
 
     public Kinds {
@@ -23,7 +22,6 @@ public sealed interface AllowedChoices {
     }
   }
 
-  /** The choices with these identities. */
   record Only(Set<Long> ids) implements AllowedChoices {
 
     public Only {
@@ -31,7 +29,7 @@ public sealed interface AllowedChoices {
     }
   }
 
-  /** The first choices of the run: later ones are not adverse. */
+  /** Only the first {@code count} adverse choices of the run. */
   record Prefix(long count) implements AllowedChoices {}
 
   AllowedChoices ALL = new All();
@@ -40,15 +38,15 @@ public sealed interface AllowedChoices {
   /**
    * Whether a choice may be adverse.
    *
-   * @param number its index among the choices of the run that were drawn adverse
+   * @param number its index among the run's choices that drew an adverse value
    */
   default boolean allows(long number, long id, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;
       case None _ -> false;
-      case Kinds some -> some.kinds.contains(kind);
-      case Only some -> some.ids.contains(id);
-      case Prefix first -> number < first.count;
+      case Kinds allowed -> allowed.kinds.contains(kind);
+      case Only allowed -> allowed.ids.contains(id);
+      case Prefix prefix -> number < prefix.count;
     };
   }
 }

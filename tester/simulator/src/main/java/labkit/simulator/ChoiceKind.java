@@ -1,47 +1,43 @@
 package labkit.simulator;
 
-/** What a choice is about, with its usual value. */
+/** What a choice decides, and its default. By default, a fault does not happen. */
 public enum ChoiceKind {
-  /** A thread that can run goes before others. Usual: behind all of them. */
-  ORDER(Unit.PLACE),
-  /** A thread goes before others all the time, or behind them from now on. Usual: like others. */
-  PRIORITY(Unit.NOTHING),
-  /** A thread is preempted. Usual: it goes on. */
-  YIELD(Unit.NOTHING),
-  /** The same, and it stalls for a while. */
+  /** A runnable thread jumps the run queue. Default: it joins the back. */
+  ORDER(Unit.POSITION),
+  /** A thread gets a random priority, or is demoted. Default: equal priority. */
+  PRIORITY(Unit.NONE),
+  /** A thread is preempted. */
+  YIELD(Unit.NONE),
+  /** A thread is preempted and stalls for a while. */
   ABSENCE(Unit.NANOS),
-  /** Which waiting thread notify wakes. Usual: the one that has waited longest. */
-  WAKE(Unit.PLACE),
-  /** How long a message is on its way. Usual: as long as most. */
+  /** Which waiting thread {@code notify} wakes. Default: the one that has waited longest. */
+  WAKE(Unit.POSITION),
+  /** A message's latency. Default: the run's typical latency. */
   MESSAGE_TIME(Unit.NANOS),
-  /** How long an unreliable network delays a request. Usual: its mean delay. */
+  /** How long an unreliable network delays a request. Default: the mean delay. */
   REQUEST_DELAY(Unit.MILLIS),
-  /**
-   * The network loses a request. Usual: it arrives, as for all kinds below that are about messages.
-   */
-  LOST_REQUEST(Unit.NOTHING),
-  LOST_REPLY(Unit.NOTHING),
-  /** Whether and for how long long reordering holds a reply back. */
+  LOST_REQUEST(Unit.NONE),
+  LOST_REPLY(Unit.NONE),
+  /** How long the network holds back a reply when long reordering is on. */
   HELD_REPLY(Unit.MILLIS),
-  DUPLICATE(Unit.NOTHING),
-  /** How long it takes to give up on a server out of reach. Usual: the mean time. */
+  DUPLICATE(Unit.NONE),
+  /** How long a call to an unreachable server takes to fail. Default: the mean. */
   UNREACHABLE(Unit.MILLIS),
-  /** How long a write takes. Usual: as long as most. */
+  /** How long a disk write takes. Default: the mean. */
   DISK_TIME(Unit.NANOS),
-  /** A write takes long. */
   SLOW_WRITE(Unit.MILLIS),
-  /** All threads of a server pause. */
+  /** All of a server's threads pause. */
   PAUSE(Unit.MILLIS),
-  /** How fast a server's clock goes, in percent. Usual: 100. */
+  /** The rate of a server's clock, in percent. Default: 100. */
   SKEW(Unit.PERCENT),
-  /** A server does not hear another one. */
+  /** A one-way partition between two servers. */
   ONE_WAY(Unit.MILLIS),
-  /** A server crashes, in torture runs only. */
-  CRASH(Unit.NOTHING);
+  /** A server crashes. Used only in torture tests. */
+  CRASH(Unit.NONE);
 
   private enum Unit {
-    NOTHING,
-    PLACE,
+    NONE,
+    POSITION,
     PERCENT,
     MILLIS,
     NANOS
@@ -55,12 +51,12 @@ public enum ChoiceKind {
     this.unit = unit;
   }
 
-  /** The kind and what was chosen, such as {@code absence of 8.5 ms}. */
-  String words(long value) {
+  /** Describes a chosen value, such as {@code absence of 8.5 ms}. */
+  String describe(long value) {
     String name = name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
     return switch (unit) {
-      case NOTHING -> name;
-      case PLACE -> name + ": place " + value;
+      case NONE -> name;
+      case POSITION -> name + ": place " + value;
       case PERCENT -> name + " of " + value + " %";
       case MILLIS -> name + " of " + value + " ms";
       case NANOS ->

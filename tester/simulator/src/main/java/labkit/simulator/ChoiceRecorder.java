@@ -1,10 +1,10 @@
 package labkit.simulator;
 
-/** What is recorded of the adverse choices of a run. */
+/** How much a run records about its adverse choices. */
 public enum ChoiceRecorder {
   NONE,
-  /** Each choice without names and places, which are expensive. */
+  /** Omits thread names and source locations, which are expensive to collect. */
   IDENTITIES,
-  /** Each choice, with thread, place and message. */
+  /** Includes the thread, source location and RPC. */
   WORDS
 }

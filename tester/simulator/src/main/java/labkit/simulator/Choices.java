@@ -9,27 +9,27 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
 /**
- * Makes all choices of a run. The identity of a choice is its kind, its chooser, and how many
- * choices of this kind the chooser has made before. Its drawn value is a hash of the seed and this
- * identity; its usual value is the typical one. So replacing one drawn value by the usual one does
- * not change what other choices draw.
+ * Makes every nondeterministic choice in a run. A choice has a <em>default</em> value, such as
+ * typical latency, and an <em>adverse</em> value, which is a hash of the seed and the choice's ID.
+ * The ID combines the kind, the {@link Chooser} and a per-kind counter, so resetting one choice to
+ * its default does not change the others.
  *
- * <p>The random numbers that the solution and the test draw are keyed by thread in the same way,
- * and are always drawn.
+ * <p>Random numbers for the solution and the test are keyed by thread in the same way, but have no
+ * default.
  *
- * <p>Threading: the running thread of the simulation.
+ * <p>Threading: used only by the running simulated thread.
  */
 public final class Choices {
 
-  private static final long HOST = 3;
+  private static final long HOST_SALT = 3;
 
   private final long seed;
   private final AllowedChoices allowed;
   private final ChoiceRecorder recorder;
   private final Timers timers;
-  private final Map<String, Integer> hosts = new HashMap<>();
-  private final List<AdverseChoice> taken = new ArrayList<>();
-  private long adverse;
+  private final Map<String, Integer> hostCounts = new HashMap<>();
+  private final List<AdverseChoice> recorded = new ArrayList<>();
+  private long adverseCount;
 
   Choices(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
@@ -38,71 +38,68 @@ public final class Choices {
     this.timers = timers;
   }
 
-  /** The key of a new host, made of its name and how many hosts have had that name. */
+  /** Derives a new host's key from its name and the number of earlier hosts with that name. */
   long hostKey(String name) {
-    int instance = hosts.merge(name, 1, Integer::sum);
-    return HashRandom.mix(HashRandom.mix(HOST, name.hashCode()), instance);
+    int instance = hostCounts.merge(name, 1, Integer::sum);
+    return HashRandom.mix(HashRandom.mix(HOST_SALT, name.hashCode()), instance);
   }
 
-  /** The random number that the seed gives to a choice. */
-  long value(long id) {
+  long randomFor(long id) {
     return HashRandom.mix(seed, id);
   }
 
-  /**
-   * Whether a choice may take its drawn value, which is not the usual one. Records it if it may.
-   */
-  boolean may(Chooser who, long id, ChoiceKind kind, long value) {
-    long number = adverse++;
-    boolean may = allowed.allows(number, id, kind);
-    if (may && recorder != ChoiceRecorder.NONE) {
-      boolean hasWords = recorder == ChoiceRecorder.WORDS;
-      taken.add(
+  /** Returns whether a choice may take its adverse value, and records the choice if so. */
+  boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
+    long number = adverseCount++;
+    boolean isAllowed = allowed.allows(number, id, kind);
+    if (isAllowed && recorder != ChoiceRecorder.NONE) {
+      boolean hasDetails = recorder == ChoiceRecorder.WORDS;
+      recorded.add(
           new AdverseChoice(
               number,
               id,
               kind,
               value,
               timers.sinceStartNanos(),
-              hasWords ? who.nameForUsers() : "",
-              hasWords ? who.placeOfChoice() : "",
-              hasWords ? who.message() : ""));
+              hasDetails ? chooser.displayName() : "",
+              hasDetails ? chooser.sourceLocation() : "",
+              hasDetails ? chooser.currentRpc() : ""));
     }
-    return may;
+    return isAllowed;
   }
 
-  /** Draws a value from a generator of its own; returns the usual one if it is not allowed. */
-  int choose(Chooser who, ChoiceKind kind, int usual, ToIntFunction<Random> draw) {
-    long id = who.next(kind);
-    int drawn = draw.applyAsInt(new Random(value(id)));
-    return drawn != usual && may(who, id, kind, drawn) ? drawn : usual;
+  /** Draws a value from a dedicated generator. Returns the default if the choice is disallowed. */
+  int choose(Chooser chooser, ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
+    long id = chooser.nextChoiceId(kind);
+    int drawn = draw.applyAsInt(new Random(randomFor(id)));
+    return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
-  /** A uniformly drawn time between the two; the usual value is in the middle. */
-  long between(Chooser who, ChoiceKind kind, long least, long most) {
-    long id = who.next(kind);
-    long usual = least + (most - least) / 2;
-    long drawn = least + (long) (HashRandom.unit(value(id)) * (most - least + 1));
-    return drawn != usual && may(who, id, kind, drawn) ? drawn : usual;
+  /** Draws a duration uniformly from a range. The default is the midpoint. */
+  long chooseDuration(Chooser chooser, ChoiceKind kind, long min, long max) {
+    long id = chooser.nextChoiceId(kind);
+    long defaultValue = min + (max - min) / 2;
+    long drawn = min + (long) (HashRandom.unit(randomFor(id)) * (max - min + 1));
+    return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
-  /** A random number for the code of a thread: its own, or the test's. */
-  long number(Chooser thread) {
-    return value(thread.nextNumber());
+  /** The next random number for solution or test code. */
+  long nextRandom(Chooser thread) {
+    return randomFor(thread.nextRandomId());
   }
 
-  /** A generator with a sequence for each thread: none shifts the numbers of another. */
-  Random numbersByThread(Supplier<Chooser> running) {
+  /** A generator with an independent sequence for each thread. */
+  Random perThreadRandom(Supplier<Chooser> running) {
     return new Random(0) {
       @Override
       protected int next(int bits) {
-        return (int) (number(running.get()) >>> (Long.SIZE - bits));
+        return (int) (nextRandom(running.get()) >>> (Long.SIZE - bits));
       }
     };
   }
 
-  /** The choices that were adverse, in the order of the run; none if nobody asked for notes. */
-  List<AdverseChoice> taken() {
-    return List.copyOf(taken);
+  /** The recorded adverse choices, in order. */
+  List<AdverseChoice> recorded() {
+    return List.copyOf(recorded);
   }
 }

@@ -1,50 +1,47 @@
 package labkit.simulator;
 
 /**
- * A thread or a host that makes choices. Its key is the same in all runs of all seeds, whatever
- * others do: that of a thread is made of its parent's key and how many threads the parent has
- * started before, that of a host of its name.
+ * A thread or host on whose behalf {@link Choices} are made. Its key is stable across runs and
+ * seeds: a thread's key derives from its parent's key and its position among the parent's children,
+ * and a host's key from its name.
  */
 public abstract class Chooser {
 
-  private static final long CHILD = 1L << 40;
-  private static final long NUMBER = 2L << 40;
+  private static final long CHILD_SALT = 1L << 40;
+  private static final long RANDOM_SALT = 2L << 40;
   private static final int KINDS = ChoiceKind.values().length;
 
   private final long key;
-  private final int[] counts = new int[KINDS];
-  private long numbers;
-  private long children;
+  private final int[] choiceCounts = new int[KINDS];
+  private long randomsDrawn;
+  private long childrenStarted;
 
   Chooser(long key) {
     this.key = key;
   }
 
-  /** Its name in reports, with its server's number. */
-  public abstract String nameForUsers();
+  /** The name shown in reports, which includes the server's number. */
+  public abstract String displayName();
 
-  /** File and line where the thread makes a choice; empty if it is none. */
-  String placeOfChoice() {
+  /** The file and line at which the choice is made; empty for a host. */
+  String sourceLocation() {
     return "";
   }
 
-  /** The message that the thread serves or has sent; empty if there is none. */
-  String message() {
+  /** Describes the RPC that the thread is serving or has sent; empty if there is none. */
+  String currentRpc() {
     return "";
   }
 
-  /** The key of the next thread that this one starts. */
-  final long childKey() {
-    return HashRandom.mix(key, CHILD + children++);
+  final long nextChildKey() {
+    return HashRandom.mix(key, CHILD_SALT + childrenStarted++);
   }
 
-  /** The identity of its next choice of a kind. */
-  final long next(ChoiceKind kind) {
-    return HashRandom.mix(key, ((long) kind.ordinal() << 32) + counts[kind.ordinal()]++);
+  final long nextChoiceId(ChoiceKind kind) {
+    return HashRandom.mix(key, ((long) kind.ordinal() << 32) + choiceCounts[kind.ordinal()]++);
   }
 
-  /** The identity of the next random number that its code draws. */
-  final long nextNumber() {
-    return HashRandom.mix(key, NUMBER + numbers++);
+  final long nextRandomId() {
+    return HashRandom.mix(key, RANDOM_SALT + randomsDrawn++);
   }
 }

@@ -1,6 +1,6 @@
 package labkit.simulator;
 
-/** No thread can go on, and no timer is pending that could wake one. */
+/** Every thread is blocked, and no pending timer could wake one. */
 public final class DeadlockException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

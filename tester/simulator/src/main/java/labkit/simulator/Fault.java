@@ -6,23 +6,23 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** The faults that a simulation can add to those of the course's tests. */
+/** The faults that a simulation can inject on top of those in the course's tests. */
 public enum Fault {
-  /** Now and then all threads of a server pause for up to a second. */
+  /** Occasionally pauses all of a server's threads for up to a second. */
   PAUSE,
-  /** One write in ten to a Persister takes up to 50 ms. */
+  /** Makes one Persister write in ten take up to 50 ms. */
   SLOW_DISK,
-  /** The servers' clocks run up to a fifth too slow or too fast. */
+  /** Makes each server's clock run up to 20% slow or fast. */
   CLOCK_SKEW,
-  /** Now and then messages between two servers arrive in one direction only. */
+  /** Occasionally blocks messages between two servers in one direction. */
   ONE_WAY,
-  /** Now and then a request arrives twice. */
+  /** Occasionally delivers a request twice. */
   DUPLICATE;
 
-  /** The faults of a run: those that are wanted, and those that the seed draws. */
-  public static Set<Fault> of(Set<Fault> wanted, ScheduleParameters parameters) {
+  /** The requested faults, plus those that the seed enables. */
+  public static Set<Fault> of(Set<Fault> requested, ScheduleParameters parameters) {
     return Arrays.stream(values())
-        .filter(fault -> wanted.contains(fault) || parameters.brings(fault.ordinal()))
+        .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault.ordinal()))
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Fault.class)));
   }
 

@@ -17,55 +17,53 @@ import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.What;
 
-/** Collects deadlocks, busy loops and locks held across an RPC. */
+/** Collects findings: deadlocks, busy loops, and locks held across an RPC. */
 final class FindingCollector {
 
-  private static final long NANOS_FROM_LOOK_TO_LOOK = 1_000_000_000;
+  private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
   private static final int MAX_PER_KIND = 5;
   private static final int MAX_HOLDERS = 5;
 
   private final Scheduler scheduler;
   private final Map<SimulatedThread, Event.Warned> busyLoops = new LinkedHashMap<>();
 
-  /** One finding for each place in the code. */
+  /** One finding per source location. */
   private final Set<Event.Warned> locksAcrossRpcs = new LinkedHashSet<>();
 
-  /** What was refused, with the place in the code. */
+  /** Messages about unsupported calls, including their source locations. */
   private final Set<String> refusals = new LinkedHashSet<>();
 
-  private long nextLookNanos;
-  private Optional<Event.Warned> suspected = Optional.empty();
+  private long nextCheckNanos;
+  private Optional<Event.Warned> suspectedDeadlock = Optional.empty();
   private Optional<Event.Warned> deadlock = Optional.empty();
 
   FindingCollector(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
 
-  /** Remembers what the code under test may never look at. */
-  NotSimulatedException refused(NotSimulatedException why) {
+  /** Remembers a refusal, because the code under test may swallow the exception. */
+  NotSimulatedException recordRefusal(NotSimulatedException refusal) {
     if (refusals.size() < MAX_PER_KIND) {
-      refusals.add(String.valueOf(why.getMessage()));
+      refusals.add(String.valueOf(refusal.getMessage()));
     }
-    return why;
+    return refusal;
   }
 
   Set<String> refusals() {
     return Collections.unmodifiableSet(refusals);
   }
 
-  /** A thread begins a call to another host. */
-  void rpcBegins(SimulatedThread thread) {
-    if (holdsUsersLock(thread)) {
-      lockHeld(
+  void onRpc(SimulatedThread thread) {
+    if (holdsUserLock(thread)) {
+      recordHeldLock(
           "an RPC at %s, which blocks other threads until the call returns"
               .formatted(thread.place()));
     }
   }
 
-  /** A thread begins to send to a channel without a buffer. */
-  void sendBegins(SimulatedThread thread) {
-    if (holdsUsersLock(thread)) {
-      lockHeld(
+  void onChannelSend(SimulatedThread thread) {
+    if (holdsUserLock(thread)) {
+      recordHeldLock(
           ("a send to the ApplyChannel at %s, which blocks other threads until the"
                   + " service receives the message")
               .formatted(thread.place()));
@@ -73,33 +71,32 @@ final class FindingCollector {
   }
 
   /**
-   * A thread wakes another one. If it has finished an RPC while the other one was waiting, the
-   * other one has in effect waited for that RPC, as with {@code join()} of a future that makes the
-   * call.
+   * Detects a lock held across another thread's RPC. If the waking thread finished an RPC while the
+   * woken thread was blocked, the woken thread was in effect waiting for that RPC, as when it joins
+   * a future that makes the call.
    */
-  void wakes(SimulatedThread thread, SimulatedThread woken) {
+  void onUnpark(SimulatedThread thread, SimulatedThread woken) {
     if (thread != woken
         && woken.host == thread.host
-        && thread.calls.callEndedNanos() >= woken.stoppedNanos()
+        && thread.calls.lastRpcEndNanos() >= woken.stoppedNanos()
         && woken.isWaitingForResult()
-        && holdsUsersLock(woken)) {
-      lockHeld(
+        && holdsUserLock(woken)) {
+      recordHeldLock(
           ("an RPC at %s that %s makes on the holder's behalf, which blocks other"
                   + " threads until the call returns")
               .formatted(woken.place(), thread));
     }
   }
 
-  private static boolean holdsUsersLock(SimulatedThread thread) {
-    return thread.host != null && thread.held.hasUsersLock();
+  private static boolean holdsUserLock(SimulatedThread thread) {
+    return thread.host != null && thread.heldLocks.hasUserLock();
   }
 
-  private void lockHeld(String across) {
+  private void recordHeldLock(String across) {
     locksAcrossRpcs.add(finding(Event.Warning.LOCK_ACROSS_RPC, "a lock is held across " + across));
   }
 
-  /** A thread has been looping for so long that it must be waiting for others. */
-  void busyLoop(SimulatedThread thread) {
+  void recordBusyLoop(SimulatedThread thread) {
     if (!busyLoops.containsKey(thread)) {
       busyLoops.put(
           thread,
@@ -111,29 +108,29 @@ final class FindingCollector {
     }
   }
 
-  /** Looks for a deadlock, at most once in a virtual second. */
-  void look() {
-    if (scheduler.timers.nowNanos() >= nextLookNanos && deadlock.isEmpty()) {
-      nextLookNanos = scheduler.timers.nowNanos() + NANOS_FROM_LOOK_TO_LOOK;
-      scheduler.threads.forgetEnded();
+  /** Checks at most once per virtual second. */
+  void checkForDeadlock() {
+    if (scheduler.timers.nowNanos() >= nextCheckNanos && deadlock.isEmpty()) {
+      nextCheckNanos = scheduler.timers.nowNanos() + CHECK_INTERVAL_NANOS;
+      scheduler.threads.removeEnded();
       Optional<Event.Warned> found = findDeadlock();
-      if (found.isPresent() && found.equals(suspected)) { // seen twice, so it lasts
+      if (found.isPresent() && found.equals(suspectedDeadlock)) { // seen twice, so not transient
         deadlock = found;
       }
-      suspected = found;
+      suspectedDeadlock = found;
     }
   }
 
-  /** All findings, the worst first. */
+  /** All findings, most severe first. */
   List<Event.Warned> all() {
     List<Event.Warned> all = new ArrayList<>();
-    deadlockNow().ifPresent(all::add);
+    currentDeadlock().ifPresent(all::add);
     busyLoops.values().stream().limit(MAX_PER_KIND).forEach(all::add);
     locksAcrossRpcs.stream().limit(MAX_PER_KIND).forEach(all::add);
     return all;
   }
 
-  private Optional<Event.Warned> deadlockNow() {
+  private Optional<Event.Warned> currentDeadlock() {
     return deadlock.or(this::findDeadlock);
   }
 
@@ -143,35 +140,36 @@ final class FindingCollector {
         .map(WaitGraph::deadlock);
   }
 
-  /** Why threads do not go on: a deadlock, a busy loop, or a lock whose holder waits. */
-  Optional<Event.Warned> standstill() {
-    return deadlockNow()
+  /** Explains a lack of progress: a deadlock, a busy loop, or a blocked lock holder. */
+  Optional<Event.Warned> stallCause() {
+    return currentDeadlock()
         .or(() -> busyLoops.values().stream().findFirst())
-        .or(() -> locksAcrossRpcs.stream().findFirst().filter(_ -> !locksInDemand().isEmpty()))
-        .or(() -> inDemand().stream().findFirst());
+        .or(() -> locksAcrossRpcs.stream().findFirst().filter(_ -> !blockedHolders().isEmpty()))
+        .or(() -> blockers().stream().findFirst());
   }
 
-  /** The threads that wait while others wait for their locks, or to run on them. */
-  List<Event.Warned> inDemand() {
-    return Stream.concat(locksInDemand().stream(), BusyExecutors.in(scheduler).stream()).toList();
+  /** Blocked threads that hold up others, because they hold a lock or occupy an executor. */
+  List<Event.Warned> blockers() {
+    return Stream.concat(blockedHolders().stream(), BlockedExecutors.find(scheduler).stream())
+        .toList();
   }
 
-  private List<Event.Warned> locksInDemand() {
+  private List<Event.Warned> blockedHolders() {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.byHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
         .limit(MAX_HOLDERS)
-        .map(holder -> inDemand(holder.getKey(), holder.getValue()))
+        .map(holder -> describeBlocker(holder.getKey(), holder.getValue()))
         .toList();
   }
 
-  /** Whether neither this thread can run nor the one whose lock it waits for, and so on. */
+  /** Whether no thread can run in the chain of lock waits that starts at this one. */
   private static boolean isStuck(
       SimulatedThread thread, Map<SimulatedThread, Wait<SimulatedThread>> waits) {
-    Set<SimulatedThread> way = new HashSet<>();
+    Set<SimulatedThread> visited = new HashSet<>();
     SimulatedThread next = thread;
-    while (next != null && way.add(next)) {
-      if (next.isAboutToGoOn()) {
+    while (next != null && visited.add(next)) {
+      if (next.canMakeProgress()) {
         return false;
       }
       Wait<SimulatedThread> wait = waits.get(next);
@@ -180,20 +178,21 @@ final class FindingCollector {
     return true;
   }
 
-  private static Event.Warned inDemand(
+  private static Event.Warned describeBlocker(
       SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
     return waiting.stream()
         .filter(wait -> wait.what() == What.RECEIVER)
         .findFirst()
-        .map(wait -> receiverInDemand(holder, wait.waiting()))
-        .orElseGet(() -> lockInDemand(holder, waiting));
+        .map(wait -> describeBlockedReceiver(holder, wait.waiting()))
+        .orElseGet(() -> describeBlockedHolder(holder, waiting));
   }
 
   /**
-   * The service waits in a call of its Raft, such as {@code snapshot()}, while the Raft waits for
-   * the service. Nobody knows who should wake the service, so this may be no deadlock.
+   * The service is blocked in a call to its Raft, such as {@code snapshot()}, while the Raft waits
+   * for the service. We cannot tell who should wake the service, so this may not be a deadlock.
    */
-  private static Event.Warned receiverInDemand(SimulatedThread receiver, SimulatedThread sender) {
+  private static Event.Warned describeBlockedReceiver(
+      SimulatedThread receiver, SimulatedThread sender) {
     String call = UserCode.callOfRaft(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
@@ -203,7 +202,7 @@ final class FindingCollector {
         " to receive a message, but the receiver is blocked%s%s".formatted(call, receiver.at()));
   }
 
-  private static Event.Warned lockInDemand(
+  private static Event.Warned describeBlockedHolder(
       SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
     return finding(
         Event.Warning.LOCK_IN_DEMAND,

@@ -5,29 +5,25 @@ import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.hooks.RaceDetector;
 import org.jspecify.annotations.Nullable;
 
-/** The calls of the kit's methods by one thread: what they cost, and what the thread waits for. */
+/** Tracks one thread's {@link KitMethod} calls: their virtual cost, and what the thread awaits. */
 final class KitCalls {
 
   private final SimulatedThread thread;
   private final Scheduler scheduler;
 
-  /** The RPC whose reply it has awaited last. */
-  private @Nullable Object called;
+  private @Nullable Object lastAwaitedRpc;
 
-  private @Nullable Object served;
+  private @Nullable Object servedRpc;
 
-  /** The channel to which it sent last. */
-  private @Nullable Object sentTo;
+  private @Nullable Object lastSendChannel;
 
-  private @Nullable Object receivedFrom;
+  private @Nullable Object lastReceiveChannel;
 
-  /**
-   * Whether it waits for a message, which takes as long as it does whatever its host's clock says.
-   */
+  /** Whether the thread is waiting for a message, whose latency ignores the host's clock. */
   private boolean isInNetwork;
 
-  /** When its last call to another host ended; zero: it has made none. */
-  private long callEndedNanos;
+  /** Zero if the thread has made no RPC. */
+  private long lastRpcEndNanos;
 
   KitCalls(SimulatedThread thread, Scheduler scheduler) {
     this.thread = thread;
@@ -35,68 +31,68 @@ final class KitCalls {
   }
 
   /**
-   * The thread, which is the running one, enters a method.
+   * Called when the thread enters a kit method.
    *
-   * @param argument the first one if that is a byte array, else the called object
+   * @param argument the first argument if it is a byte array, otherwise the receiver
    */
-  void enters(KitMethod method, Object argument) {
+  void onEnter(KitMethod method, Object argument) {
     switch (method) {
-      case CALL -> scheduler.findings.rpcBegins(thread);
+      case CALL -> scheduler.findings.onRpc(thread);
       case AWAIT_REPLY -> {
-        called = argument;
+        lastAwaitedRpc = argument;
         isInNetwork = true;
       }
       case STOP_WAITING -> {
-        callEndedNanos = scheduler.timers.nowNanos();
+        lastRpcEndNanos = scheduler.timers.nowNanos();
         isInNetwork = false;
       }
       case SERVE -> {
-        served = argument;
-        beginToServe();
-        sendMessage();
+        servedRpc = argument;
+        beginServing();
+        waitForLatency();
       }
-      case SERVE_DUPLICATE -> beginToServe();
-      case HANDLE -> scheduler.log.data((byte[]) argument);
+      case SERVE_DUPLICATE -> beginServing();
+      case HANDLE -> scheduler.log.logData((byte[]) argument);
       case DELIVER -> {
-        scheduler.log.data((byte[]) argument);
-        sendMessage();
+        scheduler.log.logData((byte[]) argument);
+        waitForLatency();
       }
       case SEND -> {
-        sentTo = argument;
-        scheduler.findings.sendBegins(thread);
+        lastSendChannel = argument;
+        scheduler.findings.onChannelSend(thread);
       }
-      case RECEIVE -> receivedFrom = argument;
-      case SAVE, APPEND -> write((byte[]) argument);
+      case RECEIVE -> lastReceiveChannel = argument;
+      case SAVE, APPEND -> waitForDisk((byte[]) argument);
       case ENCODE, ENCODE_MESSAGE, ENCODE_JSON -> {}
     }
   }
 
-  private void beginToServe() {
+  private void beginServing() {
     if (thread.host != null) {
-      RaceDetector.serves(thread.host.published());
+      RaceDetector.onHandlerStart(thread.host.constructionSync());
     }
   }
 
-  private void sendMessage() {
+  private void waitForLatency() {
     long typical = scheduler.messageNanos;
-    long least = typical / OperationCosts.MESSAGE_SPREAD;
+    long min = typical / OperationCosts.MESSAGE_SPREAD;
     isInNetwork = true;
     thread.pause(
-        scheduler.choices.between(thread, ChoiceKind.MESSAGE_TIME, least, 2 * typical - least));
+        scheduler.choices.chooseDuration(thread, ChoiceKind.MESSAGE_TIME, min, 2 * typical - min));
     isInNetwork = false;
   }
 
-  private void write(byte[] bytes) {
-    scheduler.log.data(bytes);
+  private void waitForDisk(byte[] bytes) {
+    scheduler.log.logData(bytes);
     scheduler.timers.advance(
-        scheduler.choices.between(
+        scheduler.choices.chooseDuration(
             thread,
             ChoiceKind.DISK_TIME,
-            OperationCosts.LEAST_PERSIST_NANOS,
+            OperationCosts.MIN_PERSIST_NANOS,
             OperationCosts.MAX_PERSIST_NANOS));
-    long beyondSmall = Math.max(0, bytes.length - OperationCosts.SMALL_WRITE_BYTES);
+    long extraBytes = Math.max(0, bytes.length - OperationCosts.SMALL_WRITE_BYTES);
     long extra = thread.host == null ? 0 : thread.host.extraWriteNanos();
-    extra += OperationCosts.PERSIST_NANOS_PER_BYTE * beyondSmall;
+    extra += OperationCosts.PERSIST_NANOS_PER_BYTE * extraBytes;
     if (extra > 0) {
       thread.pause(extra);
     }
@@ -106,34 +102,36 @@ final class KitCalls {
     return isInNetwork;
   }
 
-  long callEndedNanos() {
-    return callEndedNanos;
+  long lastRpcEndNanos() {
+    return lastRpcEndNanos;
   }
 
-  /** The RPC that it serves; null: none. */
-  @Nullable Object served() {
-    return served;
+  /** The RPC that the thread is serving, if any. */
+  @Nullable Object servedRpc() {
+    return servedRpc;
   }
 
-  /** The RPC that it serves, or else the one whose reply it has awaited last; empty: none. */
-  String message() {
-    return Objects.toString(served == null ? called : served, "");
+  /** Describes the RPC being served, or else the last one awaited; empty if there is neither. */
+  String currentRpc() {
+    return Objects.toString(servedRpc == null ? lastAwaitedRpc : servedRpc, "");
   }
 
-  /** The RPC for whose reply it waits now; null: none. */
-  @Nullable Object awaited() {
-    return isInNetwork ? called : null;
+  /** The RPC whose reply the thread is waiting for, if any. */
+  @Nullable Object awaitedRpc() {
+    return isInNetwork ? lastAwaitedRpc : null;
   }
 
-  /** The channel to which it is sending now; null: none. */
-  @Nullable Object sendingTo() {
-    return sentTo != null && KitMethod.SEND.isIn(thread.stackTrace()) ? sentTo : null;
+  /** The channel on which the thread is sending right now, if any. */
+  @Nullable Object sendingChannel() {
+    return lastSendChannel != null && KitMethod.SEND.isIn(thread.stackTrace())
+        ? lastSendChannel
+        : null;
   }
 
-  /** The channel from which it has received, if it does something else now; null: none. */
-  @Nullable Object neglectedChannel() {
-    return receivedFrom != null && !KitMethod.RECEIVE.isIn(thread.stackTrace())
-        ? receivedFrom
+  /** The channel that the thread last received from, unless it is receiving right now. */
+  @Nullable Object unattendedChannel() {
+    return lastReceiveChannel != null && !KitMethod.RECEIVE.isIn(thread.stackTrace())
+        ? lastReceiveChannel
         : null;
   }
 }

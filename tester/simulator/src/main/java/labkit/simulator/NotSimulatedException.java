@@ -2,9 +2,7 @@ package labkit.simulator;
 
 import labkit.UserCode;
 
-/**
- * Thrown when the code under test does what cannot be simulated; the message says what and where.
- */
+/** Thrown when the code under test calls something that cannot be simulated. */
 public final class NotSimulatedException extends UnsupportedOperationException {
 
   private static final long serialVersionUID = 1;

@@ -1,97 +1,95 @@
 package labkit.simulator;
 
 /**
- * Recognizes whether a thread polls in a loop instead of waiting. Virtual time must pass while it
- * does, or its condition might never come true.
+ * Detects a thread that polls in a loop instead of blocking. Virtual time must advance while it
+ * polls, or its condition might never become true.
  *
- * <p>Only what the thread does itself counts, not time in which it could not run (its host paused,
- * its disk was slow, others worked). A loop that looks at nothing that another thread could change
- * is a computation, however long, and takes the time of its iterations.
+ * <p>Only the thread's own running time counts, not pauses, slow writes or other threads' work. A
+ * loop that reads no shared state counts as computation, however long, and is charged per
+ * iteration.
  */
 final class PollingDetector {
 
-  /** Time step while every runnable thread is only polling. */
+  /** The time step while every runnable thread is polling. */
   static final long STEP_NANOS = 50_000;
 
-  /** The same if all of them are in busy loops: with small steps a run would take minutes. */
+  /** The step while they are all in busy loops, where small steps would make a run take minutes. */
   static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
-  /** Iterations after which a thread yields; its loop may just be a long one. */
-  private static final int ROUNDS_UNTIL_YIELD = 1000;
+  /** Any loop yields this often, even one that is merely long. */
+  private static final int ITERATIONS_PER_YIELD = 1000;
 
-  /** Iterations of polling after which a thread is most likely waiting for another one. */
-  private static final int ROUNDS_UNTIL_POLLING = 10_000;
+  /** After this many polling iterations, a thread is probably waiting for another one. */
+  private static final int POLLING_THRESHOLD = 10_000;
 
-  private static final int ROUNDS_OF_POLLING = 100;
+  private static final int ITERATIONS_PER_POLLING_YIELD = 100;
 
-  /** A thread that polls looks at shared state at least once in so many iterations. */
-  private static final int ROUNDS_PER_LOOK = 20;
+  /** A loop counts as polling if it reads shared state at least this often. */
+  private static final int MAX_ITERATIONS_PER_READ = 20;
 
-  /** A thread that has polled for so long must be in a busy loop. */
-  private static final long ASKING_NANOS = 100_000_000;
+  /** Polling for longer than this is a busy loop. */
+  private static final long MAX_POLLING_NANOS = 100_000_000;
 
-  /** So must one that has only computed for so long: it waits for a field that is not volatile. */
-  private static final long COMPUTING_NANOS = 500_000_000;
+  /** So is computing for longer than this: the thread must be spinning on a non-volatile field. */
+  private static final long MAX_COMPUTING_NANOS = 500_000_000;
 
-  private int rounds;
-  private int looks;
-  private boolean isLoop;
-  private int askingRounds;
-  private long askingNanos;
+  private int iterations;
+  private int sharedReads;
+  private boolean isYieldForced;
+  private int pollingIterations;
+  private long pollingNanos;
   private long computingNanos;
-  private long gaveWayAtNanos;
+  private long lastYieldNanos;
   private boolean isPolling;
 
-  /** The thread has waited for something. */
-  void hasWaited(long nowNanos) {
-    rounds = 0;
-    looks = 0;
-    askingRounds = 0;
-    askingNanos = 0;
+  /** The thread has blocked or slept, so it is not spinning. */
+  void onWait(long nowNanos) {
+    iterations = 0;
+    sharedReads = 0;
+    pollingIterations = 0;
+    pollingNanos = 0;
     computingNanos = 0;
-    gaveWayAtNanos = nowNanos;
+    lastYieldNanos = nowNanos;
     isPolling = false;
   }
 
-  /** It looks at what another thread may have changed, or at the clock. */
-  void readsSharedState() {
-    looks++;
+  /** The thread reads the clock, or state that another thread may have changed. */
+  void onSharedRead() {
+    sharedReads++;
   }
 
-  /** It has completed an iteration of a loop; returns whether it must yield. */
-  boolean hasLooped() {
-    rounds++;
-    if (rounds % (isPolling ? ROUNDS_OF_POLLING : ROUNDS_UNTIL_YIELD) != 0) {
+  /** Counts a loop iteration, and returns whether the thread must yield. */
+  boolean countIteration() {
+    iterations++;
+    if (iterations % (isPolling ? ITERATIONS_PER_POLLING_YIELD : ITERATIONS_PER_YIELD) != 0) {
       return false;
     }
-    isLoop = true;
+    isYieldForced = true;
     return true;
   }
 
-  /** It yields without having waited: after many iterations of a loop, or of its own accord. */
-  void hasYielded(long nowNanos) {
-    boolean asks = !isLoop || (long) looks * ROUNDS_PER_LOOK >= rounds;
-    if (asks) {
-      askingNanos += Math.min(STEP_NANOS, nowNanos - gaveWayAtNanos);
-      askingRounds += isLoop ? rounds : ROUNDS_UNTIL_POLLING;
-      isPolling = askingRounds >= ROUNDS_UNTIL_POLLING || isInBusyLoop();
+  /** The thread yields without blocking, either voluntarily or after many iterations. */
+  void onYield(long nowNanos) {
+    boolean polled = !isYieldForced || (long) sharedReads * MAX_ITERATIONS_PER_READ >= iterations;
+    if (polled) {
+      pollingNanos += Math.min(STEP_NANOS, nowNanos - lastYieldNanos);
+      pollingIterations += isYieldForced ? iterations : POLLING_THRESHOLD;
+      isPolling = pollingIterations >= POLLING_THRESHOLD || isInBusyLoop();
     } else {
-      computingNanos += (long) rounds * OperationCosts.BACK_EDGE_NANOS;
+      computingNanos += (long) iterations * OperationCosts.BACK_EDGE_NANOS;
       isPolling = isInBusyLoop();
     }
-    isLoop = false;
-    rounds = 0;
-    looks = 0;
-    gaveWayAtNanos = nowNanos;
+    isYieldForced = false;
+    iterations = 0;
+    sharedReads = 0;
+    lastYieldNanos = nowNanos;
   }
 
-  /** Whether it only polls. */
   boolean isPolling() {
     return isPolling;
   }
 
-  /** Whether it has looped for so long without waiting that it must be in a busy loop. */
   boolean isInBusyLoop() {
-    return askingNanos > ASKING_NANOS || computingNanos > COMPUTING_NANOS;
+    return pollingNanos > MAX_POLLING_NANOS || computingNanos > MAX_COMPUTING_NANOS;
   }
 }

@@ -19,37 +19,36 @@ import labkit.simulator.hooks.DataRace.Stack;
 import labkit.simulator.hooks.ObjectNames;
 
 /**
- * A data race, as a student reads it.
+ * A data race, explained for a student.
  *
- * @param variable its name, without what differs from object to object
- * @param summary in a line: the variable and the two places, the same for each seed
- * @param place of the access that is to blame
- * @param lines the whole report
- * @param warning the same as an event, which tells what each of the two threads did
+ * @param variable the variable's name, without details that differ between objects
+ * @param summary one line with the variable and both source locations, the same for every seed
+ * @param place the source location of the access that is most likely at fault
+ * @param lines the full report
+ * @param warning the report as an event, with a detail for each thread
  */
 public record RaceReport(
     String variable, String summary, String place, List<String> lines, Event.Warned warning) {
 
-  /** What is wrong with two accesses, and how to correct it. */
-  private record Diagnosis(String complaint, String cure) {}
+  private record Diagnosis(String problem, String fix) {}
 
   public RaceReport {
     lines = List.copyOf(lines);
   }
 
-  /** The report of a race. */
   public static RaceReport of(DataRace race) {
-    boolean isFirstToBlame = race.first().locks().isEmpty() && !race.second().locks().isEmpty();
-    Side culprit = isFirstToBlame ? race.first() : race.second();
-    Side other = isFirstToBlame ? race.second() : race.first();
+    boolean isFirstCulprit = race.first().locks().isEmpty() && !race.second().locks().isEmpty();
+    Side culprit = isFirstCulprit ? race.first() : race.second();
+    Side other = isFirstCulprit ? race.second() : race.first();
     Diagnosis diagnosis = diagnose(race, culprit, other);
-    String server = actor(culprit).server().equals(actor(other).server()) ? ofServer(culprit) : "";
-    String title = "data race: " + fullName(race) + server + " " + diagnosis.complaint;
+    String server =
+        actor(culprit).server().equals(actor(other).server()) ? serverSuffix(culprit) : "";
+    String title = "data race: " + fullName(race) + server + " " + diagnosis.problem;
 
     List<String> lines = new ArrayList<>(List.of(title));
-    int width = Math.max(where(culprit).length(), where(other).length());
-    lines.addAll(lines(culprit, width));
-    lines.addAll(lines(other, width));
+    int width = Math.max(location(culprit).length(), location(other).length());
+    lines.addAll(accessLines(culprit, width));
+    lines.addAll(accessLines(other, width));
     boolean isCollection = !race.owner().isEmpty() && race.index() < 0;
     String harm =
         isCollection
@@ -57,8 +56,8 @@ public record RaceReport(
             : "keep seeing a stale value indefinitely";
     lines.add(
         "  Neither access happens-before the other. In real time, a thread may " + harm + ".");
-    lines.add("  " + diagnosis.cure);
-    race.first().stack().ifPresent(first -> lines.add(times(race, first.nanos())));
+    lines.add("  " + diagnosis.fix);
+    race.first().stack().ifPresent(first -> lines.add(timingLine(race, first.nanos())));
 
     String variable = race.variable().isEmpty() ? "an " + race.owner() : race.variable();
     DataRace.Pair pair = race.pair();
@@ -73,14 +72,14 @@ public record RaceReport(
         new Event.Warned(Event.Warning.DATA_RACE, ThreadSentence.of(title), details));
   }
 
-  /** {@code Log.entries (an ArrayList)}. */
+  /** For example, {@code Log.entries (an ArrayList)}. */
   private static String fullName(DataRace race) {
     if (race.owner().isEmpty()) {
       return race.variable();
     }
     String type = ObjectNames.withArticle(race.owner());
-    String whole = race.variable().isEmpty() ? type : race.variable() + " (" + type + ")";
-    return race.index() < 0 ? whole : "element " + race.index() + " of " + whole;
+    String container = race.variable().isEmpty() ? type : race.variable() + " (" + type + ")";
+    return race.index() < 0 ? container : "element " + race.index() + " of " + container;
   }
 
   private static Diagnosis diagnose(DataRace race, Side culprit, Side other) {
@@ -99,26 +98,27 @@ public record RaceReport(
     if (!other.locks().isEmpty()) {
       String lock = other.locks().getLast();
       return new Diagnosis(
-          "is " + (reads(culprit) ? "read" : "written") + " without the lock that guards it",
+          "is " + (isRead(culprit) ? "read" : "written") + " without the lock that guards it",
           "Hold %s at %s as well.".formatted(lock, placeToLock(culprit, lock)));
     }
-    String or =
+    String alternative =
         race.owner().isEmpty()
             ? ", or make the field volatile if no invariant ties it to other fields"
             : "";
     return new Diagnosis(
         "is accessed by two threads without a lock",
-        "Hold the same lock in both places" + or + ".");
+        "Hold the same lock in both places" + alternative + ".");
   }
 
-  /** Where to take a lock: at the access if the lock belongs to its class, else at the caller. */
+  /** Where to take the lock: at the access if that class owns the lock, otherwise in the caller. */
   private static String placeToLock(Side side, String lock) {
     String place = site(side).place();
-    boolean isOwn = List.of(lock.split("[ .]")).contains(place.substring(0, place.indexOf('.')));
-    return caller(side).filter(_ -> !isOwn).map(RaceReport::place).orElse(place);
+    boolean isInOwningClass =
+        List.of(lock.split("[ .]")).contains(place.substring(0, place.indexOf('.')));
+    return caller(side).filter(_ -> !isInOwningClass).map(RaceReport::place).orElse(place);
   }
 
-  private static String times(DataRace race, long firstNanos) {
+  private static String timingLine(DataRace race, long firstNanos) {
     long secondNanos = race.second().stack().map(Stack::nanos).orElse(0L);
     return String.format(
         Locale.ROOT,
@@ -128,33 +128,33 @@ public record RaceReport(
         firstNanos / 1e9);
   }
 
-  // ---- one of the two accesses
+  // ---- Describing one access
 
-  private static List<String> lines(Side side, int width) {
+  private static List<String> accessLines(Side side, int width) {
     String line =
         ("  %-" + width + "s  %-6s  %s, thread %d%s; %s")
             .formatted(
-                where(side),
+                location(side),
                 verb(side),
                 actor(side).name(),
                 actor(side).number(),
-                ofServer(side),
+                serverSuffix(side),
                 locks(side));
     return caller(side)
-        .map(frame -> "    called from " + place(frame) + " " + method(frame.getMethodName()))
+        .map(frame -> "    called from " + place(frame) + " " + methodLabel(frame.getMethodName()))
         .map(calledFrom -> List.of(line, calledFrom))
         .orElse(List.of(line));
   }
 
-  /** The access as a detail of a warning. */
   private static ThreadSentence sentence(Side side) {
     Actor actor = actor(side);
     return ThreadSentence.of(
         "data race: ",
         new ServerThread(
-            actor.server().orElse(Caller.TESTER), actor.name(), actor.name() + ofServer(side)),
+            actor.server().orElse(Caller.TESTER), actor.name(), actor.name() + serverSuffix(side)),
         " %s at %s (%s); %s"
-            .formatted(verb(side), site(side).place(), method(site(side).method()), locks(side)));
+            .formatted(
+                verb(side), site(side).place(), methodLabel(site(side).method()), locks(side)));
   }
 
   private static Actor actor(Side side) {
@@ -165,20 +165,20 @@ public record RaceReport(
     return side.access().site();
   }
 
-  private static boolean reads(Side side) {
+  private static boolean isRead(Side side) {
     return side.access().kind() == Access.Kind.READ;
   }
 
   private static String verb(Side side) {
-    return reads(side) ? "reads" : "writes";
+    return isRead(side) ? "reads" : "writes";
   }
 
-  private static String where(Side side) {
-    return site(side).place() + "  " + method(site(side).method());
+  private static String location(Side side) {
+    return site(side).place() + "  " + methodLabel(site(side).method());
   }
 
-  /** Empty for a thread of the test. */
-  private static String ofServer(Side side) {
+  /** Empty for a test thread. */
+  private static String serverSuffix(Side side) {
     OptionalInt server = actor(side).server();
     return server.isPresent() ? " of S" + server.getAsInt() : "";
   }
@@ -187,8 +187,8 @@ public record RaceReport(
     return side.locks().isEmpty() ? "no lock" : "holds " + String.join(" and ", side.locks());
   }
 
-  /** The name for a report: class files have artificial ones for lambdas and constructors. */
-  private static String method(String name) {
+  /** Translates the synthetic names of lambdas, constructors and static initializers. */
+  private static String methodLabel(String name) {
     if (name.startsWith("lambda$")) {
       return "lambda in " + name.substring("lambda$".length(), name.lastIndexOf('$'));
     }
@@ -199,7 +199,10 @@ public record RaceReport(
     };
   }
 
-  /** The innermost frame of another class of the user's: the one that called the helper. */
+  /**
+   * The innermost frame in a different user class, which is the caller if the access is in a
+   * helper.
+   */
   private static Optional<StackTraceElement> caller(Side side) {
     String type = outermost(site(side).type().replace('/', '.'));
     return side.stack().map(Stack::frames).orElse(List.of()).stream()

@@ -9,34 +9,33 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The log of a run: which thread went on when, and what was sent and saved. Two runs of the same
- * seed must have equal logs.
+ * Logs every context switch and all data sent or persisted. Two runs of the same seed must produce
+ * equal logs.
  */
 final class RunLog {
 
   private static final long PRIME = 0x100000001B3L;
 
-  /** The number of a thread that goes on, or the inverted hash of bytes, which is negative. */
-  private record Event(long nanos, long what) {}
+  /** The value is a resumed thread's number, or the inverted (negative) checksum of some data. */
+  private record Event(long nanos, long value) {}
 
-  /** All events, if they are kept; the hash covers them in any case. */
-  private final @Nullable List<Event> kept;
+  /** Null if only the hash is kept. */
+  private final @Nullable List<Event> events;
 
-  /** The log of an earlier run, if this one is compared with it. */
+  /** The log of an earlier run to compare against, if any. */
   private final @Nullable RunLog expected;
 
-  /** The names of threads, by number. */
-  private final Map<Long, String> names = new HashMap<>();
+  private final Map<Long, String> threadNames = new HashMap<>();
 
   private @Nullable String difference;
   private long hash = 0xCBF29CE484222325L;
-  private int events;
+  private int eventCount;
   private long switches;
   private long nowNanos;
   private Object running = "";
 
-  private RunLog(@Nullable List<Event> kept, @Nullable RunLog expected) {
-    this.kept = kept;
+  private RunLog(@Nullable List<Event> events, @Nullable RunLog expected) {
+    this.events = events;
     this.expected = expected;
   }
 
@@ -45,74 +44,75 @@ final class RunLog {
     return new RunLog(null, null);
   }
 
-  /** Keeps all events, so that another run can be compared with this one. */
-  static RunLog keeping() {
+  /** Keeps every event, so that a later run can be compared with this one. */
+  static RunLog recording() {
     return new RunLog(new ArrayList<>(), null);
   }
 
-  /** Looks for the first difference from a log that was kept. */
+  /** Finds the first difference from a {@link #recording} log. */
   static RunLog comparing(RunLog expected) {
     return new RunLog(null, expected);
   }
 
-  /** The thread with this number goes on at this time. */
-  void resumed(int number, Object thread, long nanos) {
+  void logResume(int number, Object thread, long nanos) {
     switches++;
     nowNanos = nanos;
     running = thread;
-    if (kept != null && !names.containsKey((long) number)) {
-      names.put((long) number, thread.toString());
+    if (events != null && !threadNames.containsKey((long) number)) {
+      threadNames.put((long) number, thread.toString());
     }
     add(number);
   }
 
-  /** The running thread sends or saves bytes. */
-  void data(byte[] bytes) {
-    // CRC32C is fast even without C2, and a Raft may save its whole log each time.
+  /** Logs bytes that the running thread sends or persists. */
+  void logData(byte[] bytes) {
+    // CRC32C is fast even without C2, and a Raft may persist its whole log every time.
     CRC32C checksum = new CRC32C();
     checksum.update(bytes);
     add(~checksum.getValue());
   }
 
-  private void add(long what) {
-    hash = ((hash ^ nowNanos) * PRIME ^ what) * PRIME;
-    if (kept != null) {
-      kept.add(new Event(nowNanos, what));
+  private void add(long value) {
+    hash = ((hash ^ nowNanos) * PRIME ^ value) * PRIME;
+    if (events != null) {
+      events.add(new Event(nowNanos, value));
     }
     if (expected != null && difference == null) {
-      Event now = new Event(nowNanos, what);
-      if (!expected.event(events).equals(Optional.of(now))) {
-        difference = difference(expected, describe(now, running.toString()));
+      Event now = new Event(nowNanos, value);
+      if (!expected.event(eventCount).equals(Optional.of(now))) {
+        difference = describeDifference(expected, describe(now, running.toString()));
       }
     }
-    events++;
+    eventCount++;
   }
 
   private Optional<Event> event(int index) {
-    return kept == null || index >= kept.size() ? Optional.empty() : Optional.of(kept.get(index));
+    return events == null || index >= events.size()
+        ? Optional.empty()
+        : Optional.of(events.get(index));
   }
 
-  private String difference(RunLog earlier, String now) {
+  private String describeDifference(RunLog earlier, String now) {
     String before =
         earlier
-            .event(events)
-            .map(event -> describe(event, earlier.names.getOrDefault(event.what, "")))
+            .event(eventCount)
+            .map(event -> describe(event, earlier.threadNames.getOrDefault(event.value, "")))
             .orElse("the run had ended");
-    return "event %,d: in the first run, %s; in the second, %s".formatted(events, before, now);
+    return "event %,d: in the first run, %s; in the second, %s".formatted(eventCount, before, now);
   }
 
   private static String describe(Event event, String thread) {
     double seconds = (event.nanos - Timers.START_NANOS) / 1e9;
-    return event.what >= 0
+    return event.value >= 0
         ? "%s resumed at %.6f s".formatted(thread, seconds)
         : "different bytes were sent or persisted at %.6f s (hash %x)"
-            .formatted(seconds, (int) ~event.what);
+            .formatted(seconds, (int) ~event.value);
   }
 
   /** Describes the first event that differs from the expected log; empty if there is none. */
   Optional<String> difference() {
-    return difference == null && expected != null && expected.events > events
-        ? Optional.of(difference(expected, "the run had ended"))
+    return difference == null && expected != null && expected.eventCount > eventCount
+        ? Optional.of(describeDifference(expected, "the run had ended"))
         : Optional.ofNullable(difference);
   }
 

@@ -5,44 +5,43 @@ import java.util.List;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
- * The runnable threads, in the order in which they will run. A thread that becomes runnable goes to
- * the end of the queue or overtakes others; this is a choice of that thread alone.
+ * The runnable threads, in the order they will run. A thread that becomes runnable either joins the
+ * back of the queue or jumps ahead; that choice does not depend on other threads' choices.
  */
 final class RunQueue {
 
-  /** The thread does not lose its turn. */
   static final long NOT_PREEMPTED = -1;
 
-  /** Each turn of one waits for those of all others: with more, a run would take minutes. */
+  /** Each thread waits for all the others' time slices, so more would make a run take minutes. */
   private static final int MAX_THREADS = 3000;
 
-  private static final double TYPICAL_RANK = 0.5;
+  private static final double DEFAULT_RANK = 0.5;
 
   /** The largest ratio between the weights of two threads. */
   private static final double MAX_WEIGHT = 64;
 
-  /** How often a thread that loses its turn loses its priority, too, if there are priorities. */
-  private static final double DEMOTED_SHARE = 0.25;
+  /** How often the end of a time slice also demotes the thread, under thread priorities. */
+  private static final double DEMOTION_PROBABILITY = 0.25;
 
   /**
-   * What the queue keeps for each thread. A superclass, not a field: to find a place, the queue
-   * looks at thousands of threads, and a second object for each makes that much slower.
+   * Per-thread scheduling state; lower ranks run first. This is a superclass because an insertion
+   * may scan thousands of threads, and an extra indirection makes that much slower.
    */
-  abstract static class Queued extends Chooser {
+  abstract static class Entry extends Chooser {
 
     double rank;
-    boolean hasRank;
+    boolean isRankDrawn;
     boolean wasPreempted;
     double weight = 1;
-    long turnId;
+    long sliceId;
 
-    /** Until its turn ends. */
+    /** Preemption points left in the current time slice. */
     int stepsLeft;
 
-    /** Small at first, or short threads would never be preempted. */
-    double meanTurn = 1;
+    /** Starts small, or short-lived threads would never be preempted. */
+    double meanSliceSteps = 1;
 
-    Queued(long key) {
+    Entry(long key) {
       super(key);
     }
   }
@@ -52,11 +51,10 @@ final class RunQueue {
   private final Timers timers;
   private final List<SimulatedThread> threads = new ArrayList<>();
 
-  /** How many of them only poll. */
-  private int polling;
+  private int pollingCount;
 
-  /** Above all ranks that are drawn, so that such threads come last. */
-  private double lowestRank = 1;
+  /** Above every drawn rank, so that demoted threads come last. */
+  private double lastRank = 1;
 
   RunQueue(Choices choices, ScheduleParameters parameters, Timers timers) {
     this.choices = choices;
@@ -68,164 +66,161 @@ final class RunQueue {
     return threads.isEmpty();
   }
 
-  /** Whether every runnable thread only polls: see {@link PollingDetector}. */
-  boolean hasOnlyPolling() {
-    return polling == threads.size();
+  /** See {@link PollingDetector}. */
+  boolean areAllPolling() {
+    return pollingCount == threads.size();
   }
 
-  /** Whether every runnable thread is in a busy loop. */
-  boolean hasOnlyBusyLoops() {
+  boolean areAllInBusyLoops() {
     return threads.stream().allMatch(thread -> thread.polling.isInBusyLoop());
   }
 
-  /** Removes and returns the thread that runs next. */
-  SimulatedThread next() {
+  SimulatedThread removeNext() {
     SimulatedThread thread = threads.removeFirst();
     if (thread.polling.isPolling()) {
-      polling--;
+      pollingCount--;
     }
     return thread;
   }
 
-  /** A thread is about to enter the queue for the first time. */
-  void started(SimulatedThread thread) {
+  /** Draws a new thread's first time slice and its priority. */
+  void register(SimulatedThread thread) {
     if (threads.size() >= MAX_THREADS) {
       throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_THREADS));
     }
-    drawTurn(thread);
-    if (parameters.policy() == SchedulingPolicy.PRIORITIES) {
-      thread.rank = drawOnce(thread, TYPICAL_RANK);
+    drawTimeSlice(thread);
+    if (parameters.policy() == SchedulingPolicy.THREAD_PRIORITIES) {
+      thread.rank = drawPriority(thread, DEFAULT_RANK);
     } else if (parameters.policy() == SchedulingPolicy.WEIGHTS) {
-      thread.weight = StrictMath.pow(MAX_WEIGHT, drawOnce(thread, TYPICAL_RANK));
+      thread.weight = StrictMath.pow(MAX_WEIGHT, drawPriority(thread, DEFAULT_RANK));
     }
   }
 
-  private double drawOnce(SimulatedThread thread, double usual) {
-    long id = thread.next(ChoiceKind.PRIORITY);
-    double drawn = HashRandom.unit(choices.value(id));
-    return choices.may(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : usual;
+  private double drawPriority(SimulatedThread thread, double defaultValue) {
+    long id = thread.nextChoiceId(ChoiceKind.PRIORITY);
+    double drawn = HashRandom.unit(choices.randomFor(id));
+    return choices.tryAdverse(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : defaultValue;
   }
 
-  /** A thread has become runnable. */
   void add(SimulatedThread thread) {
     if (thread.polling.isPolling()) {
-      polling++;
+      pollingCount++;
     }
-    long id = thread.next(ChoiceKind.ORDER);
+    long id = thread.nextChoiceId(ChoiceKind.ORDER);
     switch (parameters.policy()) {
-      case EVEN -> addAt(thread, id, placeEvenly(thread, id));
-      case WEIGHTS -> addAt(thread, id, placeByWeight(thread, id));
-      case PRIORITIES -> threads.add(placeByRank(thread), thread);
-      case EVENTS -> addByRank(thread, id);
+      case UNIFORM -> addAt(thread, id, uniformPosition(thread, id));
+      case WEIGHTS -> addAt(thread, id, weightedPosition(thread, id));
+      case THREAD_PRIORITIES -> threads.add(rankPosition(thread), thread);
+      case EVENT_PRIORITIES -> addByRank(thread, id);
     }
   }
 
-  private void addAt(SimulatedThread thread, long id, int place) {
-    boolean overtakes = place < threads.size() && choices.may(thread, id, ChoiceKind.ORDER, place);
-    threads.add(overtakes ? place : threads.size(), thread);
+  private void addAt(SimulatedThread thread, long id, int position) {
+    boolean overtakes =
+        position < threads.size() && choices.tryAdverse(thread, id, ChoiceKind.ORDER, position);
+    threads.add(overtakes ? position : threads.size(), thread);
   }
 
-  private int placeEvenly(SimulatedThread thread, long id) {
-    int first = firstPlace(thread);
-    return first + HashRandom.below(choices.value(id), threads.size() + 1 - first);
+  private int uniformPosition(SimulatedThread thread, long id) {
+    int first = minPosition(thread);
+    return first + HashRandom.below(choices.randomFor(id), threads.size() + 1 - first);
   }
 
-  /** A thread that has lost its turn must not be the next one again, unless it is the only one. */
-  private int firstPlace(SimulatedThread thread) {
-    boolean hasLost = thread.wasPreempted && !threads.isEmpty();
+  /** A preempted thread must not run next, unless it is the only runnable thread. */
+  private int minPosition(SimulatedThread thread) {
+    boolean mustWait = thread.wasPreempted && !threads.isEmpty();
     thread.wasPreempted = false;
-    return hasLost ? 1 : 0;
+    return mustWait ? 1 : 0;
   }
 
-  /** Each place has the probability of the thread's share in the weight of those behind it. */
-  private int placeByWeight(SimulatedThread thread, long id) {
-    int first = firstPlace(thread);
-    double others = 0;
-    for (int place = first; place < threads.size(); place++) {
-      others += threads.get(place).weight;
+  /** Picks each position in proportion to the thread's share of the weight from there on. */
+  private int weightedPosition(SimulatedThread thread, long id) {
+    int first = minPosition(thread);
+    double remainingWeight = 0;
+    for (int position = first; position < threads.size(); position++) {
+      remainingWeight += threads.get(position).weight;
     }
-    double unit = HashRandom.unit(choices.value(id));
-    for (int place = first; place < threads.size(); place++) {
-      double share = thread.weight / (thread.weight + others);
+    double unit = HashRandom.unit(choices.randomFor(id));
+    for (int position = first; position < threads.size(); position++) {
+      double share = thread.weight / (thread.weight + remainingWeight);
       if (unit < share) {
-        return place;
+        return position;
       }
       unit = (unit - share) / (1 - share);
-      others -= threads.get(place).weight;
+      remainingWeight -= threads.get(position).weight;
     }
     return threads.size();
   }
 
   private void addByRank(SimulatedThread thread, long id) {
-    if (thread.hasRank) { // drawn when it lost its turn
-      thread.hasRank = false;
-      threads.add(placeByRank(thread), thread);
+    if (thread.isRankDrawn) { // drawn when it was preempted
+      thread.isRankDrawn = false;
+      threads.add(rankPosition(thread), thread);
       return;
     }
-    thread.rank = HashRandom.unit(choices.value(id));
-    int place = placeByRank(thread);
-    if (place < threads.size() && !choices.may(thread, id, ChoiceKind.ORDER, place)) {
+    thread.rank = HashRandom.unit(choices.randomFor(id));
+    int position = rankPosition(thread);
+    if (position < threads.size() && !choices.tryAdverse(thread, id, ChoiceKind.ORDER, position)) {
       thread.rank = threads.getLast().rank;
-      place = threads.size();
+      position = threads.size();
     }
-    threads.add(place, thread);
+    threads.add(position, thread);
   }
 
-  /** The place behind all threads of a lower or the same rank. */
-  private int placeByRank(SimulatedThread thread) {
-    int place = threads.size();
-    while (place > 0 && threads.get(place - 1).rank > thread.rank) {
-      place--;
+  /** The position after all threads of lower or equal rank. */
+  private int rankPosition(SimulatedThread thread) {
+    int position = threads.size();
+    while (position > 0 && threads.get(position - 1).rank > thread.rank) {
+      position--;
     }
-    return place;
+    return position;
   }
+
+  /** Sends a thread that yielded without blocking to the back, so that it cannot starve others. */
+  void demote(SimulatedThread thread) {
+    thread.rank = ++lastRank;
+    thread.isRankDrawn = true;
+  }
+
+  // ---- Preemption
 
   /**
-   * A thread has yielded without waiting: it goes behind all others, so that it cannot starve them.
-   */
-  void hasYielded(SimulatedThread thread) {
-    thread.rank = ++lowestRank;
-    thread.hasRank = true;
-  }
-
-  // ---- turns
-
-  /**
-   * The running thread is at a place where it may lose its turn.
+   * Decides whether to preempt the running thread at a preemption point.
    *
-   * @return for how many nanoseconds it is away; zero: until its place in the queue comes up;
-   *     {@link #NOT_PREEMPTED}: it does not lose it
+   * @return how long it stalls, zero if it just rejoins the queue, or {@link #NOT_PREEMPTED}
    */
   long preemptionNanos(SimulatedThread thread) {
     if (--thread.stepsLeft > 0) {
       return NOT_PREEMPTED;
     }
-    long id = thread.turnId;
-    long hash = choices.value(id);
-    double stallShare = thread.meanTurn / parameters.stepsPerStall();
-    drawTurn(thread);
-    if (HashRandom.unit(HashRandom.mix(hash, 1)) < stallShare) {
+    long id = thread.sliceId;
+    long hash = choices.randomFor(id);
+    double stallProbability = thread.meanSliceSteps / parameters.stepsPerStall();
+    drawTimeSlice(thread);
+    if (HashRandom.unit(HashRandom.mix(hash, 1)) < stallProbability) {
       long nanos = parameters.stallNanos(HashRandom.unit(HashRandom.mix(hash, 2)));
-      return choices.may(thread, id, ChoiceKind.ABSENCE, nanos) ? nanos : NOT_PREEMPTED;
+      return choices.tryAdverse(thread, id, ChoiceKind.ABSENCE, nanos) ? nanos : NOT_PREEMPTED;
     }
     return switch (parameters.policy()) {
-      case EVEN, WEIGHTS -> preemptForAny(thread, id);
-      case PRIORITIES -> preemptByPriority(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
-      case EVENTS -> preemptByEvent(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
+      case UNIFORM, WEIGHTS -> preemptIfOthersWait(thread, id);
+      case THREAD_PRIORITIES ->
+          preemptByPriority(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
+      case EVENT_PRIORITIES -> preemptByEvent(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
     };
   }
 
-  private void drawTurn(SimulatedThread thread) {
-    thread.turnId = thread.next(ChoiceKind.YIELD);
-    thread.meanTurn =
-        Math.min(parameters.stepsPerTurn(), thread.meanTurn * parameters.turnGrowth());
-    double steps = HashRandom.exponential(choices.value(thread.turnId)) * (thread.meanTurn - 0.5);
+  private void drawTimeSlice(SimulatedThread thread) {
+    thread.sliceId = thread.nextChoiceId(ChoiceKind.YIELD);
+    thread.meanSliceSteps =
+        Math.min(parameters.stepsPerTurn(), thread.meanSliceSteps * parameters.sliceGrowth());
+    double steps =
+        HashRandom.exponential(choices.randomFor(thread.sliceId)) * (thread.meanSliceSteps - 0.5);
     thread.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
   }
 
-  private long preemptForAny(SimulatedThread thread, long id) {
-    boolean othersWait = !threads.isEmpty() || timers.areDue();
-    if (!othersWait || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
+  private long preemptIfOthersWait(SimulatedThread thread, long id) {
+    boolean othersWait = !threads.isEmpty() || timers.hasDueTimer();
+    if (!othersWait || !choices.tryAdverse(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.wasPreempted = true;
@@ -233,29 +228,30 @@ final class RunQueue {
   }
 
   private long preemptByPriority(SimulatedThread thread, long id, double unit) {
-    boolean isDemoted = unit < DEMOTED_SHARE;
-    double rank = isDemoted ? lowestRank + 1 : thread.rank;
-    boolean loses = timers.areDue() || (!threads.isEmpty() && threads.getFirst().rank < rank);
-    boolean isAdverse = isDemoted || loses;
+    boolean isDemoted = unit < DEMOTION_PROBABILITY;
+    double rank = isDemoted ? lastRank + 1 : thread.rank;
+    boolean isPreempted =
+        timers.hasDueTimer() || (!threads.isEmpty() && threads.getFirst().rank < rank);
+    boolean isAdverse = isDemoted || isPreempted;
     if (!isAdverse
-        || !choices.may(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
+        || !choices.tryAdverse(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;
-    lowestRank = Math.max(lowestRank, rank);
-    return loses ? 0 : NOT_PREEMPTED;
+    lastRank = Math.max(lastRank, rank);
+    return isPreempted ? 0 : NOT_PREEMPTED;
   }
 
-  /** Its next event gets a random rank, as those of the others have: the lowest runs next. */
+  /** Gives the thread's next event a random rank. The event with the lowest rank runs next. */
   private long preemptByEvent(SimulatedThread thread, long id, double rank) {
-    boolean loses =
+    boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)
-            || (timers.areDue() && rank > TYPICAL_RANK);
-    if (!loses || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
+            || (timers.hasDueTimer() && rank > DEFAULT_RANK);
+    if (!isPreempted || !choices.tryAdverse(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;
-    thread.hasRank = true;
+    thread.isRankDrawn = true;
     return 0;
   }
 }

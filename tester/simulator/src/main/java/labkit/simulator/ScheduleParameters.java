@@ -3,20 +3,20 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * The conditions of one run, drawn by its seed. No single ones find all mistakes: some show only
- * with fast messages, some with slow ones, some when a thread stalls. A step of a thread ends where
- * others may run.
+ * The parameters that a seed draws for its whole run. No single setting finds every bug: some need
+ * fast messages, some slow ones, and some a stalled thread. A <em>step</em> is a thread's progress
+ * from one preemption point to the next.
  *
- * <p>Consecutive seeds are spread evenly over each condition, not at random, so that few seeds
- * cover much: condition n of seed s is the fractional part of s times an irrational number that
- * belongs to n (Weyl sequences, with the numbers of Roberts' R-sequence).
+ * <p>Consecutive seeds cover each parameter's range evenly rather than randomly, so that a few
+ * seeds go a long way. Parameter n of seed s is the fractional part of s times an irrational
+ * constant for n (a Weyl sequence, with the constants of Roberts' R-sequence).
  *
- * @param policy how the next thread is chosen among the runnable ones
- * @param messageNanos the typical latency of a message
- * @param stepsPerTurn the mean number of steps until a thread is preempted
- * @param stepsPerStall the mean number of steps until a thread stalls for a while
- * @param longestStallNanos the longest stall; shorter ones are likelier
- * @param faults a bit for each fault that the course's tests do not have, set if it happens
+ * @param policy how the next runnable thread is picked
+ * @param messageNanos the typical message latency
+ * @param stepsPerTurn the mean number of steps between preemptions
+ * @param stepsPerStall the mean number of steps between stalls
+ * @param longestStallNanos the cap on a stall; shorter stalls are more likely
+ * @param faults a bit set of the injected {@link Fault}s, by ordinal
  */
 public record ScheduleParameters(
     SchedulingPolicy policy,
@@ -26,24 +26,22 @@ public record ScheduleParameters(
     long longestStallNanos,
     int faults) {
 
-  /** How the next thread is chosen among the runnable ones. */
+  /** How the next runnable thread is picked. */
   public enum SchedulingPolicy {
-    /** All are equally likely. */
-    EVEN("random"),
+    UNIFORM("random"),
     /**
-     * The one whose next event has the highest priority, which is drawn for each event (partial
-     * order sampling, Yuan et al., CAV 2018).
+     * Each event gets a random priority, and the highest runs next (partial order sampling, Yuan et
+     * al., CAV 2018).
      */
-    EVENTS("POS"),
+    EVENT_PRIORITIES("POS"),
     /**
-     * The thread with the highest priority, which changes now and then (probabilistic concurrency
-     * testing, Burckhardt et al., ASPLOS 2010).
+     * The thread with the highest priority runs, and priorities change occasionally (probabilistic
+     * concurrency testing, Burckhardt et al., ASPLOS 2010).
      */
-    PRIORITIES("PCT"),
+    THREAD_PRIORITIES("PCT"),
     /**
-     * Some much more often than others. A uniform random walk (SURW, Zhao et al., ASPLOS 2025)
-     * weighs each thread by how much it still has to do; that is unknown before the run, so the
-     * weights are drawn.
+     * Threads are picked by weight. SURW (Zhao et al., ASPLOS 2025) weights each thread by its
+     * remaining work, which we do not know in advance, so the weights are random.
      */
     WEIGHTS("SURW");
 
@@ -54,130 +52,128 @@ public record ScheduleParameters(
     }
   }
 
-  /** How bad the conditions may become. */
+  /** How harsh the parameters may get. */
   public enum FaultProfile {
-    /** As bad as the course's tests are made for. */
+    /** What the course's tests were designed for. */
     COURSE(3_000_000),
-    /** As bad as a solution must tolerate. */
+    /** Anything that a correct solution must tolerate. */
     TORTURE(10_000_000);
 
-    private final double slowestMessageNanos;
+    private final double maxLatencyNanos;
 
-    FaultProfile(double slowestMessageNanos) {
-      this.slowestMessageNanos = slowestMessageNanos;
+    FaultProfile(double maxLatencyNanos) {
+      this.maxLatencyNanos = maxLatencyNanos;
     }
   }
 
-  private static final double FASTEST_MESSAGE_NANOS = 100_000;
+  private static final double MIN_LATENCY_NANOS = 100_000;
 
-  private static final double FEWEST_STEPS = 2;
-  private static final double MAX_STEPS = 200;
+  private static final double MIN_SLICE_STEPS = 2;
+  private static final double MAX_SLICE_STEPS = 200;
 
   /**
-   * The time that an operation of TestSpeed4B may take, with a small reserve, and what it consists
-   * of: messages in sequence, and steps of threads that may stall.
+   * Stalls must not fail TestSpeed4B. This is its time limit per operation, less a small margin,
+   * followed by the sequential messages and the steps that one operation takes.
    */
   private static final double OPERATION_NANOS = 28e6;
 
-  private static final double MESSAGES_OF_OPERATION = 4.5;
-  private static final double STEPS_OF_OPERATION = 400;
-  private static final double LEAST_STALLED_NANOS = 10_000;
+  private static final double MESSAGES_PER_OPERATION = 4.5;
+  private static final double STEPS_PER_OPERATION = 400;
+  private static final double MIN_STALL_BUDGET_NANOS = 10_000;
 
-  /** In some seeds threads stall for only a part of the time that an operation allows. */
-  private static final double LEAST_STALLED_SHARE = 0.5;
+  /** Some seeds spend only part of that time budget on stalls. */
+  private static final double MIN_STALL_BUDGET_SHARE = 0.5;
 
-  /** Stalls are measured in latencies: they matter only if messages arrive meanwhile. */
-  private static final double SHORTEST_STALL_MESSAGES = 0.3;
+  /** Stalls are measured in latencies, because they matter only if messages arrive meanwhile. */
+  private static final double MIN_STALL_LATENCIES = 0.3;
 
-  private static final double LEAST_LONGEST_STALL_MESSAGES = 10;
-  private static final double MAX_LONGEST_STALL_MESSAGES = 100;
+  private static final double MIN_STALL_CAP_LATENCIES = 10;
+  private static final double MAX_STALL_CAP_LATENCIES = 100;
 
-  /** A fifth of a heartbeat. */
-  private static final double MAX_LONGEST_STALL_NANOS = 20_000_000;
+  /** A fifth of a heartbeat interval. */
+  private static final double MAX_STALL_CAP_NANOS = 20_000_000;
 
-  /** One bit for each fault. */
   private static final int MAX_FAULTS = 16;
 
-  private static final long FAULTS = 7;
+  private static final long FAULTS_SALT = 7;
 
-  /** The conditions that are drawn. */
-  private enum Condition {
-    MESSAGES(0.885653),
-    TURNS(0.784382),
+  /** The independently sampled dimensions, with their irrational constants. */
+  private enum Dimension {
+    LATENCY(0.885653),
+    TIME_SLICE(0.784382),
     HAS_STALLS(0.694690),
-    STALLS(0.615254),
-    LENGTH(0.544902);
+    STALL_RATE(0.615254),
+    STALL_CAP(0.544902);
 
-    /** Its share of 2^64, odd. */
+    /** The constant scaled to 2^64, and made odd. */
     private final long step;
 
-    Condition(double step) {
+    Dimension(double step) {
       this.step = ((long) (step * 0x1.0p62)) * 4 + 1;
     }
 
-    double of(long seed) {
+    double sample(long seed) {
       return HashRandom.unit(seed * step);
     }
   }
 
   public static ScheduleParameters of(long seed, FaultProfile profile) {
-    double message =
-        HashRandom.logarithmic(
-            Condition.MESSAGES.of(seed), FASTEST_MESSAGE_NANOS, profile.slowestMessageNanos);
+    double latency =
+        HashRandom.logUniform(
+            Dimension.LATENCY.sample(seed), MIN_LATENCY_NANOS, profile.maxLatencyNanos);
     double longestStall =
-        message
-            * HashRandom.logarithmic(
-                Condition.LENGTH.of(seed),
-                LEAST_LONGEST_STALL_MESSAGES,
-                MAX_LONGEST_STALL_MESSAGES);
-    longestStall = Math.min(longestStall, MAX_LONGEST_STALL_NANOS);
-    boolean hasStalls = Condition.HAS_STALLS.of(seed) < 0.5;
+        latency
+            * HashRandom.logUniform(
+                Dimension.STALL_CAP.sample(seed), MIN_STALL_CAP_LATENCIES, MAX_STALL_CAP_LATENCIES);
+    longestStall = Math.min(longestStall, MAX_STALL_CAP_NANOS);
+    boolean hasStalls = Dimension.HAS_STALLS.sample(seed) < 0.5;
     double stepsPerStall =
         hasStalls
-            ? meanStall(message, longestStall) / stalledNanos(seed, message)
+            ? meanStall(latency, longestStall) / stallNanosPerStep(seed, latency)
             : Double.POSITIVE_INFINITY;
-    double stepsPerTurn = HashRandom.logarithmic(Condition.TURNS.of(seed), FEWEST_STEPS, MAX_STEPS);
+    double stepsPerTurn =
+        HashRandom.logUniform(Dimension.TIME_SLICE.sample(seed), MIN_SLICE_STEPS, MAX_SLICE_STEPS);
     SchedulingPolicy[] all = SchedulingPolicy.values();
     return new ScheduleParameters(
         all[Math.floorMod(seed, all.length)],
-        (long) message,
+        (long) latency,
         Math.min(stepsPerTurn, stepsPerStall),
         stepsPerStall,
         (long) longestStall,
         profile == FaultProfile.TORTURE
-            ? HashRandom.below(HashRandom.mix(seed, FAULTS), 1 << MAX_FAULTS)
+            ? HashRandom.below(HashRandom.mix(seed, FAULTS_SALT), 1 << MAX_FAULTS)
             : 0);
   }
 
-  private static double meanStall(double message, double longest) {
-    double shortest = message * SHORTEST_STALL_MESSAGES;
+  private static double meanStall(double latency, double longest) {
+    double shortest = latency * MIN_STALL_LATENCIES;
     return (longest - shortest) / StrictMath.log(longest / shortest);
   }
 
-  /** How long a thread stalls in a step, on average. */
-  private static double stalledNanos(long seed, double message) {
-    double most = (OPERATION_NANOS - MESSAGES_OF_OPERATION * message) / STEPS_OF_OPERATION;
-    return Math.max(most, LEAST_STALLED_NANOS)
-        * HashRandom.logarithmic(Condition.STALLS.of(seed), LEAST_STALLED_SHARE, 1);
+  /** The mean stall time per step. */
+  private static double stallNanosPerStep(long seed, double latency) {
+    double budget = (OPERATION_NANOS - MESSAGES_PER_OPERATION * latency) / STEPS_PER_OPERATION;
+    return Math.max(budget, MIN_STALL_BUDGET_NANOS)
+        * HashRandom.logUniform(Dimension.STALL_RATE.sample(seed), MIN_STALL_BUDGET_SHARE, 1);
   }
 
-  /** The factor by which the mean turn of a thread grows from turn to turn. */
-  double turnGrowth() {
-    return policy == SchedulingPolicy.EVENTS ? 1.1 : 1.5;
+  /** The factor by which a thread's mean time slice grows after each slice. */
+  double sliceGrowth() {
+    return policy == SchedulingPolicy.EVENT_PRIORITIES ? 1.1 : 1.5;
   }
 
-  /** Whether a fault happens that the course's tests do not have. */
-  public boolean brings(int fault) {
+  /** Whether the seed injects the {@link Fault} with this ordinal. */
+  public boolean injectsFault(int fault) {
     return (faults >> fault & 1) == 1;
   }
 
-  /** How long a thread stalls. */
+  /** Maps a uniform number in [0, 1) to the length of a stall. */
   long stallNanos(double unit) {
-    double shortest = messageNanos * SHORTEST_STALL_MESSAGES;
-    return (long) HashRandom.logarithmic(unit, shortest, (double) longestStallNanos);
+    double shortest = messageNanos * MIN_STALL_LATENCIES;
+    return (long) HashRandom.logUniform(unit, shortest, (double) longestStallNanos);
   }
 
-  /** Such as {@code latency 2.0 ms, no stalls, preemption every 74 steps, policy POS}. */
+  /** For example, {@code latency 2.0 ms, no stalls, preemption every 74 steps, policy POS}. */
   @Override
   public String toString() {
     String stalls =

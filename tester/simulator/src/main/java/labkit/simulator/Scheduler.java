@@ -6,19 +6,19 @@ import labkit.simulator.hooks.JdkInternals;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the threads of one simulation, one at a time, on the thread that calls {@link #run}. When
- * none can go on, virtual time jumps to the next timer.
+ * Runs a simulation's threads one at a time, on the thread that calls {@link #run}. When none is
+ * runnable, virtual time jumps to the next timer.
  */
 final class Scheduler {
 
   final ScheduleParameters parameters;
 
-  /** The typical latency of a message. */
+  /** The typical message latency. */
   long messageNanos;
 
   final Set<Fault> faults;
 
-  /** While this is above 0, no new pause, slow write or one-way cut begins. */
+  /** While this is positive, no new pause, slow write or one-way partition starts. */
   int faultSuspensions;
 
   final Choices choices;
@@ -27,20 +27,19 @@ final class Scheduler {
   final FindingCollector findings = new FindingCollector(this);
   final Timers timers = new Timers(this);
 
-  /** The runnable threads. */
   final RunQueue queue;
 
-  /** Makes the choices while no thread runs. */
-  private final Chooser nobody =
+  /** Makes choices while no thread is running. */
+  private final Chooser idleChooser =
       new Chooser(0) {
         @Override
-        public String nameForUsers() {
+        public String displayName() {
           return "simulation";
         }
       };
 
-  private final LibraryLocks libraryMonitors;
-  private long takenNanos;
+  private final JvmMonitors jvmMonitors;
+  private long elapsedNanos;
 
   // Read by the watchdog.
   private volatile @Nullable SimulatedThread running;
@@ -52,25 +51,21 @@ final class Scheduler {
     faults = Fault.of(options.faults(), parameters);
     choices = new Choices(seed, options.allowed(), options.recorder(), timers);
     queue = new RunQueue(choices, parameters, timers);
-    libraryMonitors = new LibraryLocks(threads, queue::add);
+    jvmMonitors = new JvmMonitors(threads, queue::add);
     JdkInternals.seedRandomness(new Random(seed));
     JdkInternals.resetNames();
-    JdkInternals.wakeBy(timers);
+    JdkInternals.setTimerService(timers);
   }
 
-  /**
-   * Runs all threads until the first one ends.
-   *
-   * @return false if it cannot end, because no thread can ever go on
-   */
+  /** Runs all threads until the given one ends. Returns false if they deadlock before then. */
   boolean run(Thread first) {
     while (first.getState() != Thread.State.TERMINATED) {
-      Simulation.HALT.awaitIfAsked();
+      Simulation.HALT.haltIfRequested();
       timers.runDue();
       if (!queue.isEmpty()) {
         resumeNext();
-      } else if (timers.jump()) {
-        findings.look();
+      } else if (timers.jumpToNextTimer()) {
+        findings.checkForDeadlock();
       } else {
         return false;
       }
@@ -79,64 +74,62 @@ final class Scheduler {
   }
 
   private void resumeNext() {
-    if (queue.hasOnlyPolling()) {
-      timers.pass(
-          queue.hasOnlyBusyLoops()
+    if (queue.areAllPolling()) {
+      timers.advanceUpToNextTimer(
+          queue.areAllInBusyLoops()
               ? PollingDetector.BUSY_LOOP_STEP_NANOS
               : PollingDetector.STEP_NANOS);
       timers.runDue();
-      findings.look();
+      findings.checkForDeadlock();
     }
-    SimulatedThread thread = queue.next();
-    if (thread.host != null && thread.host.holds(thread)) {
+    SimulatedThread thread = queue.removeNext();
+    if (thread.host != null && thread.host.deferIfSuspended(thread)) {
       return;
     }
     if (thread.polling.isInBusyLoop()) {
-      findings.busyLoop(thread);
+      findings.recordBusyLoop(thread);
     }
     timers.advance(OperationCosts.SWITCH_NANOS);
-    log.resumed(thread.number(), thread, timers.nowNanos());
+    log.logResume(thread.number(), thread, timers.nowNanos());
     running = thread;
-    libraryMonitors.run(thread);
+    jvmMonitors.run(thread);
     running = null;
   }
 
-  /** The thread that runs now. */
   SimulatedThread running() {
-    SimulatedThread now = running;
-    if (now == null) {
+    SimulatedThread thread = running;
+    if (thread == null) {
       throw new IllegalStateException("no simulated thread is running");
     }
-    return now;
+    return thread;
   }
 
   @Nullable SimulatedThread runningOrNull() {
     return running;
   }
 
-  /** The running thread, or a placeholder if none runs: makes the next choice. */
+  /** The running thread, or a placeholder if there is none. */
   Chooser chooser() {
-    SimulatedThread now = running;
-    return now == null ? nobody : now;
+    SimulatedThread thread = running;
+    return thread == null ? idleChooser : thread;
   }
 
-  /** The time on the clock of the running thread's host. A thread that reads it may be polling. */
+  /** Reads the clock of the running thread's host. This counts as polling. */
   long readClock() {
-    SimulatedThread now = running;
-    if (now == null) {
+    SimulatedThread thread = running;
+    if (thread == null) {
       return timers.nowNanos();
     }
-    now.polling.readsSharedState();
-    return now.host == null ? timers.nowNanos() : now.host.read(timers.nowNanos());
+    thread.polling.onSharedRead();
+    return thread.host == null ? timers.nowNanos() : thread.host.toHostTime(timers.nowNanos());
   }
 
-  /** The test is over: {@link #takenNanos} does not count what follows. */
+  /** Excludes everything after the end of the test from {@link #elapsedNanos}. */
   void stopClock() {
-    takenNanos = timers.sinceStartNanos();
+    elapsedNanos = timers.sinceStartNanos();
   }
 
-  /** The virtual time that the run took, until now or until the clock was stopped. */
-  long takenNanos() {
-    return takenNanos > 0 ? takenNanos : timers.sinceStartNanos();
+  long elapsedNanos() {
+    return elapsedNanos > 0 ? elapsedNanos : timers.sinceStartNanos();
   }
 }

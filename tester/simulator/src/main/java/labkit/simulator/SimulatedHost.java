@@ -12,23 +12,23 @@ import labkit.simulator.hooks.SyncObject;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A computer of the simulation: the threads on it stop together when it crashes, and read the same
- * clock. A thread starts on the host of its parent; {@link #adoptCurrentThread} moves it.
+ * A simulated machine. Its threads share a clock and stop together when it crashes. A thread starts
+ * on its parent's host, and {@link #adoptCurrentThread} moves it.
  *
- * <p>Threading: the running thread of the simulation.
+ * <p>Threading: used only by the running simulated thread.
  */
 public final class SimulatedHost extends Chooser {
 
-  // In percent. Real clocks deviate far less, but timeouts must tolerate even this.
-  private static final int SLOWEST_CLOCK = 80;
-  private static final int RIGHT_CLOCK = 100;
-  private static final int FASTEST_CLOCK = 120;
+  // Real clocks drift far less, but a solution's timeouts should tolerate even this.
+  private static final int MIN_CLOCK_PERCENT = 80;
+  private static final int EXACT_CLOCK_PERCENT = 100;
+  private static final int MAX_CLOCK_PERCENT = 120;
 
-  private static final int LONGEST_FROM_PAUSE_TO_PAUSE_MS = 4_000;
-  private static final int LONGEST_PAUSE_MS = 1_000;
+  private static final int MAX_PAUSE_INTERVAL_MS = 4_000;
+  private static final int MAX_PAUSE_MS = 1_000;
 
-  private static final int SLOW_WRITE_ONCE_IN = 10;
-  private static final int SLOWEST_WRITE_MS = 50;
+  private static final int WRITES_PER_SLOW_WRITE = 10;
+  private static final int MAX_SLOW_WRITE_MS = 50;
 
   private static final long NANOS_PER_MS = 1_000_000;
 
@@ -36,23 +36,23 @@ public final class SimulatedHost extends Chooser {
   private final OptionalInt server;
   private final Scheduler scheduler;
 
-  /** How fast its clock runs; 1 is exact. */
+  /** 1 for an exact clock. */
   private final double clockRate;
 
-  /** How far its clock is ahead because of {@link #hasten}. */
+  /** How far the clock has been advanced explicitly. */
   private long aheadNanos;
 
-  /** What callers know of its server's construction; see {@link RaceDetector#published}. */
-  private @Nullable SyncObject published;
+  /** Orders the server's construction before calls to it; see {@link RaceDetector#publish}. */
+  private @Nullable SyncObject constructionSync;
 
   private boolean crashed;
   private boolean paused;
 
-  /** How many calls of {@link #standStill} are in effect. */
-  private int stopped;
+  /** The number of {@link #stop} calls in effect. */
+  private int stopCount;
 
-  /** The threads that can run as soon as the host goes on. */
-  private final List<SimulatedThread> held = new ArrayList<>();
+  /** Runnable threads that are waiting for the host to resume. */
+  private final List<SimulatedThread> deferred = new ArrayList<>();
 
   SimulatedHost(String name, OptionalInt server, Scheduler scheduler) {
     super(scheduler.choices.hostKey(name));
@@ -61,7 +61,7 @@ public final class SimulatedHost extends Chooser {
     this.scheduler = scheduler;
     clockRate = scheduler.faults.contains(Fault.CLOCK_SKEW) ? drawClockRate() : 1;
     if (scheduler.faults.contains(Fault.PAUSE)) {
-      pauseLater();
+      schedulePause();
     }
   }
 
@@ -69,13 +69,13 @@ public final class SimulatedHost extends Chooser {
     int percent =
         choose(
             ChoiceKind.SKEW,
-            RIGHT_CLOCK,
-            random -> random.nextInt(SLOWEST_CLOCK, FASTEST_CLOCK + 1));
+            EXACT_CLOCK_PERCENT,
+            random -> random.nextInt(MIN_CLOCK_PERCENT, MAX_CLOCK_PERCENT + 1));
     return percent / 100.0;
   }
 
-  private int choose(ChoiceKind kind, int usual, ToIntFunction<Random> draw) {
-    return scheduler.choices.choose(this, kind, usual, draw);
+  private int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
+    return scheduler.choices.choose(this, kind, defaultValue, draw);
   }
 
   /** Moves the calling thread to this host. If the host has crashed, the call never returns. */
@@ -86,37 +86,37 @@ public final class SimulatedHost extends Chooser {
       SimulatedThread.yieldNow();
       throw new IllegalStateException("a thread is still running on a crashed host");
     }
-    RaceDetector.joins(published);
+    RaceDetector.acquirePublished(constructionSync);
   }
 
-  /** Its server has been constructed, which happens before all that threads do here later. */
+  /** Records that the server's construction happens-before all later work on this host. */
   public void publish() {
-    published = RaceDetector.published();
+    constructionSync = RaceDetector.publish();
   }
 
-  @Nullable SyncObject published() {
-    return published;
+  @Nullable SyncObject constructionSync() {
+    return constructionSync;
   }
 
-  /** Stops all its threads for good, wherever they are. */
+  /** Stops all of the host's threads permanently, wherever they are. */
   public void crash() {
     scheduler
         .threads
         .alive()
         .filter(thread -> thread.host == this)
-        .forEach(thread -> RaceDetector.ended(thread.raceState));
+        .forEach(thread -> RaceDetector.onThreadEnd(thread.raceState));
     crashed = true;
-    held.clear();
+    deferred.clear();
   }
 
-  /** The number of its server; empty if it has none. */
+  /** The number of the server that runs here, if any. */
   public OptionalInt server() {
     return server;
   }
 
-  /** Such as S1 for a server. */
+  /** For example, S1 for a server. */
   @Override
-  public String nameForUsers() {
+  public String displayName() {
     return server.isPresent() ? "S" + server.getAsInt() : name;
   }
 
@@ -129,22 +129,22 @@ public final class SimulatedHost extends Chooser {
     return crashed;
   }
 
-  /** Whether a runnable thread must wait: until the host goes on, or forever if it has crashed. */
-  boolean holds(SimulatedThread thread) {
-    boolean standsStill = paused || stopped > 0;
-    if (standsStill && !crashed) {
-      held.add(thread);
+  /** Holds back a runnable thread if the host is suspended or crashed. Returns whether it did. */
+  boolean deferIfSuspended(SimulatedThread thread) {
+    boolean isSuspended = paused || stopCount > 0;
+    if (isSuspended && !crashed) {
+      deferred.add(thread);
     }
-    return standsStill || crashed;
+    return isSuspended || crashed;
   }
 
   /**
-   * Stops all threads of the calling thread's host as soon as that thread waits for anything.
+   * Calls {@link #stop} on the calling thread's host, if it has one.
    *
-   * @return lets the host go on; to be called once
+   * @return an action that resumes the host; run it once
    */
   public static Runnable standStill() {
-    SimulatedHost host = Simulation.running().running().host;
+    SimulatedHost host = Simulation.scheduler().running().host;
     if (host == null) {
       return () -> {};
     }
@@ -152,23 +152,23 @@ public final class SimulatedHost extends Chooser {
     return host::resume;
   }
 
-  /** Stops all its threads as soon as they wait for anything, until {@link #resume} is called. */
+  /** Suspends each of the host's threads when it next yields or blocks, until {@link #resume}. */
   public void stop() {
-    stopped++;
+    stopCount++;
   }
 
-  /** Takes one {@link #stop} back. */
+  /** Undoes one {@link #stop}. */
   public void resume() {
-    stopped--;
-    release();
+    stopCount--;
+    releaseDeferred();
   }
 
   /**
-   * Runs code on no host, as the test's own threads do, and so are threads that it starts. If the
-   * calling thread's host crashes meanwhile, the thread stops after this code.
+   * Runs code on no host, like a test thread; threads that it starts have no host either. If the
+   * caller's host crashes meanwhile, the caller stops once the code has finished.
    */
   public static <T extends @Nullable Object> T outside(Supplier<T> code) {
-    SimulatedThread me = Simulation.running().running();
+    SimulatedThread me = Simulation.scheduler().running();
     SimulatedHost host = me.host;
     me.host = null;
     try {
@@ -181,30 +181,30 @@ public final class SimulatedHost extends Chooser {
     }
   }
 
-  // ---- the clock
+  // ---- Clock
 
   /**
-   * Time passes for this host alone: its clock goes ahead, and those of its threads that wait for
-   * some time go on so much earlier. Messages take as long as before.
+   * Advances only this host's clock, so that its sleeps and timeouts expire earlier. Message
+   * latencies are unaffected.
    */
-  public void hasten(Duration howMuch) {
-    long nanos = howMuch.toNanos();
+  public void hasten(Duration amount) {
+    long nanos = amount.toNanos();
     aheadNanos += nanos;
-    scheduler.timers.hasten(this, real(nanos));
+    scheduler.timers.expedite(this, toVirtualNanos(nanos));
   }
 
-  long read(long nanos) {
+  long toHostTime(long nanos) {
     return (clockRate == 1 ? nanos : (long) (nanos * clockRate)) + aheadNanos;
   }
 
-  /** How much virtual time passes while this host's clock advances by the given time. */
-  long real(long nanosOnClock) {
-    return clockRate == 1 ? nanosOnClock : (long) Math.min(nanosOnClock / clockRate, 1e18);
+  /** The virtual time in which this host's clock advances by the given amount. */
+  long toVirtualNanos(long hostNanos) {
+    return clockRate == 1 ? hostNanos : (long) Math.min(hostNanos / clockRate, 1e18);
   }
 
-  // ---- the disk
+  // ---- Disk
 
-  /** How long a write takes beyond the usual. */
+  /** The extra delay of a slow write; usually zero. */
   long extraWriteNanos() {
     return scheduler.faults.contains(Fault.SLOW_DISK) && scheduler.faultSuspensions == 0
         ? choose(ChoiceKind.SLOW_WRITE, 0, SimulatedHost::drawSlowWriteMs) * NANOS_PER_MS
@@ -212,46 +212,48 @@ public final class SimulatedHost extends Chooser {
   }
 
   private static int drawSlowWriteMs(Random random) {
-    return random.nextInt(SLOW_WRITE_ONCE_IN) == 0 ? random.nextInt(1, SLOWEST_WRITE_MS + 1) : 0;
+    return random.nextInt(WRITES_PER_SLOW_WRITE) == 0
+        ? random.nextInt(1, MAX_SLOW_WRITE_MS + 1)
+        : 0;
   }
 
-  // ---- pauses
+  // ---- Pauses
 
-  private void pauseLater() {
-    Random random = new Random(scheduler.choices.number(this));
-    long nanos = random.nextInt(1, LONGEST_FROM_PAUSE_TO_PAUSE_MS + 1) * NANOS_PER_MS;
-    scheduler.timers.after(nanos, this::pause);
+  private void schedulePause() {
+    Random random = new Random(scheduler.choices.nextRandom(this));
+    long nanos = random.nextInt(1, MAX_PAUSE_INTERVAL_MS + 1) * NANOS_PER_MS;
+    scheduler.timers.runAfter(nanos, this::pause);
   }
 
   private void pause() {
     if (scheduler.faultSuspensions > 0 && !crashed) {
-      pauseLater();
+      schedulePause();
       return;
     }
-    int ms = choose(ChoiceKind.PAUSE, 0, random -> random.nextInt(1, LONGEST_PAUSE_MS + 1));
+    int ms = choose(ChoiceKind.PAUSE, 0, random -> random.nextInt(1, MAX_PAUSE_MS + 1));
     if (crashed) {
       return;
     }
     if (ms > 0) {
       paused = true;
-      scheduler.timers.after(ms * NANOS_PER_MS, this::goOn);
+      scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {
-      pauseLater();
+      schedulePause();
     }
   }
 
-  private void goOn() {
+  private void endPause() {
     if (!crashed) {
       paused = false;
-      release();
-      pauseLater();
+      releaseDeferred();
+      schedulePause();
     }
   }
 
-  private void release() {
-    if (!crashed && !paused && stopped == 0) {
-      List<SimulatedThread> ready = List.copyOf(held);
-      held.clear();
+  private void releaseDeferred() {
+    if (!crashed && !paused && stopCount == 0) {
+      List<SimulatedThread> ready = List.copyOf(deferred);
+      deferred.clear();
       ready.forEach(scheduler.queue::add);
     }
   }

@@ -18,51 +18,50 @@ import labkit.simulator.hooks.ThreadState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A thread of a simulation. It is also the scheduler of its one virtual thread: when that thread
- * can go on, the JDK submits its continuation here.
+ * The simulator's state for one virtual thread. It is also that thread's JDK scheduler: whenever
+ * the thread becomes runnable, the JDK submits its continuation here.
  */
-final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, WaitGraph.Node {
+final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, WaitGraph.Node {
 
-  private static final int NOT_ASKED = -1;
+  private static final int NO_PAUSE = -1;
 
   private final Scheduler scheduler;
   private final Thread thread;
 
-  /** Counted from 1 in the order of the starts: the same in each run of a seed. */
+  /** The thread's position in start order, from 1. Stable across runs of a seed. */
   private final int number;
 
-  /** The platform thread in whose place this one runs, which the code under test knows. */
+  /** If this is the virtual twin of a platform thread, that platform thread. */
   private final @Nullable Thread original;
 
-  /** Where it runs; null: on no server, but on behalf of the test. */
+  /** Null for a thread that runs on behalf of the test. */
   @Nullable SimulatedHost host;
 
   final KitCalls calls;
-  final HeldLocks held = new HeldLocks(this);
+  final HeldLocks heldLocks = new HeldLocks(this);
 
-  /** Tells whether the thread only polls. */
   final PollingDetector polling = new PollingDetector();
 
-  /** Its state in the race detector; null if races are not looked for. */
+  /** Null if race detection is off. */
   final @Nullable ThreadState raceState;
 
-  /** When it last stopped running. */
+  /** When the thread last stopped running. */
   private long stoppedNanos;
 
-  /** Where others wait for its end; null if none ever has. */
-  private @Nullable CountDownLatch end;
+  /** Created by the first {@link #join}. */
+  private @Nullable CountDownLatch terminated;
 
   private @Nullable Runnable continuation;
-  private boolean isLookedAt;
+  private boolean isTakingStackTrace;
 
-  /** The JVM has told it to try again to enter the monitor that it wants. */
-  private volatile boolean isFree;
+  /** Whether the JVM has told the thread to retry entering a real monitor. */
+  private volatile boolean isUnblocked;
 
-  private long pauseNanos = NOT_ASKED;
+  private long pauseNanos = NO_PAUSE;
   private boolean isPreempted;
 
   SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread original) {
-    super(scheduler.chooser().childKey());
+    super(scheduler.chooser().nextChildKey());
     this.scheduler = scheduler;
     this.thread = thread;
     this.number = number;
@@ -70,74 +69,74 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
     calls = new KitCalls(this, scheduler);
     SimulatedThread parent = scheduler.runningOrNull();
     host = parent == null ? null : parent.host;
-    raceState = RaceDetector.started(parent == null ? null : parent.raceState, held);
+    raceState = RaceDetector.onThreadStart(parent == null ? null : parent.raceState, heldLocks);
   }
 
   /**
-   * The thread has yielded, or what it waited for has come.
+   * Called by the JDK when the thread has yielded or become runnable.
    *
-   * <p>Threading: the thread of the simulation, or one of the JVM's if a monitor was released.
+   * <p>Threading: the scheduler's thread, or a JVM thread after a real monitor is released.
    */
   @Override
   public void execute(Runnable newContinuation) {
-    if (JdkInternals.isStopped(thread)) {
+    if (JdkInternals.isBlockedOnMonitor(thread)) {
       continuation = newContinuation;
-      isFree = true;
+      isUnblocked = true;
       return;
     }
-    if (isLookedAt) {
-      return; // the JDK submits it again after each stack trace
+    if (isTakingStackTrace) {
+      return; // the JDK resubmits the continuation after each stack trace
     }
     continuation = newContinuation;
     long pause = pauseNanos;
-    pauseNanos = NOT_ASKED;
+    pauseNanos = NO_PAUSE;
     if (pause > 0) {
       if (!isPreempted) {
-        polling.hasWaited(scheduler.timers.nowNanos());
+        polling.onWait(scheduler.timers.nowNanos());
       }
-      scheduler.timers.after(pause, () -> scheduler.queue.add(this), hostThatWaits());
+      scheduler.timers.runAfter(pause, () -> scheduler.queue.add(this), clockHost());
       return;
     }
-    if (pause == NOT_ASKED && scheduler.runningOrNull() == this) {
-      polling.hasYielded(scheduler.timers.nowNanos());
-      scheduler.queue.hasYielded(this);
-    } else if (pause == NOT_ASKED) {
-      polling.hasWaited(scheduler.timers.nowNanos());
+    if (pause == NO_PAUSE && scheduler.runningOrNull() == this) {
+      polling.onYield(scheduler.timers.nowNanos());
+      scheduler.queue.demote(this);
+    } else if (pause == NO_PAUSE) {
+      polling.onWait(scheduler.timers.nowNanos());
     }
     scheduler.queue.add(this);
   }
 
-  /** The host whose time passes while this thread waits; null: only the network's. */
-  @Nullable SimulatedHost hostThatWaits() {
+  /** The host whose clock times the thread's current wait; null if it is waiting for a message. */
+  @Nullable SimulatedHost clockHost() {
     return calls.isInNetwork() ? null : host;
   }
 
-  /** The running thread waits until this one has ended, for so long at most; zero: forever. */
-  void awaitEnd(long millis) throws InterruptedException {
+  /** Blocks the running thread until this one ends. A timeout of zero means forever. */
+  void join(long millis) throws InterruptedException {
     if (thread.isAlive()) {
-      end = end == null ? new CountDownLatch(1) : end;
+      terminated = terminated == null ? new CountDownLatch(1) : terminated;
       if (millis == 0) {
-        end.await();
+        terminated.await();
       } else {
-        boolean _ = end.await(millis, TimeUnit.MILLISECONDS);
+        boolean _ = terminated.await(millis, TimeUnit.MILLISECONDS);
       }
     }
-    RaceDetector.joined(raceState);
+    RaceDetector.onJoin(raceState);
   }
 
-  /** Runs the thread until it waits, yields or ends. */
+  /** Runs the thread until it blocks, yields or ends. */
   void run() {
     Runnable next = continuation;
     if (next != null) {
-      RaceDetector.resumed(raceState);
+      RaceDetector.setRunning(raceState);
       next.run();
-      RaceDetector.resumed(null);
+      RaceDetector.setRunning(null);
     }
     if (raceState != null && thread.getState() == Thread.State.TERMINATED) {
-      RaceDetector.ended(raceState);
+      RaceDetector.onThreadEnd(raceState);
     }
-    if (end != null && !thread.isAlive()) {
-      end.countDown();
+    if (terminated != null && !thread.isAlive()) {
+      terminated.countDown();
     }
     stoppedNanos = scheduler.timers.nowNanos();
   }
@@ -146,61 +145,58 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
     return stoppedNanos;
   }
 
-  // ---- locks
+  // ---- Locks
 
-  /** Whether the JVM has told it to try again since this was last asked. */
-  boolean isFreedByJvm() {
-    boolean wasFree = isFree;
-    if (wasFree) {
-      isFree = false;
+  /** Whether the JVM has unblocked the thread since the last call. */
+  boolean consumeUnblocked() {
+    boolean wasUnblocked = isUnblocked;
+    if (wasUnblocked) {
+      isUnblocked = false;
     }
-    return wasFree;
+    return wasUnblocked;
   }
 
-  /** The monitor that it waits to enter; null: none. */
-  SimulatedLocks.@Nullable Monitor wantedMonitor() {
-    return LockSupport.getBlocker(thread) instanceof SimulatedLocks.Monitor monitor
+  /** The simulated monitor that the thread is waiting to enter, if any. */
+  SimulatedMonitors.@Nullable Monitor blockingMonitor() {
+    return LockSupport.getBlocker(thread) instanceof SimulatedMonitors.Monitor monitor
         ? monitor
         : null;
   }
 
-  /** Who holds the lock of java.util.concurrent that it waits for; null for a latch, too. */
-  @Nullable Thread ownerOfWantedLock() {
+  /** The owner of the java.util.concurrent lock that blocks the thread. A latch has no owner. */
+  @Nullable Thread blockingLockOwner() {
     return LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
         ? JdkInternals.ownerOf(lock)
         : null;
   }
 
-  // ---- what it does while it is the running thread
+  // ---- Called by the thread itself
 
   /**
-   * Suspends it.
+   * Suspends the thread.
    *
-   * @param nanos when it can run again; zero: when the schedule chooses it
-   * @return whether it was possible
+   * @param nanos how long until it is runnable again; zero to rejoin the run queue at once
+   * @return false if the thread is pinned and cannot yield
    */
-  private boolean yieldOnce(long nanos) {
+  private boolean tryYield(long nanos) {
     pauseNanos = nanos;
     yieldNow();
-    boolean couldNot = pauseNanos != NOT_ASKED;
-    pauseNanos = NOT_ASKED;
-    return !couldNot;
+    boolean wasPinned = pauseNanos != NO_PAUSE;
+    pauseNanos = NO_PAUSE;
+    return !wasPinned;
   }
 
-  /** Time passes for it, and others go on meanwhile. */
+  /** Lets virtual time pass for this thread while others run. */
   void pause(long nanos) {
-    if (!yieldOnce(nanos)) {
+    if (!tryYield(nanos)) {
       scheduler.timers.advance(nanos);
     }
   }
 
   /**
-   * Others go on in the middle of what it does, if the seed says so. This does not count as
-   * waiting.
-   *
-   * @return whether it has lost its turn
+   * A preemption point. Returns whether the thread was preempted, which does not count as waiting.
    */
-  boolean mayBePreempted() {
+  boolean tryPreempt() {
     if (InitializerHooks.initializerDepth() > 0) {
       return false;
     }
@@ -209,18 +205,17 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
       return false;
     }
     isPreempted = true;
-    yieldOnce(nanos);
+    tryYield(nanos);
     isPreempted = false;
     return true;
   }
 
-  /** Lets the running thread yield. */
   @SuppressWarnings("ThreadPriorityCheck") // a simulated thread always yields
   static void yieldNow() {
     Thread.yield();
   }
 
-  // ---- what others ask
+  // ---- Queries
 
   @Override
   public OptionalInt server() {
@@ -232,12 +227,12 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
     return scheduler.timers.sinceStartNanos();
   }
 
-  /** Whether it could run, and is not in a busy loop. */
-  boolean isAboutToGoOn() {
+  /** Whether the thread is runnable and not in a busy loop. */
+  boolean canMakeProgress() {
     return thread.getState() == Thread.State.RUNNABLE && !polling.isInBusyLoop();
   }
 
-  /** Where it is in the user's code. */
+  /** The thread's innermost source location in user code. */
   String place() {
     return UserCode.innermostIn(stackTrace()).orElse("its entry point");
   }
@@ -253,33 +248,33 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
   }
 
   @Override
-  String placeOfChoice() {
+  String sourceLocation() {
     return scheduler.runningOrNull() == this
-        ? UserCode.innermostIn(stackTrace()).orElse("") // none if the kit makes the choice
+        ? UserCode.innermostIn(stackTrace()).orElse("") // empty if the kit makes the choice
         : place();
   }
 
-  /** Its stack trace. Taking it does not affect the simulation. */
+  /** Takes a stack trace without affecting the simulation. */
   StackTraceElement[] stackTrace() {
-    isLookedAt = true;
+    isTakingStackTrace = true;
     try {
       return thread.getStackTrace();
     } finally {
-      isLookedAt = false;
+      isTakingStackTrace = false;
     }
   }
 
-  /** Whether it waits for something other than a lock. */
+  /** Whether the thread is blocked on something other than a lock. */
   boolean isWaitingForResult() {
     return (thread.getState() == Thread.State.WAITING
             || thread.getState() == Thread.State.TIMED_WAITING)
-        && wantedMonitor() == null
-        && ownerOfWantedLock() == null;
+        && blockingMonitor() == null
+        && blockingLockOwner() == null;
   }
 
   @Override
-  String message() {
-    return calls.message();
+  String currentRpc() {
+    return calls.currentRpc();
   }
 
   boolean isAlive() {
@@ -291,17 +286,17 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
     return number;
   }
 
-  /** The virtual thread itself. */
+  /** The underlying virtual thread. */
   Thread thread() {
     return thread;
   }
 
-  /** The thread object that the code under test knows. */
-  Thread known() {
+  /** The Thread object that the code under test sees. */
+  Thread visibleThread() {
     return original == null ? thread : original;
   }
 
-  /** Identity hashes are all the same here (build/sim.args): a map would search like a list. */
+  /** Identity hashes all collide here (build/sim.args), which would make map lookups linear. */
   @Override
   public int hashCode() {
     return number;
@@ -309,22 +304,22 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
 
   @Override
   public String name() {
-    // The kit names a handler's thread after its host, which reports name beside it.
-    return calls.served() == null ? givenName() : "handler";
+    // The kit names a handler thread after its host, which reports already mention.
+    return calls.servedRpc() == null ? threadName() : "handler";
   }
 
-  private String givenName() {
+  private String threadName() {
     return thread.getName().isEmpty() ? "thread-" + number : thread.getName();
   }
 
   @Override
-  public String nameForUsers() {
-    return host == null ? givenName() : givenName() + " of " + host.nameForUsers();
+  public String displayName() {
+    return host == null ? threadName() : threadName() + " of " + host.displayName();
   }
 
   @Override
   public String toString() {
-    String name = givenName();
+    String name = threadName();
     return host == null || name.contains(host.toString()) ? name : name + " of " + host;
   }
 }

@@ -9,51 +9,49 @@ import java.util.stream.Stream;
 import labkit.simulator.hooks.JdkInternals;
 import org.jspecify.annotations.Nullable;
 
-/** The threads of a simulation, in the order of their starts. */
+/** A simulation's threads, in start order. */
 final class SimulatedThreads {
 
-  private static final int FIRST_SWEEP = 1000;
+  private static final int FIRST_PRUNE_SIZE = 1000;
 
-  /** More are a leak. To find that by filling the heap would take minutes. */
+  /** More than this is a leak, which would take minutes to fill the heap. */
   private static final int MAX_THREADS = 50_000;
 
-  /** Those that have ended are removed now and then. */
+  /** Ended threads are pruned occasionally. */
   private final List<SimulatedThread> all = new ArrayList<>();
 
-  /** Threads that run in place of platform threads, by the ids of the latter. */
+  /** The virtual twins that run in place of platform threads, by platform thread ID. */
   private final Map<Long, SimulatedThread> twins = new HashMap<>();
 
-  private int sweepAt = FIRST_SWEEP;
-  private int started;
+  private int pruneAtSize = FIRST_PRUNE_SIZE;
+  private int startedCount;
 
-  /** How many have been started until now. */
-  int started() {
-    return started;
+  int startedCount() {
+    return startedCount;
   }
 
-  /** Throws what a JVM throws that can have no more threads. */
-  void makeRoom() {
-    if (all.size() >= sweepAt) {
-      forgetEnded();
+  /** Throws the error that a JVM throws when it runs out of threads. */
+  void checkThreadLimit() {
+    if (all.size() >= pruneAtSize) {
+      removeEnded();
       if (all.size() >= MAX_THREADS) {
         throw new OutOfMemoryError("too many threads: %,d are still alive".formatted(MAX_THREADS));
       }
-      sweepAt = Math.min(MAX_THREADS, FIRST_SWEEP + 2 * all.size());
+      pruneAtSize = Math.min(MAX_THREADS, FIRST_PRUNE_SIZE + 2 * all.size());
     }
   }
 
-  /** Whoever looks at all threads again and again calls this before. */
-  void forgetEnded() {
+  /** Keeps repeated scans of all threads fast. */
+  void removeEnded() {
     all.removeIf(thread -> !thread.isAlive());
   }
 
   void add(SimulatedThread thread) {
-    started++;
+    startedCount++;
     all.add(thread);
   }
 
-  /** The latest thread runs in place of the given platform thread. */
-  void latestIsTwinOf(Thread platform) {
+  void markLatestAsTwinOf(Thread platform) {
     twins.put(platform.threadId(), all.getLast());
   }
 
@@ -66,7 +64,7 @@ final class SimulatedThreads {
     return all.stream().filter(SimulatedThread::isAlive);
   }
 
-  /** The simulated thread that the code under test knows as the given one, if there is one. */
+  /** Looks up a thread by the object that the code under test sees. */
   Optional<SimulatedThread> find(Thread thread) {
     Object found = thread.isVirtual() ? JdkInternals.schedulerOf(thread) : twinOf(thread);
     return found instanceof SimulatedThread simulated ? Optional.of(simulated) : Optional.empty();

@@ -10,19 +10,18 @@ import labkit.simulator.WaitGraph.What;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which simulated threads wait for which others: for a monitor or a lock of
- * java.util.concurrent that the other one holds, for an RPC reply that it owes, or for it to
- * receive from an ApplyChannel. Threads that wait with a timeout are not among them.
+ * Builds the {@link WaitGraph} of a simulation. A thread can wait for another one to release a
+ * monitor or lock, reply to an RPC, or receive from an ApplyChannel. Timed waits are left out.
  */
 final class SimulatedWaits {
 
   /**
-   * The threads that serve an RPC, by its text. Not by the RPC itself: all have the same identity
-   * hash (build/sim.args), and thousands of threads can wait for a reply.
+   * Keyed by the RPC's description, because identity hashes all collide (build/sim.args) and
+   * thousands of threads may be awaiting replies.
    */
-  private final Map<String, List<SimulatedThread>> serving = new HashMap<>();
+  private final Map<String, List<SimulatedThread>> handlersByRpc = new HashMap<>();
 
-  /** A thread that has received from an ApplyChannel, and now does something else. */
+  /** An ApplyChannel's consumer that is currently doing something other than receiving. */
   private record BusyReceiver(SimulatedThread thread, Object channel) {}
 
   private final List<BusyReceiver> busyReceivers = new ArrayList<>();
@@ -31,11 +30,11 @@ final class SimulatedWaits {
   private SimulatedWaits(SimulatedThreads threads) {
     this.threads = threads;
     for (SimulatedThread thread : threads.alive().toList()) {
-      Object rpc = thread.calls.served();
+      Object rpc = thread.calls.servedRpc();
       if (rpc != null) {
-        serving.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
+        handlersByRpc.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
       }
-      Object channel = thread.calls.neglectedChannel();
+      Object channel = thread.calls.unattendedChannel();
       if (channel != null) {
         busyReceivers.add(new BusyReceiver(thread, channel));
       }
@@ -55,25 +54,25 @@ final class SimulatedWaits {
   }
 
   private Wait<SimulatedThread> waitOf(SimulatedThread thread) {
-    SimulatedLocks.Monitor monitor = thread.wantedMonitor();
+    SimulatedMonitors.Monitor monitor = thread.blockingMonitor();
     if (monitor != null) {
       return new Wait<>(thread, What.MONITOR, null, monitor.owner);
     }
-    Thread owner = thread.ownerOfWantedLock();
+    Thread owner = thread.blockingLockOwner();
     if (owner != null) {
       return new Wait<>(thread, What.LOCK, null, threads.find(owner).orElse(null));
     }
-    Object channel = thread.calls.sendingTo();
+    Object channel = thread.calls.sendingChannel();
     if (channel != null) {
       return new Wait<>(thread, What.RECEIVER, null, busyReceiverOf(channel));
     }
-    Object rpc = thread.calls.awaited();
+    Object rpc = thread.calls.awaitedRpc();
     return rpc != null
         ? new Wait<>(thread, What.REPLY, null, handlerOf(rpc))
         : new Wait<>(thread, What.OTHER, null, null);
   }
 
-  @SuppressWarnings("ReferenceEquality") // the same channel, whatever equals() of it says
+  @SuppressWarnings("ReferenceEquality") // channels go by identity
   private @Nullable SimulatedThread busyReceiverOf(Object channel) {
     return busyReceivers.stream()
         .filter(receiver -> receiver.channel == channel)
@@ -83,8 +82,8 @@ final class SimulatedWaits {
   }
 
   private @Nullable SimulatedThread handlerOf(Object rpc) {
-    return serving.getOrDefault(rpc.toString(), List.of()).stream()
-        .filter(thread -> rpc.equals(thread.calls.served()))
+    return handlersByRpc.getOrDefault(rpc.toString(), List.of()).stream()
+        .filter(thread -> rpc.equals(thread.calls.servedRpc()))
         .findFirst()
         .orElse(null);
   }

@@ -27,14 +27,14 @@ import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs code with all its threads on one thread, in virtual time, every choice drawn from a seed:
- * the same seed gives the same run, always and everywhere.
+ * Runs multithreaded code on a single thread, in virtual time, with every nondeterministic choice
+ * drawn from a seed. A seed produces the same run on every machine.
  *
- * <p>One simulation at a time; further ones need processes of their own.
+ * <p>A process can run only one simulation at a time.
  */
 public final class Simulation {
 
-  /** What is run. */
+  /** The code to simulate. */
   @FunctionalInterface
   public interface Body {
     void run() throws Throwable;
@@ -43,14 +43,14 @@ public final class Simulation {
   /**
    * The result of a run.
    *
-   * @param failure what the body has thrown, or why it could not end; null if it returned
-   * @param virtualTime how long it took for the code under test
-   * @param switches how often a thread was resumed
-   * @param hash of the log of all that happened; the same for the same seed
-   * @param difference the first one from the log of an earlier run, if it was compared with one
-   * @param parameters the conditions that the seed drew
-   * @param choices the adverse ones, if they were asked for
-   * @param races that were found, if they were looked for
+   * @param failure what the body threw, or why it could not finish; null if it returned normally
+   * @param virtualTime how long the run took in virtual time
+   * @param switches the number of context switches
+   * @param hash a hash of the run's log; always the same for a given seed
+   * @param difference where the run first diverged from an earlier one, if they were compared
+   * @param parameters what the seed drew for the whole run
+   * @param choices the adverse choices, if they were recorded
+   * @param races the data races found, if race detection is on
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -62,22 +62,23 @@ public final class Simulation {
       List<AdverseChoice> choices,
       List<DataRace> races) {}
 
-  /** The system property by which a JVM is told at its start to look for races. */
+  /** The system property that enables race detection at JVM startup. */
   public static final String RACES = "simulator.races";
 
-  /** The system property that lets racing reads find old values, too. */
+  /** The system property that also lets racing reads return stale values. */
   public static final String STALE = "simulator.stale";
 
   /**
-   * The system property that holds the seed during a run. The kit's drawn solution takes its design
-   * from it. A graded solution cannot read it, because the verifier refuses system properties.
+   * The system property that holds the seed during a run. The kit's randomized solution picks its
+   * design from it. A graded solution cannot read it, because the verifier rejects system
+   * properties.
    */
   public static final String SEED = "simulator.seed";
 
   private static @Nullable StaticState statics;
   private static volatile @Nullable Scheduler current;
 
-  static final Halt HALT = new Halt();
+  static final HaltGate HALT = new HaltGate();
 
   private Simulation() {}
 
@@ -86,7 +87,7 @@ public final class Simulation {
     return Agent.isPresent();
   }
 
-  /** Why this JVM does not look for races; empty if it does. */
+  /** Why race detection is off in this JVM; empty if it is on. */
   public static Optional<String> whyNoRaces() {
     return Agent.whyNoRaces();
   }
@@ -97,15 +98,15 @@ public final class Simulation {
   }
 
   /**
-   * Initializes the code under test. Must be called before the first run, and again before runs of
-   * other code.
+   * Initializes the code under test. Call this before the first run, and again before running
+   * different code.
    *
-   * @param rootClasses where each run begins; the code under test is what they refer to, directly
-   *     or not. {@link Standalone} mode needs none, because it initializes classes on first use.
+   * @param rootClasses the entry points; every class reachable from them is initialized. {@link
+   *     Standalone} mode needs none, because it initializes classes on first use.
    */
   public static void prepare(String... rootClasses) {
     if (isRunning()) {
-      return; // a static initializer has called this before, and each run repeats it
+      return; // called from a static initializer, which every run repeats
     }
     if (!isAvailable()) {
       throw new IllegalStateException(
@@ -131,14 +132,14 @@ public final class Simulation {
     return run(seed, options, RunLog.hashing(), List.of(), body);
   }
 
-  /** Repeats a run, to learn more about the races that it has shown. */
+  /** Repeats a run to collect stack traces for the races that it found. */
   public static Outcome runAgain(long seed, SimulationOptions options, Outcome earlier, Body body) {
     return run(seed, options, RunLog.hashing(), earlier.races, body);
   }
 
   /** Runs the body twice and compares the runs, event by event. */
   public static Outcome runTwice(long seed, SimulationOptions options, Body body) {
-    RunLog first = RunLog.keeping();
+    RunLog first = RunLog.recording();
     run(seed, options, first, List.of(), body);
     return run(seed, options, RunLog.comparing(first), List.of(), body);
   }
@@ -169,23 +170,23 @@ public final class Simulation {
     Properties properties = (Properties) System.getProperties().clone();
     System.setProperty(SEED, Long.toString(seed));
     if (whyNoRaces().isEmpty()) {
-      RaceDetector.begin(earlier);
+      RaceDetector.beginRun(earlier);
     }
     Scheduler scheduler = new Scheduler(seed, options, log);
     current = scheduler;
-    IdentityHashes.begin(seed);
+    IdentityHashes.beginRun(seed);
     InitializerHooks.beginRun();
     ReferenceHooks.releaseReferents();
-    Hooks.handler = new SimulationHookHandler(scheduler, state, options.turns());
+    Hooks.handler = new SimulationHookHandler(scheduler, state, options.preemption());
     HALT.begin();
     try {
-      Thread first = JdkInternals.newThread("main", () -> runInto(failure, body));
+      Thread first = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
       first.start();
       if (!scheduler.run(first)) {
         failure.set(new DeadlockException());
       }
     } finally {
-      RaceDetector.resumed(null);
+      RaceDetector.setRunning(null);
       Hooks.handler = Hooks.REAL;
       current = null;
       Thread.setDefaultUncaughtExceptionHandler(handler);
@@ -194,16 +195,16 @@ public final class Simulation {
     }
     return new Outcome(
         failure.get(),
-        Duration.ofNanos(scheduler.takenNanos()),
+        Duration.ofNanos(scheduler.elapsedNanos()),
         log.switches(),
         log.hash(),
         log.difference(),
         scheduler.parameters,
-        scheduler.choices.taken(),
+        scheduler.choices.recorded(),
         RaceDetector.races());
   }
 
-  private static void runInto(AtomicReference<@Nullable Throwable> failure, Body body) {
+  private static void runCapturingFailure(AtomicReference<@Nullable Throwable> failure, Body body) {
     try {
       body.run();
     } catch (Throwable thrown) {
@@ -211,26 +212,26 @@ public final class Simulation {
     }
   }
 
-  // ---- for the kit, on a thread outside of the simulation
+  // ---- Called from outside the simulation
 
-  /** Looks at the running simulation, if there is one, while it stands still. */
-  public static <T> T whileHalted(Supplier<T> look) {
-    return isRunning() ? look.get() : HALT.during(look);
+  /** Runs an inspection while the current simulation, if any, is halted. */
+  public static <T> T whileHalted(Supplier<T> inspection) {
+    return isRunning() ? inspection.get() : HALT.whileHalted(inspection);
   }
 
-  // ---- for the kit, on a simulated thread
+  // ---- Called by the kit on a simulated thread
 
-  /** From now on this is the typical latency of a message. */
+  /** Sets the typical message latency for the rest of the run. */
   public static void messagesTake(Duration time) {
-    running().messageNanos = time.toNanos();
+    scheduler().messageNanos = time.toNanos();
   }
 
-  /** Virtual nanoseconds since the start of the run, whatever a host's clock says. */
+  /** Virtual nanoseconds since the start of the run, ignoring clock skew. */
   public static long nanosSinceStart() {
-    return running().timers.sinceStartNanos();
+    return scheduler().timers.sinceStartNanos();
   }
 
-  /** The threads that have started and not ended; none if no simulation runs. */
+  /** The live threads; none if no simulation is running. */
   public static Stream<Thread> threads() {
     Scheduler scheduler = current;
     return scheduler == null
@@ -238,103 +239,102 @@ public final class Simulation {
         : scheduler.threads.alive().map(SimulatedThread::thread);
   }
 
-  /** A new host, on which there are no threads yet. */
+  /** Creates a host with no threads. */
   public static SimulatedHost newHost(String name) {
-    return new SimulatedHost(name, OptionalInt.empty(), running());
+    return new SimulatedHost(name, OptionalInt.empty(), scheduler());
   }
 
-  /** The same for a server, which reports call by its number. */
+  /** Creates a host for a server, which reports identify by its number. */
   public static SimulatedHost newHost(String name, int server) {
-    return new SimulatedHost(name, OptionalInt.of(server), running());
+    return new SimulatedHost(name, OptionalInt.of(server), scheduler());
   }
 
-  /** The faults that are to happen; the kit makes those of the network. */
+  /** The faults enabled in this run. The harness injects the network faults among them. */
   public static Set<Fault> faults() {
-    return running().faults;
+    return scheduler().faults;
   }
 
   /**
-   * Starts no more pauses, slow writes or one-way cuts. Those in progress end within a second.
+   * Starts no more pauses, slow writes or one-way partitions. Those in progress end within a
+   * second.
    *
-   * @return ends this suspension; to be called once
+   * @return an action that ends this suspension; run it once
    */
   public static Runnable suspendFaults() {
-    Scheduler scheduler = running();
+    Scheduler scheduler = scheduler();
     scheduler.faultSuspensions++;
     return () -> scheduler.faultSuspensions--;
   }
 
-  /** Whether a call of {@link #suspendFaults} is in effect. */
   public static boolean areFaultsSuspended() {
-    return running().faultSuspensions > 0;
+    return scheduler().faultSuspensions > 0;
   }
 
-  /** Whether some threads run much less often than others, so that they fall behind. */
+  /** Whether the scheduling policy runs some threads so rarely that they fall behind. */
   public static boolean neglectsThreads() {
-    SchedulingPolicy policy = running().parameters.policy();
-    return policy == SchedulingPolicy.WEIGHTS || policy == SchedulingPolicy.PRIORITIES;
+    SchedulingPolicy policy = scheduler().parameters.policy();
+    return policy == SchedulingPolicy.WEIGHTS || policy == SchedulingPolicy.THREAD_PRIORITIES;
   }
 
-  /** What the seed has drawn for the whole run, in words. */
+  /** Describes the parameters and faults that the seed drew. */
   public static String schedule() {
-    Scheduler scheduler = running();
+    Scheduler scheduler = scheduler();
     String faults =
         scheduler.faults.stream()
-            .filter(fault -> scheduler.parameters.brings(fault.ordinal()))
+            .filter(fault -> scheduler.parameters.injectsFault(fault.ordinal()))
             .map(Fault::label)
             .collect(Collectors.joining(", "));
     return scheduler.parameters + (faults.isEmpty() ? "" : "; " + faults);
   }
 
   /**
-   * Makes a choice that may be adverse, on behalf of the calling thread. It does not change what
-   * other choices draw.
+   * Makes a choice on behalf of the calling thread; see {@link Choices}.
    *
-   * @param usual the result if the choice may not be adverse
-   * @param draw draws the result from a generator that only this choice uses
+   * @param defaultValue the result if the choice may not be adverse
+   * @param draw computes the adverse value from a generator dedicated to this choice
    */
-  public static int choose(ChoiceKind kind, int usual, ToIntFunction<Random> draw) {
-    Scheduler scheduler = running();
-    return scheduler.choices.choose(scheduler.chooser(), kind, usual, draw);
+  public static int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
+    Scheduler scheduler = scheduler();
+    return scheduler.choices.choose(scheduler.chooser(), kind, defaultValue, draw);
   }
 
-  /** Random numbers for a test, with a sequence for each thread. They are no adverse choices. */
+  /** Random numbers for a test, with a sequence per thread. Minimization leaves them alone. */
   public static Random numbersByThread() {
-    Scheduler scheduler = running();
-    return scheduler.choices.numbersByThread(scheduler::chooser);
+    Scheduler scheduler = scheduler();
+    return scheduler.choices.perThreadRandom(scheduler::chooser);
   }
 
-  /** Deadlocks, busy loops and locks held across an RPC that the run has shown until now. */
+  /** The deadlocks, busy loops and locks held across an RPC found so far. */
   public static List<Event.Warned> findings() {
-    return running().findings.all();
+    return scheduler().findings.all();
   }
 
-  /** What the code under test has called until now and a simulation does not support. */
+  /** The unsupported calls that the code under test has made so far. */
   public static Set<String> refusals() {
-    return running().findings.refusals();
+    return scheduler().findings.refusals();
   }
 
-  /** Why threads stand still; empty if no reason is found. */
+  /** Explains why threads are making no progress; empty if no cause is found. */
   public static Optional<Event.Warned> standstill() {
-    return running().findings.standstill();
+    return scheduler().findings.stallCause();
   }
 
-  /** The races that have been found until now, if they are looked for. */
+  /** The data races found so far; none if race detection is off. */
   public static List<RaceReport> races() {
     return RaceDetector.races().stream().map(RaceReport::of).toList();
   }
 
-  /** The test is over: the time that it took does not include what follows. */
+  /** Excludes the rest of the run, such as cleanup, from the test's duration. */
   public static void stopClock() {
-    running().stopClock();
+    scheduler().stopClock();
   }
 
-  /** The threads that wait while others wait for their locks, or to run on them. */
+  /** Blocked threads that hold up others, because they hold a lock or occupy an executor. */
   public static List<Event.Warned> inDemand() {
-    return running().findings.inDemand();
+    return scheduler().findings.blockers();
   }
 
-  static Scheduler running() {
+  static Scheduler scheduler() {
     Scheduler scheduler = current;
     if (scheduler == null) {
       throw new IllegalStateException("no simulation is running");
@@ -342,7 +342,7 @@ public final class Simulation {
     return scheduler;
   }
 
-  static @Nullable Scheduler currentOrNull() {
+  static @Nullable Scheduler schedulerOrNull() {
     return current;
   }
 }

@@ -15,13 +15,13 @@ import labkit.simulator.hooks.ThreadState;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
-/** What the hooks do on the threads of a simulation. */
+/** Implements the hooks for simulated threads. */
 final class SimulationHookHandler extends HookHandler {
 
-  /** Above the ids of real threads: the JVM identifies the owner of a monitor by this id. */
+  /** Above the IDs of real threads, because the JVM identifies a monitor's owner by thread ID. */
   private static final long FIRST_THREAD_ID = 1_000_000;
 
-  /** So many steps at once, if the options ask for preemptions where a thread holds no lock. */
+  /** An unlocked access to shared state counts as this many steps, to make preemption likely. */
   private static final int STEPS_BEFORE_SHARED_ACCESS = 8;
 
   /**
@@ -32,20 +32,21 @@ final class SimulationHookHandler extends HookHandler {
   private static final long NANOS_PER_MS = 1_000_000;
 
   private final Scheduler scheduler;
-  private final SimulatedLocks monitors;
+  private final SimulatedMonitors monitors;
   private final SimulatedThreads threads;
   private final StaticState statics;
-  private final SimulationOptions.Turns turns;
+  private final SimulationOptions.Turns preemption;
   private long lastThreadId = FIRST_THREAD_ID;
-  private @Nullable Thread platformOfNext;
+  private @Nullable Thread pendingPlatformThread;
   private long lastToolReadMs;
   private int toolReads;
 
-  SimulationHookHandler(Scheduler scheduler, StaticState statics, SimulationOptions.Turns turns) {
+  SimulationHookHandler(
+      Scheduler scheduler, StaticState statics, SimulationOptions.Turns preemption) {
     this.scheduler = scheduler;
     this.statics = statics;
-    this.turns = turns;
-    monitors = new SimulatedLocks(scheduler);
+    this.preemption = preemption;
+    monitors = new SimulatedMonitors(scheduler);
     threads = scheduler.threads;
   }
 
@@ -54,11 +55,11 @@ final class SimulationHookHandler extends HookHandler {
     return scheduler.readClock();
   }
 
-  /** As with a real clock: solutions name clients by the time. */
+  /** Each read must see a later time, because solutions derive client IDs from the clock. */
   @Override
-  public void looksAtClock() {
+  public void onClockRead() {
     if (scheduler.runningOrNull() != null) {
-      scheduler.timers.advance(OperationCosts.CLOCK_NANOS);
+      scheduler.timers.advance(OperationCosts.CLOCK_READ_NANOS);
     }
   }
 
@@ -73,54 +74,54 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public long randomLong() {
-    return scheduler.choices.number(scheduler.chooser());
+    return scheduler.choices.nextRandom(scheduler.chooser());
   }
 
-  // ---- places where another thread may run
+  // ---- Preemption points
 
   @Override
-  public void backEdge() {
+  public void onBackEdge() {
     if (InitializerHooks.initializerDepth() > 0) {
       return;
     }
     scheduler.timers.advance(OperationCosts.BACK_EDGE_NANOS);
-    if (scheduler.running().polling.hasLooped()) {
+    if (scheduler.running().polling.countIteration()) {
       SimulatedThread.yieldNow();
     }
   }
 
   @Override
-  public void mayYield() {
+  public void maybeYield() {
     SimulatedThread me = scheduler.running();
-    me.polling.readsSharedState();
-    me.mayBePreempted();
+    me.polling.onSharedRead();
+    me.tryPreempt();
   }
 
   @Override
-  public void mayYieldUnlocked() {
+  public void maybeYieldIfUnlocked() {
     SimulatedThread me = scheduler.runningOrNull();
-    if (me != null && me.held.isEmpty()) {
-      me.mayBePreempted();
+    if (me != null && me.heldLocks.isEmpty()) {
+      me.tryPreempt();
     }
   }
 
   @Override
-  public void mayYieldAfter() {
-    scheduler.running().mayBePreempted();
+  public void maybeYieldAfter() {
+    scheduler.running().tryPreempt();
   }
 
   @Override
-  public void mayYieldBeforeSharedAccess() {
-    if (turns == SimulationOptions.Turns.LOST_WITHOUT_LOCK) {
+  public void maybeYieldBeforeSharedAccess() {
+    if (preemption == SimulationOptions.Turns.LOST_WITHOUT_LOCK) {
       for (int step = 0; step < STEPS_BEFORE_SHARED_ACCESS; step++) {
-        if (scheduler.running().mayBePreempted()) {
+        if (scheduler.running().tryPreempt()) {
           return;
         }
       }
     }
   }
 
-  // ---- monitors and locks
+  // ---- Monitors and locks
 
   @Override
   public void monitorEnter(Object monitor) {
@@ -134,7 +135,7 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public boolean holdsLock(Object monitor) {
-    return monitors.isHeldByMe(monitor);
+    return monitors.isHeldByCurrentThread(monitor);
   }
 
   @Override
@@ -153,49 +154,49 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void owns(Object lock, @Nullable Thread owner) {
+  public void onOwnerChanged(Object lock, @Nullable Thread owner) {
     SimulatedThread me = scheduler.runningOrNull();
     if (me != null && owner == null) {
-      me.held.remove(lock);
+      me.heldLocks.remove(lock);
     } else if (me != null && owner == me.thread()) {
-      me.held.add(lock);
+      me.heldLocks.add(lock);
     }
   }
 
-  // ---- threads
+  // ---- Threads
 
   @Override
-  public void starting(Thread thread) {
-    if (scheduler.runningOrNull() == null && threads.started() > 0) {
+  public void beforeStart(Thread thread) {
+    if (scheduler.runningOrNull() == null && threads.startedCount() > 0) {
       return; // started by an observer, not by the simulation
     }
-    Thread platform = platformOfNext;
-    platformOfNext = null;
-    threads.makeRoom();
+    Thread platform = pendingPlatformThread;
+    pendingPlatformThread = null;
+    threads.checkThreadLimit();
     SimulatedThread simulated =
-        new SimulatedThread(scheduler, thread, threads.started() + 1, platform);
-    scheduler.queue.started(simulated);
+        new SimulatedThread(scheduler, thread, threads.startedCount() + 1, platform);
+    scheduler.queue.register(simulated);
     threads.add(simulated);
-    JdkInternals.schedule(thread, simulated);
+    JdkInternals.setScheduler(thread, simulated);
   }
 
   @Override
-  public boolean startsTwin(Thread platform) {
+  public boolean tryStartTwin(Thread platform) {
     if (threads.twinOf(platform) != null) {
       throw new IllegalThreadStateException();
     }
     Thread twin = JdkInternals.newThread(platform.getName(), platform);
-    JdkInternals.inherit(twin, platform);
+    JdkInternals.copyInheritableLocals(twin, platform);
     twin.setUncaughtExceptionHandler(
         (_, thrown) -> platform.getUncaughtExceptionHandler().uncaughtException(platform, thrown));
-    platformOfNext = platform;
+    pendingPlatformThread = platform;
     twin.start();
-    threads.latestIsTwinOf(platform);
+    threads.markLatestAsTwinOf(platform);
     return true;
   }
 
   @Override
-  public @Nullable Thread twin(Thread platform) {
+  public @Nullable Thread twinOf(Thread platform) {
     SimulatedThread twin = threads.twinOf(platform);
     return twin == null ? null : twin.thread();
   }
@@ -203,26 +204,26 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public Thread currentThread() {
     SimulatedThread me = scheduler.running();
-    me.polling.readsSharedState(); // most likely to ask whether it is interrupted
-    return me.known();
+    me.polling.onSharedRead(); // most likely to check for an interrupt
+    return me.visibleThread();
   }
 
   @Override
   public long nextThreadId() {
-    boolean isOurs =
-        threads.started() == 0
+    boolean isSimulated =
+        threads.startedCount() == 0
             || (scheduler.runningOrNull() != null && Thread.currentThread().isVirtual());
-    return isOurs ? ++lastThreadId : 0;
+    return isSimulated ? ++lastThreadId : 0;
   }
 
   @Override
-  public boolean runsAsync(Runnable task) {
+  public boolean tryRunAsync(Runnable task) {
     Thread.ofVirtual().name("ForkJoinPool.commonPool-worker").start(task);
     return true;
   }
 
   @Override
-  public ScheduledFuture<?> runsDelayed(ScheduledFuture<?> task) {
+  public ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
     long nanos = task.getDelay(TimeUnit.NANOSECONDS);
     Thread.ofVirtual()
         .name("ForkJoinPool.commonPool-delayScheduler")
@@ -236,18 +237,18 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void wakes(Thread thread) {
+  public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
-    if (me != null && me.calls.callEndedNanos() > 0 && thread.isVirtual()) {
-      threads.find(thread).ifPresent(woken -> scheduler.findings.wakes(me, woken));
+    if (me != null && me.calls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
+      threads.find(thread).ifPresent(woken -> scheduler.findings.onUnpark(me, woken));
     }
   }
 
   @Override
-  public boolean joins(Thread thread, long millis) throws InterruptedException {
+  public boolean tryJoin(Thread thread, long millis) throws InterruptedException {
     Optional<SimulatedThread> other = threads.find(thread);
     if (other.isPresent()) {
-      other.get().awaitEnd(millis);
+      other.get().join(millis);
     }
     return other.isPresent();
   }
@@ -258,43 +259,43 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void pinned() {
-    if (!isForLockOfRealThread()) {
+  public void onPinned() {
+    if (!isWaitingForRealThread()) {
       throw new NotSimulatedException("blocking in a static initializer or in native code");
     }
   }
 
   /**
-   * Whether the running thread waits for a lock inside the JDK that a real thread has for a moment,
-   * for example while a call is linked for the first time. The whole run waits, too.
+   * Whether the running thread is waiting for a JDK-internal lock that a real thread holds briefly,
+   * for example while linking a call site. The whole run waits with it.
    */
-  private boolean isForLockOfRealThread() {
+  private boolean isWaitingForRealThread() {
     if (!(LockSupport.getBlocker(Thread.currentThread())
         instanceof AbstractOwnableSynchronizer lock)) {
       return false;
     }
     Thread owner = JdkInternals.ownerOf(lock);
     return owner == null
-        ? lock.getClass().getEnclosingClass() == ReentrantLock.class // it has just been released
+        ? lock.getClass().getEnclosingClass() == ReentrantLock.class // just released
         : threads.find(owner).isEmpty();
   }
 
-  // ---- the rest
+  // ---- Other hooks
 
   @Override
-  public void entersKitMethod(KitMethod method, Object argument) {
-    scheduler.running().calls.enters(method, argument);
+  public void onKitMethod(KitMethod method, Object argument) {
+    scheduler.running().calls.onEnter(method, argument);
   }
 
   @Override
-  public void initialized(Class<?> type) {
+  public void onInitialized(Class<?> type) {
     if (!Standalone.isOn()) {
-      statics.initialized(type);
+      statics.onInitialized(type);
     }
   }
 
   @Override
   public void refuse(String what) {
-    throw scheduler.findings.refused(new NotSimulatedException(what));
+    throw scheduler.findings.recordRefusal(new NotSimulatedException(what));
   }
 }

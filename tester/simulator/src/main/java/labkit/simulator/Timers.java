@@ -10,19 +10,18 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The virtual time, and the actions that are to run at later times. The JDK uses it as the service
- * that wakes sleeping virtual threads: it calls only {@link #schedule}, and there are no threads
- * for anything else.
+ * The virtual clock and its pending timers. The JDK uses this object to wake sleeping virtual
+ * threads. It calls only {@link #schedule}; no other executor method works.
  */
 final class Timers extends ScheduledThreadPoolExecutor {
 
-  // Not zero: code may take the time 0 for "never".
+  // Not zero, because code may use time 0 to mean "never".
   static final long START_NANOS = 1_000_000_000;
 
   private final PriorityQueue<Timer> pending = new PriorityQueue<>();
   private final Scheduler scheduler;
   private long nowNanos = START_NANOS;
-  private long count;
+  private long nextSequence;
 
   Timers(Scheduler scheduler) {
     super(
@@ -45,28 +44,25 @@ final class Timers extends ScheduledThreadPoolExecutor {
     nowNanos += nanos;
   }
 
-  /** Lets time pass in which no thread does anything, but not past the next timer. */
-  void pass(long nanos) {
+  void advanceUpToNextTimer(long nanos) {
     Timer next = pending.peek();
-    long most = next == null ? nanos : Math.max(0, next.atNanos - nowNanos);
-    nowNanos += Math.min(nanos, most);
+    long untilNext = next == null ? nanos : Math.max(0, next.atNanos - nowNanos);
+    nowNanos += Math.min(nanos, untilNext);
   }
 
-  /** Whether a timer is due, and waits only for the running thread to stop. */
-  boolean areDue() {
+  boolean hasDueTimer() {
     Timer next = pending.peek();
     return next != null && next.atNanos <= nowNanos;
   }
 
-  /** Runs what is due. */
   void runDue() {
-    while (areDue()) {
+    while (hasDueTimer()) {
       pending.remove().run();
     }
   }
 
-  /** Lets the time jump to the next timer; false if there is none. */
-  boolean jump() {
+  /** Returns false if no timer is pending. */
+  boolean jumpToNextTimer() {
     Timer next = pending.peek();
     while (next != null && next.isCancelled()) {
       pending.remove();
@@ -82,49 +78,49 @@ final class Timers extends ScheduledThreadPoolExecutor {
   @Override
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     SimulatedThread sleeper = scheduler.runningOrNull();
-    long nanos = unit.toNanos(delay); // on the clock of its host
+    long nanos = unit.toNanos(delay); // as measured by the sleeper's host
     return sleeper == null || sleeper.host == null
-        ? after(nanos, command)
-        : after(sleeper.host.real(nanos), command, sleeper.hostThatWaits());
+        ? runAfter(nanos, command)
+        : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.clockHost());
   }
 
-  /** Runs a command after so much virtual time. */
-  ScheduledFuture<?> after(long nanos, Runnable command) {
-    return after(nanos, command, null);
+  /** Runs a command after a delay in virtual time. */
+  ScheduledFuture<?> runAfter(long nanos, Runnable command) {
+    return runAfter(nanos, command, null);
   }
 
   /**
-   * The same for a thread that waits on a host.
+   * Schedules a timer that {@link #expedite} can move.
    *
-   * @param ofHost see {@link #hasten}; null: none
+   * @param host the host whose clock the timer follows, if any
    */
-  ScheduledFuture<?> after(long nanos, Runnable command, @Nullable SimulatedHost ofHost) {
+  ScheduledFuture<?> runAfter(long nanos, Runnable command, @Nullable SimulatedHost host) {
     long delayNanos = Math.max(1, nanos);
     long atNanos = nowNanos + Math.min(delayNanos, Long.MAX_VALUE - nowNanos);
-    Timer timer = new Timer(command, atNanos, count++, ofHost);
+    Timer timer = new Timer(command, atNanos, nextSequence++, host);
     pending.add(timer);
     return timer;
   }
 
-  /** Threads that wait on a host go on so much earlier. */
-  void hasten(SimulatedHost ofHost, long nanos) {
-    List<Timer> its = pending.stream().filter(timer -> ofHost.equals(timer.host)).toList();
-    pending.removeAll(its);
-    its.forEach(timer -> timer.atNanos -= nanos);
-    pending.addAll(its);
+  /** Makes a host's timers fire earlier. */
+  void expedite(SimulatedHost host, long nanos) {
+    List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
+    pending.removeAll(affected);
+    affected.forEach(timer -> timer.atNanos -= nanos);
+    pending.addAll(affected);
   }
 
   private static final class Timer extends FutureTask<@Nullable Void>
       implements ScheduledFuture<@Nullable Void> {
 
-    private final long number;
+    private final long sequence;
     private final @Nullable SimulatedHost host;
     private long atNanos;
 
-    Timer(Runnable command, long atNanos, long number, @Nullable SimulatedHost host) {
+    Timer(Runnable command, long atNanos, long sequence, @Nullable SimulatedHost host) {
       super(command, null);
       this.atNanos = atNanos;
-      this.number = number;
+      this.sequence = sequence;
       this.host = host;
     }
 
@@ -137,7 +133,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     public int compareTo(Delayed other) {
       Timer that = (Timer) other;
       return atNanos == that.atNanos
-          ? Long.compare(number, that.number)
+          ? Long.compare(sequence, that.sequence)
           : Long.compare(atNanos, that.atNanos);
     }
   }

@@ -13,19 +13,18 @@ import labkit.events.ThreadSentence.ServerThread;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The threads that wait without a limit, each with what it waits for. A simulated run and one in
- * real time know that in different ways; the search for threads that wait for each other is the
- * same.
+ * A wait-for graph of the threads that are blocked without a timeout. Simulated and real-time runs
+ * build it differently, but share the deadlock detection.
  */
 public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   private static final int MAX_NAMES = 3;
 
-  /** A thread, as sentences name it. */
+  /** A thread, as reports refer to it. */
   public interface Node {
     ServerThread inSentence();
 
-    /** Where it is in the user's code, such as {@code " at Raft.java:120"}; empty if nowhere. */
+    /** Its location in user code, such as {@code " at Raft.java:120"}; empty if it has none. */
     String at();
   }
 
@@ -43,21 +42,22 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
       this.text = text;
     }
 
-    /** Whether one thread holds it and others want it. */
+    /** Whether this is something that a thread holds. */
     public boolean isHeld() {
       return this == LOCK || this == MONITOR;
     }
   }
 
   /**
-   * A thread that waits.
+   * An edge of the graph.
    *
-   * @param on an object that differs in later waits of the thread, if there is one
-   * @param by the thread that holds or owes what it waits for; null if that is not known
+   * @param blocker an object that distinguishes this wait from the thread's later ones, if any
+   * @param by the thread that holds the lock or owes the reply; null if unknown
    */
-  public record Wait<T extends Node>(T waiting, What what, @Nullable Object on, @Nullable T by) {
+  public record Wait<T extends Node>(
+      T waiting, What what, @Nullable Object blocker, @Nullable T by) {
 
-    private ThreadSentence line(ServerThread other) {
+    private ThreadSentence describe(ServerThread other) {
       ServerThread thread = waiting.inSentence();
       String waits = waiting.at() + " waits for ";
       return switch (what) {
@@ -69,9 +69,9 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     }
   }
 
-  /** Threads of which each waits for the next, and the last one for the first. */
+  /** The cycles in the graph. Each is listed once per member, starting at that member. */
   public List<List<Wait<T>>> circles() {
-    List<List<Wait<T>>> circles = new ArrayList<>();
+    List<List<Wait<T>>> cycles = new ArrayList<>();
     for (Wait<T> first : waits.values()) {
       Set<Wait<T>> path = new LinkedHashSet<>();
       Wait<T> wait = first;
@@ -79,19 +79,19 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         wait = wait.by == null ? null : waits.get(wait.by);
       }
       if (first.equals(wait)) {
-        circles.add(List.copyOf(path));
+        cycles.add(List.copyOf(path));
       }
     }
-    return circles;
+    return cycles;
   }
 
-  /** A circle in one sentence, with a detail for each thread. */
-  public static <T extends Node> Event.Warned deadlock(List<Wait<T>> circle) {
-    T first = circle.getFirst().waiting;
+  /** Describes a cycle in one sentence, with a detail for each thread. */
+  public static <T extends Node> Event.Warned deadlock(List<Wait<T>> cycle) {
+    T first = cycle.getFirst().waiting;
     List<ThreadSentence> details = new ArrayList<>();
-    for (int i = 0; i < circle.size(); i++) {
-      T next = circle.get((i + 1) % circle.size()).waiting;
-      details.add(circle.get(i).line(next.inSentence()));
+    for (int i = 0; i < cycle.size(); i++) {
+      T next = cycle.get((i + 1) % cycle.size()).waiting;
+      details.add(cycle.get(i).describe(next.inSentence()));
     }
     return new Event.Warned(
         Event.Warning.DEADLOCK,
@@ -102,7 +102,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         details);
   }
 
-  /** The threads for which others wait, except for a reply, each with these waits. */
+  /** Groups the waits by the thread being waited for, leaving out waits for a reply. */
   public Map<T, List<Wait<T>>> byHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
@@ -113,7 +113,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     return byHolder;
   }
 
-  /** Some of the threads that wait, with their places. */
+  /** Lists the first few waiting threads with their source locations. */
   public static <T extends Node> String names(List<Wait<T>> waits) {
     int more = waits.size() - MAX_NAMES;
     return waits.stream()

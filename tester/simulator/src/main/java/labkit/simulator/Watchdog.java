@@ -14,75 +14,74 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects, in real time, a simulated thread that hangs: in an endless loop of a library, or blocked
- * in native code. Such a thread stops all others, and virtual time with them.
+ * Detects, in real time, a simulated thread that is stuck in a library's endless loop or blocked in
+ * native code. Such a thread stops all the others, and virtual time with them.
  *
- * <p>On a busy computer a process may get no processor for minutes. So an endless loop is detected
- * by its CPU time. A blocked thread uses none; then the operating system tells whether any thread
- * of the process is ready to run. If one is, the computer is busy, and nothing is wrong.
+ * <p>A busy machine may not schedule this process for minutes, so an endless loop is detected by
+ * CPU time. A blocked thread uses none, so we also ask the operating system whether any of our
+ * threads is runnable. If one is, the machine is merely busy.
  *
- * <p>A hanging thread cannot be stopped, so the listener has to end the process. Under a debugger
- * the watchdog is off: a thread may stay at a breakpoint.
+ * <p>A stuck thread cannot be stopped, so the listener has to end the process. The watchdog is off
+ * under a debugger, where a thread may sit at a breakpoint.
  */
 public final class Watchdog {
 
-  private static final int STEPS = 10;
+  private static final int CHECKS_PER_TIMEOUT = 10;
   private static final Path THREADS = Path.of("/proc/self/task");
 
-  private final Duration patience;
+  private final Duration timeout;
   private final Consumer<Throwable> onHang;
 
-  private @Nullable SimulatedThread last;
-  private long lastSwitch;
+  private @Nullable SimulatedThread lastThread;
+  private long lastSwitchCount;
   private long sinceNanos = System.nanoTime();
   private long sinceCpuNanos = cpuNanos();
 
-  /** The real time since the last switch in which no thread of this process was ready to run. */
+  /** The real time since the last context switch during which no thread was runnable. */
   private Duration blocked = Duration.ZERO;
 
-  private Watchdog(Duration patience, Consumer<Throwable> onHang) {
-    this.patience = patience;
+  private Watchdog(Duration timeout, Consumer<Throwable> onHang) {
+    this.timeout = timeout;
     this.onHang = onHang;
   }
 
   /**
-   * Watches all simulations of this process from now on, on a thread of its own.
+   * Starts a daemon thread that watches every simulation in this process.
    *
-   * <p>It looks once before it returns, which loads all classes that it needs. Two threads that
-   * initialize classes at the same time can block each other forever, and this one would be the
-   * only one to do so during a simulation.
+   * <p>The first check runs before this method returns, to load the classes that the watchdog
+   * needs. Loading them later could deadlock with class initialization in a simulation.
    *
-   * @param patience the CPU time that a thread may use before it must let another one run
-   * @param onHang called at most once, with a throwable that has the stack of the hanging thread
+   * @param timeout the CPU time that a thread may use without yielding
+   * @param onHang called at most once, with a throwable that carries the stuck thread's stack
    */
-  public static void start(Duration patience, Consumer<Throwable> onHang) {
-    Watchdog watchdog = new Watchdog(patience, onHang);
-    watchdog.look(Duration.ZERO);
+  public static void start(Duration timeout, Consumer<Throwable> onHang) {
+    Watchdog watchdog = new Watchdog(timeout, onHang);
+    watchdog.check(Duration.ZERO);
     Thread.ofPlatform().daemon().name("simulation-watchdog").start(watchdog::watch);
   }
 
-  /** Returns after it has reported a hang or was interrupted; under a debugger at once. */
+  /** Returns after reporting a hang or being interrupted, or immediately under a debugger. */
   private void watch() {
     if (isDebugged()) {
       return;
     }
     try {
-      Duration step = patience.dividedBy(STEPS);
+      Duration interval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
       do {
-        Thread.sleep(step);
-      } while (!look(step));
+        Thread.sleep(interval);
+      } while (!check(interval));
     } catch (InterruptedException _) {
       return;
     }
-    SimulatedThread hanging = last;
+    SimulatedThread hanging = lastThread;
     if (hanging != null) {
       onHang.accept(describe(hanging));
     }
   }
 
-  /** Whether a thread hangs, so long after the last look. */
-  private boolean look(Duration step) {
-    blocked = isSomebodyReady() ? blocked : blocked.plus(step);
+  /** Returns whether a thread is stuck, given the time since the previous check. */
+  private boolean check(Duration interval) {
+    blocked = isProcessRunnable() ? blocked : blocked.plus(interval);
     return isHanging();
   }
 
@@ -92,27 +91,27 @@ public final class Watchdog {
   }
 
   private boolean isHanging() {
-    Scheduler scheduler = Simulation.currentOrNull();
+    Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread now = scheduler == null ? null : scheduler.runningOrNull();
     long switches = scheduler == null ? 0 : scheduler.log.switches();
-    if (now == null || now != last || switches != lastSwitch) {
-      last = now;
-      lastSwitch = switches;
+    if (now == null || now != lastThread || switches != lastSwitchCount) {
+      lastThread = now;
+      lastSwitchCount = switches;
       sinceNanos = System.nanoTime();
       sinceCpuNanos = cpuNanos();
       blocked = Duration.ZERO;
     }
-    return now != null && (isLooping() || blocked.compareTo(patience) > 0);
+    return now != null && (isLooping() || blocked.compareTo(timeout) > 0);
   }
 
   private boolean isLooping() {
-    return cpuNanos() - sinceCpuNanos > patience.toNanos();
+    return cpuNanos() - sinceCpuNanos > timeout.toNanos();
   }
 
-  /** If the operating system does not tell, it is so until ten times the patience has passed. */
-  private boolean isSomebodyReady() {
-    return isAnotherReady()
-        .orElseGet(() -> System.nanoTime() - sinceNanos < STEPS * patience.toNanos());
+  /** If the operating system cannot tell us, assumes so until ten timeouts have passed. */
+  private boolean isProcessRunnable() {
+    return isOtherThreadRunnable()
+        .orElseGet(() -> System.nanoTime() - sinceNanos < CHECKS_PER_TIMEOUT * timeout.toNanos());
   }
 
   private Throwable describe(SimulatedThread hanging) {
@@ -123,45 +122,46 @@ public final class Watchdog {
                 .formatted(
                     hanging,
                     isLooping()
-                        ? "been running for %d s".formatted(patience.toSeconds())
-                        : "been blocked%s for %d s".formatted(in(stack), blocked.toSeconds()),
+                        ? "been running for %d s".formatted(timeout.toSeconds())
+                        : "been blocked%s for %d s"
+                            .formatted(blockedIn(stack), blocked.toSeconds()),
                     hanging.place()));
     hang.setStackTrace(stack);
     return hang;
   }
 
-  /** The method that blocks it, which is rarely the reader's. */
-  private static String in(StackTraceElement[] stack) {
+  /** Names the blocking method, which is rarely in user code. */
+  private static String blockedIn(StackTraceElement[] stack) {
     return stack.length == 0
         ? ""
         : " in %s.%s".formatted(stack[0].getClassName(), stack[0].getMethodName());
   }
 
-  /**
-   * The CPU time of all threads. Nearly all is that of the thread that carries the simulated ones.
-   */
+  /** The CPU time of all threads, nearly all of which is the scheduler's. */
   private static long cpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     return Arrays.stream(threads.getAllThreadIds()).map(threads::getThreadCpuTime).sum();
   }
 
-  /** Whether another thread is running or ready to run; empty if the system does not tell. */
-  private static Optional<Boolean> isAnotherReady() {
+  /** Empty if the operating system does not expose thread states. */
+  private static Optional<Boolean> isOtherThreadRunnable() {
     try (Stream<Path> threads = Files.list(THREADS)) {
       Path me = Path.of("/proc/thread-self").toRealPath().getFileName();
       return Optional.of(
-          threads.filter(thread -> !thread.getFileName().equals(me)).anyMatch(Watchdog::isReady));
+          threads
+              .filter(thread -> !thread.getFileName().equals(me))
+              .anyMatch(Watchdog::isRunnable));
     } catch (IOException | UncheckedIOException _) {
       return Optional.empty();
     }
   }
 
-  private static boolean isReady(Path thread) {
+  private static boolean isRunnable(Path thread) {
     try {
       String status = Files.readString(thread.resolve("stat"));
       return status.charAt(status.lastIndexOf(')') + 2) == 'R';
     } catch (IOException _) {
-      return false; // it has ended meanwhile
+      return false; // the thread has exited
     }
   }
 }

@@ -8,29 +8,29 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.BuggyPrograms;
 
-/** Schedules that make small programs go wrong are found soon: the table of docs/simulation.md. */
+/** Checks that few seeds are needed to expose the bugs in small concurrent programs. */
 @Tag("simulated")
 class BuggyProgramsTest {
 
-  private static final int HUNTS = 11;
+  private static final int TRIALS = 11;
   private static final int MAX_SEEDS = 500;
-  private static final int TYPICAL_SEEDS = 10;
+  private static final int MAX_MEDIAN_SEEDS = 10;
 
   static {
     Simulation.prepare("simulated.BuggyPrograms");
   }
 
   /**
-   * How many seeds it takes to make a program go wrong.
+   * How many seeds it takes to expose a program's bug.
    *
-   * @param sorted those of several hunts, each of which begins where the last one has ended
+   * @param sorted the results of several trials, each starting where the previous one ended
    */
-  private record Hunts(String program, int[] sorted) {
+  private record Trials(String program, int[] sorted) {
 
-    static Hunts of(String program) {
-      int[] needed = new int[HUNTS];
+    static Trials of(String program) {
+      int[] needed = new int[TRIALS];
       int seed = 1;
-      for (int i = 0; i < HUNTS; i++) {
+      for (int i = 0; i < TRIALS; i++) {
         int first = seed;
         while (passes(program, seed++)) {
           assertThat(seed - first).as(program).isLessThan(MAX_SEEDS);
@@ -38,16 +38,16 @@ class BuggyProgramsTest {
         needed[i] = seed - first;
       }
       Arrays.sort(needed);
-      return new Hunts(program, needed);
+      return new Trials(program, needed);
     }
 
     int median() {
-      return sorted[HUNTS / 2];
+      return sorted[TRIALS / 2];
     }
 
     @Override
     public String toString() {
-      return "| %s | %d | %d |".formatted(program, median(), sorted[HUNTS - 1]);
+      return "| %s | %d | %d |".formatted(program, median(), sorted[TRIALS - 1]);
     }
   }
 
@@ -58,11 +58,11 @@ class BuggyProgramsTest {
   }
 
   @Test
-  void theyGoWrongWithinFewSeeds() {
-    List<Hunts> all = BuggyPrograms.names().stream().map(Hunts::of).toList();
+  void findsEachBugWithinAFewSeeds() {
+    List<Trials> all = BuggyPrograms.names().stream().map(Trials::of).toList();
     all.forEach(System.out::println);
-    int[] medians = all.stream().mapToInt(Hunts::median).sorted().toArray();
+    int[] medians = all.stream().mapToInt(Trials::median).sorted().toArray();
     assertThat(medians).hasSize(10);
-    assertThat(medians[medians.length / 2]).isLessThanOrEqualTo(TYPICAL_SEEDS);
+    assertThat(medians[medians.length / 2]).isLessThanOrEqualTo(MAX_MEDIAN_SEEDS);
   }
 }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Escapes;
 
-/** What differs from run to run on a JVM is the same in each run of a seed. */
+/** Checks that the JVM's sources of nondeterminism do not escape the seed's control. */
 @Tag("simulated")
 class EscapesTest {
 
@@ -25,7 +25,7 @@ class EscapesTest {
 
   @ParameterizedTest
   @MethodSource("simulated.Escapes#names")
-  void isTheSameEachTime(String name) {
+  void repeatsWithTheSameSeed(String name) {
     for (int seed = 0; seed < SEEDS; seed++) {
       Samples.runTwice(seed, () -> Escapes.run(name));
     }
@@ -33,8 +33,8 @@ class EscapesTest {
 
   @Tag("long")
   @Test
-  void isTheSameInAnotherProcess() throws IOException, InterruptedException {
-    assertThat(Samples.printedInOtherJvm(EscapesTest.class)).containsExactlyElementsOf(hashes());
+  void repeatsInAnotherProcess() throws IOException, InterruptedException {
+    assertThat(Samples.outputInAnotherJvm(EscapesTest.class)).containsExactlyElementsOf(hashes());
   }
 
   public static void main(String[] arguments) {
@@ -54,32 +54,32 @@ class EscapesTest {
 
   @Test
   void objectsHaveDifferentHashes() {
-    assertThat(Samples.result(() -> Escapes.differentHashes(1000))).isGreaterThan(997);
+    assertThat(Samples.result(() -> Escapes.countDistinctHashes(1000))).isGreaterThan(997);
   }
 
   @Test
-  void nothingTellsOfTheMachine() {
+  void hidesMachineSpecificSettings() {
     assertThat(Samples.result(Escapes::environment))
         .containsExactly(
             Map.of(), "null", "student", "none", "none", 25, 1L, false, Locale.US, "UTC");
   }
 
   @Test
-  void aDifferenceIsNamed() {
-    int[] runs = {0}; // nothing sets it back
+  void reportsWhereTwoRunsDiverge() {
+    int[] runs = {0}; // not reset between the two runs
     Simulation.Outcome outcome = Samples.outcome(1, () -> Escapes.log(++runs[0]));
     assertThat(outcome.difference().orElse("none"))
         .matches("event [\\d,]+: .* at \\d+\\.\\d+ s; .* at \\d+\\.\\d+ s");
   }
 
   @Test
-  void classesThatAnEarlierPreparationHasInitializedAreReset() {
+  void resetsClassesInitializedByAnEarlierPrepare() {
     Simulation.prepare("simulated.Escapes");
     Samples.runTwice(1, () -> Escapes.run("static counter"));
   }
 
   @Test
-  void aRunCanRepeatAStaticInitializerThatPrepares() {
+  void allowsPrepareDuringARun() {
     Samples.runTwice(
         1,
         () -> {

@@ -44,7 +44,7 @@ class JdkFeaturesTest {
   }
 
   @Test
-  void theNameOfALambdaHasItsUsualFormWithAFixedAddress() {
+  void lambdaClassNamesHaveAFixedAddress() {
     assertThat(Samples.result(LambdaNames::all))
         .containsOnly("simulated.LambdaNames$$Lambda/0x0000000000000000");
   }

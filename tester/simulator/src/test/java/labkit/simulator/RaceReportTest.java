@@ -20,12 +20,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A report says where to take which lock. */
+/** A race report says which lock to take, and where. */
 @Tag("simulated")
 @Tag("golden")
 class RaceReportTest {
 
-  /** An access in a class, which Ticker.java:53 has called. */
+  /** An access in the given class, called from Ticker.java:53. */
   private static DataRace.Side access(
       Kind kind, int server, String type, int line, String... locks) {
     Actor actor = new TestActor(7 + server, OptionalInt.of(server));
@@ -40,14 +40,14 @@ class RaceReportTest {
         Optional.of(new DataRace.Stack(0, frames)));
   }
 
-  /** The run was not repeated, so the stack of the first access is not known. */
+  /** Omits the first access's stack, as in a run that was not repeated. */
   private static List<String> report(DataRace.Side first, DataRace.Side second) {
     DataRace.Side earlier = new DataRace.Side(first.access(), first.locks(), Optional.empty());
     return RaceReport.of(new DataRace("Log.entries", "ArrayList", -1, earlier, second)).lines();
   }
 
   @Test
-  void aHelperIsCalledWithTheLock() {
+  void suggestsLockingInTheCallerOfAHelper() {
     List<String> lines =
         report(access(WRITE, 1, "Log", 119, "Raft.lock"), access(READ, 1, "Log", 48));
     assertThat(lines.getLast()).contains("Raft.lock", "Ticker.java:53");
@@ -56,7 +56,7 @@ class RaceReportTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"Rsm.lock", "the monitor of Rsm.recent", "the monitor of an Rsm"})
-  void whoeverHasTheLockTakesIt(String lock) {
+  void suggestsLockingInTheClassThatOwnsTheLock(String lock) {
     assertThat(report(access(WRITE, 1, "Rsm", 145, lock), access(READ, 1, "Rsm", 90)))
         .last()
         .asString()
@@ -64,7 +64,7 @@ class RaceReportTest {
   }
 
   @Test
-  void twoLocksAreNone() {
+  void reportsTwoDifferentLocks() {
     List<String> lines =
         report(
             access(WRITE, 1, "Raft", 1, "Raft.lock"),
@@ -73,7 +73,7 @@ class RaceReportTest {
   }
 
   @Test
-  void serversShareNothing() {
+  void reportsStateSharedBetweenServers() {
     List<String> lines = report(access(WRITE, 1, "Log", 1), access(READ, 2, "Log", 2));
     GoldenFile.assertMatches("races/shared-by-servers", String.join("\n", lines));
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Refusals;
 import simulated.Refusals.Refusal;
 
-/** What cannot be simulated is refused at once, by its name, file and line; never silently real. */
+/** An unsupported call must be refused at once, with its name and location, and never executed. */
 @Tag("simulated")
 class RefusalsTest {
 
@@ -33,7 +33,7 @@ class RefusalsTest {
     Matcher message = MESSAGE.matcher(failure.getMessage());
     assertThat(message.matches()).as(failure.getMessage()).isTrue();
     assertThat(message.group(1)).isEqualTo(refusal.what());
-    // Its own line; or that in the method below to which it refers.
+    // Either the sample's own line, or a line in the helper method that it calls.
     int found = Integer.parseInt(message.group(2));
     assertThat(found == refusal.line() || found > Refusals.all().getLast().line())
         .as(failure.getMessage())
@@ -41,7 +41,7 @@ class RefusalsTest {
   }
 
   @Test
-  void aStaticInitializerThatWaitsIsRefusedWhereTheClassIsUsed() {
+  void refusesABlockingInitializerWhenTheClassIsUsed() {
     Outcome outcome = Samples.outcome(1, Refusals::waitingInitializer);
     assertThat(outcome.failure())
         .isInstanceOf(NoClassDefFoundError.class)
@@ -50,16 +50,16 @@ class RefusalsTest {
   }
 
   @Test
-  void anExceptionIsNotRefused() {
+  void allowsExceptionsFromRefusedPackages() {
     Samples.runTwice(1, Refusals::exceptions);
   }
 
   @Test
-  void aRefusalThatTheCodeHidesIsRemembered() {
+  void recordsASwallowedRefusal() {
     Samples.runTwice(
         1,
         () -> {
-          Refusals.hiddenPool();
+          Refusals.swallowRefusal();
           assertThat(Simulation.refusals())
               .singleElement()
               .asString()

@@ -13,43 +13,43 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
 import labkit.simulator.Simulation.Outcome;
 
-/** Runs samples of package simulated. Each test class prepares those that it needs. */
+/** Runs samples from the package {@code simulated}. Each test class prepares the ones it needs. */
 public final class Samples {
 
   private Samples() {}
 
-  /** Runs a body twice with one seed. */
+  /** Runs a body twice with the same seed. */
   static Outcome outcome(long seed, Simulation.Body body) {
     return Simulation.runTwice(seed, SimulationOptions.DEFAULT, body);
   }
 
-  /** Runs a body twice with one seed: it must pass, and do the same. Returns the run's hash. */
+  /** Asserts that a body passes twice with identical runs, and returns the run's hash. */
   static long runTwice(long seed, Simulation.Body body) {
-    return passed(seed, outcome(seed, body)).hash();
+    return assertPassed(seed, outcome(seed, body)).hash();
   }
 
-  /** The same with faults. Returns the body's result. */
+  /** Like {@link #runTwice}, but injects faults and returns the body's result. */
   static <T> T result(long seed, Set<Fault> faults, Callable<T> body) {
     AtomicReference<T> result = new AtomicReference<>();
-    passed(
+    assertPassed(
         seed,
         Simulation.runTwice(seed, new SimulationOptions(faults), () -> result.set(body.call())));
     return result.get();
   }
 
-  /** The same with seed 1 and no faults. */
+  /** Uses seed 1 and no faults. */
   static <T> T result(Callable<T> body) {
     return result(1, Set.of(), body);
   }
 
-  private static Outcome passed(long seed, Outcome outcome) {
+  private static Outcome assertPassed(long seed, Outcome outcome) {
     assertThat(outcome.difference()).as("seed %d", seed).isEmpty();
     assertThat(outcome.failure()).as("seed %d", seed).isNull();
     return outcome;
   }
 
-  /** The lines that a program prints in a JVM that simulates, and does not look for races. */
-  public static Stream<String> printedInOtherJvm(Class<?> main)
+  /** Runs a main class in a new simulator JVM without race detection, and returns its output. */
+  public static Stream<String> outputInAnotherJvm(Class<?> main)
       throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");

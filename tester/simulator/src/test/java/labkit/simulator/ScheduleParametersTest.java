@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Few seeds cover all conditions. */
+/** A few consecutive seeds should cover the range of every parameter. */
 @Tag("simulated")
 class ScheduleParametersTest {
 
@@ -28,19 +28,16 @@ class ScheduleParametersTest {
 
   private static long count(
       List<ScheduleParameters> all,
-      ToDoubleFunction<ScheduleParameters> condition,
-      double least,
-      double most) {
-    return all.stream()
-        .mapToDouble(condition)
-        .filter(value -> value >= least && value < most)
-        .count();
+      ToDoubleFunction<ScheduleParameters> parameter,
+      double min,
+      double max) {
+    return all.stream().mapToDouble(parameter).filter(value -> value >= min && value < max).count();
   }
 
-  // Also of large seeds, as they are drawn where nobody names one.
+  // Includes large seeds, like those picked when the user does not choose one.
   @ParameterizedTest
   @ValueSource(longs = {1, 738_201_455})
-  void twelveSeedsHaveEachConditionInEachThird(long first) {
+  void twelveSeedsCoverEachThirdOfEveryRange(long first) {
     List<ScheduleParameters> twelve = of(first, 12, FaultProfile.COURSE);
     ToDoubleFunction<ScheduleParameters> messages =
         parameters -> parameters.messageNanos() / NANOS_PER_MS;
@@ -54,7 +51,7 @@ class ScheduleParametersTest {
   }
 
   @Test
-  void fourSeedsHaveAllPolicies() {
+  void fourSeedsCoverAllPolicies() {
     Set<SchedulingPolicy> found =
         of(77, 4, FaultProfile.COURSE).stream()
             .map(ScheduleParameters::policy)
@@ -63,17 +60,17 @@ class ScheduleParametersTest {
   }
 
   @Test
-  void tortureIsWorse() {
+  void onlyTortureAddsLatencyAndFaults() {
     ToDoubleFunction<ScheduleParameters> messages =
         parameters -> parameters.messageNanos() / NANOS_PER_MS;
     assertThat(count(of(1, 50, FaultProfile.COURSE), messages, 3, 10)).isZero();
     assertThat(count(of(1, 50, FaultProfile.TORTURE), messages, 3, 10)).isGreaterThan(5);
     for (Fault fault : Fault.values()) {
       assertThat(of(1, 50, FaultProfile.COURSE))
-          .noneMatch(parameters -> parameters.brings(fault.ordinal()));
+          .noneMatch(parameters -> parameters.injectsFault(fault.ordinal()));
       assertThat(
               of(1, 50, FaultProfile.TORTURE).stream()
-                  .filter(w -> w.brings(fault.ordinal()))
+                  .filter(w -> w.injectsFault(fault.ordinal()))
                   .count())
           .as(fault.label())
           .isBetween(10L, 40L);
@@ -81,7 +78,7 @@ class ScheduleParametersTest {
   }
 
   @Test
-  void itIsSaidInALine() {
+  void printsOnOneLine() {
     assertThat(of(1, 20, FaultProfile.COURSE))
         .extracting(ScheduleParameters::toString)
         .allMatch(line ->

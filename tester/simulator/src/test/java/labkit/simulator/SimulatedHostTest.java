@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.HostSamples;
 
-/** Hosts crash, pause and go wrong as they are asked to; who waits for whom is found. */
+/** Tests crashes and injected faults, and the findings about blocked threads. */
 @Tag("simulated")
 class SimulatedHostTest {
 
@@ -32,14 +32,14 @@ class SimulatedHostTest {
   }
 
   @Test
-  void aMachineStandsStillOnlyIfAskedTo() {
+  void pausesOnlyWithThePauseFault() {
     assertThat(runSeeds(Set.of(), HostSamples::longestDelayMs)).allMatch(ms -> ms < 2);
     assertThat(runSeeds(Set.of(Fault.PAUSE), HostSamples::longestDelayMs))
         .allMatch(ms -> ms >= 100 && ms <= 1000);
   }
 
   @Test
-  void clocksAreRightUnlessTheyAreAskedNotToBe() {
+  void skewsClocksOnlyWithTheClockSkewFault() {
     assertThat(runSeeds(Set.of(), HostSamples::clockPercent)).containsOnly(100L);
     assertThat(runSeeds(Set.of(Fault.CLOCK_SKEW), HostSamples::clockPercent))
         .allMatch(percent -> percent >= 80 && percent <= 120)
@@ -48,7 +48,7 @@ class SimulatedHostTest {
   }
 
   @Test
-  void aDiskIsSlowOnlyIfAskedTo() {
+  void slowsWritesOnlyWithTheSlowDiskFault() {
     assertThat(runSeeds(Set.of(), () -> HostSamples.writesMs(1))).allMatch(ms -> ms < 10);
     assertThat(runSeeds(Set.of(Fault.SLOW_DISK), () -> HostSamples.writesMs(1)))
         .allMatch(ms -> ms > 20 && ms < 1500);
@@ -71,7 +71,7 @@ class SimulatedHostTest {
     assertThat(runSeeds(faults, resumed)).allMatch(ms -> ms >= 100);
   }
 
-  // Else a Raft that saves its whole log does as much in a virtual second as one that saves little.
+  // Otherwise a Raft that persists its whole log would be as fast as one that persists little.
   @Test
   void aLargeWriteTakesLonger() {
     assertThat(runSeeds(Set.of(), () -> HostSamples.writesMs(100_000)))
@@ -79,7 +79,7 @@ class SimulatedHostTest {
   }
 
   @Test
-  void threadsThatWaitForEachOtherAreNamed() {
+  void reportsTheThreadsInADeadlock() {
     List<Event.Warned> found = result(HostSamples::deadlock);
     assertThat(found).extracting(Event.Warned::kind).containsExactly(Event.Warning.DEADLOCK);
     assertThat(found.getFirst().what().text()).startsWith("deadlock: ");
@@ -92,7 +92,7 @@ class SimulatedHostTest {
   }
 
   @Test
-  void theMachinesOfAFindingAreKnownByTheirNumbers() {
+  void reportsTheServersInADeadlock() {
     Event.Warned found = result(HostSamples::deadlockOfServers).getFirst();
     assertThat(found.details())
         .hasSize(2)
@@ -105,8 +105,8 @@ class SimulatedHostTest {
   }
 
   @Test
-  void aCircleThroughTheApplyChannelIsADeadlock() {
-    List<String> found = result(HostSamples::circleThroughTheChannel);
+  void reportsADeadlockThroughTheApplyChannel() {
+    List<String> found = result(HostSamples::deadlockThroughTheChannel);
     assertThat(found).hasSize(4);
     assertThat(found.getFirst()).startsWith("deadlock: ");
     assertThat(found.subList(1, 3))
@@ -117,15 +117,15 @@ class SimulatedHostTest {
   }
 
   @Test
-  void aServiceThatWaitsWhileItsRaftSendsIsNamed() {
-    assertThat(result(HostSamples::receiverThatWaits))
+  void reportsAServiceThatBlocksItsApplier() {
+    assertThat(result(HostSamples::blockedReceiver))
         .singleElement()
         .asString()
         .matches("applier of m at HostSamples.java:\\d+ .*service of m .* HostSamples.java:\\d+");
   }
 
   @Test
-  void aLockIsHeldAcrossTheRpcOfAFutureThatIsJoined() {
+  void reportsALockHeldWhileJoiningAnRpcFuture() {
     assertThat(result(() -> HostSamples.joinsWhileLocked(true)))
         .singleElement()
         .asString()
@@ -134,12 +134,12 @@ class SimulatedHostTest {
   }
 
   @Test
-  void whoWillGiveUpIsInNoDeadlock() {
+  void aTimedWaitIsNotADeadlock() {
     assertThat(result(HostSamples::noDeadlock)).isEmpty();
   }
 
   @Test
-  void aFaultIsNamedAsOnTheCommandLine() {
+  void parsesFaultLabels() {
     assertThat(Fault.named("slow-disk")).isEqualTo(Fault.SLOW_DISK);
     assertThatThrownBy(() -> Fault.named("flood"))
         .hasMessageContainingAll("'flood'", "pause, slow-disk, clock-skew, one-way, duplicate");
@@ -147,13 +147,13 @@ class SimulatedHostTest {
 
   @Test
   @Tag("long")
-  void aLeakOfThreadsIsAnError() {
-    assertThat(result(HostSamples::leakOfThreads)).contains("50,000");
-    assertThat(result(HostSamples::leakOfBusyThreads)).contains("3,000");
+  void failsOnAThreadLeak() {
+    assertThat(result(HostSamples::leakThreads)).contains("50,000");
+    assertThat(result(HostSamples::leakBusyThreads)).contains("3,000");
   }
 
   @Test
-  void someSeedsNeglectThreadsAndSaySo() {
+  void reportsWhichSchedulesAreUnfair() {
     for (long seed = 1; seed <= 12; seed++) {
       String schedule = result(seed, Set.of(), Simulation::schedule);
       assertThat(result(seed, Set.of(), Simulation::neglectsThreads))

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import simulated.LoopSamples;
 
-/** A busy loop is one that its thread has chosen. */
+/** Tests that spinning is reported as a busy loop, and that long or paused computations are not. */
 @Tag("simulated")
 class SpinningTest {
 
@@ -25,24 +25,24 @@ class SpinningTest {
   @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {500, 1500, 20_000})
-  void aComputationThatIsPausedIsNoBusyLoop(int rounds) {
+  void aPausedComputationIsNotABusyLoop(int iterations) {
     for (int seed = 0; seed < SEEDS; seed++) {
       Set<Fault> faults = Set.of(Fault.PAUSE, Fault.CLOCK_SKEW);
-      assertThat(result(seed, faults, () -> LoopSamples.computesNowAndThen(rounds))).isEmpty();
+      assertThat(result(seed, faults, () -> LoopSamples.computePeriodically(iterations))).isEmpty();
     }
   }
 
   @Tag("long")
   @Test
-  void aLongLoopThatIsPausedIsNoBusyLoopEvenIfOthersCouldSeeIt() {
+  void aPausedLoopOnSharedStateIsNotABusyLoop() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      assertThat(result(seed, Set.of(Fault.PAUSE), LoopSamples::countsNowAndThen)).isEmpty();
+      assertThat(result(seed, Set.of(Fault.PAUSE), LoopSamples::countPeriodically)).isEmpty();
     }
   }
 
-  // It took fifty times as long, in which elections were lost.
+  // Charging it like polling would make it fifty times slower, and cost solutions elections.
   @Test
-  void aComputationTakesTheTimeOfItsRounds() {
+  void chargesAComputationPerIteration() {
     for (int seed = 0; seed < SEEDS; seed++) {
       assertThat(result(seed, Set.of(), () -> LoopSamples.computationMs(1_000_000)))
           .isBetween(5L, 9L);
@@ -50,21 +50,21 @@ class SpinningTest {
   }
 
   @Test
-  void aBusyLoopIsNamed() {
+  void reportsSpinningOnAVolatileField() {
     for (Set<Fault> faults : List.of(Set.<Fault>of(), Set.of(Fault.PAUSE))) {
       List<List<String>> findings = new ArrayList<>();
       for (int seed = 0; seed < 2 * SEEDS; seed++) {
-        findings.add(result(seed, faults, LoopSamples::asks));
+        findings.add(result(seed, faults, LoopSamples::spinOnVolatileField));
       }
-      findings.removeIf(List::isEmpty); // with some seeds threads are away too often to go round
+      findings.removeIf(List::isEmpty); // some seeds stall the thread too often for it to spin
       assertThat(findings).hasSizeGreaterThanOrEqualTo(SEEDS / 2);
       findings.forEach(SpinningTest::assertIsBusyLoop);
     }
   }
 
   @Test
-  void soIsOneThatWaitsForAFieldThatIsNotVolatile() {
-    assertIsBusyLoop(result(LoopSamples::asksUnseen));
+  void reportsSpinningOnAPlainField() {
+    assertIsBusyLoop(result(LoopSamples::spinOnPlainField));
   }
 
   private static void assertIsBusyLoop(List<String> findings) {

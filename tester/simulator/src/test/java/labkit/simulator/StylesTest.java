@@ -5,7 +5,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Styles;
 
-/** Threaded code of every style has the same outcome simulated as in real time. */
+/** Every style of threaded code must give the same result in simulation as in real time. */
 @Tag("simulated")
 class StylesTest {
 
@@ -17,7 +17,7 @@ class StylesTest {
 
   @ParameterizedTest
   @MethodSource("simulated.Styles#names")
-  void hasItsOutcomeWithEachSeed(String style) {
+  void givesTheExpectedResultForEverySeed(String style) {
     for (int seed = 0; seed < SEEDS; seed++) {
       Samples.runTwice(seed, () -> Styles.run(style));
     }

@@ -5,10 +5,10 @@ import java.util.concurrent.Callable;
 import simulated.Threads;
 import simulated.Threads.Code;
 
-/** Two threads, and what they share. */
+/** Patterns for running two threads that share data. */
 final class Both {
 
-  /** A plain object. */
+  /** An unsynchronized, mutable value. */
   static final class Box {
     int value;
 
@@ -17,14 +17,14 @@ final class Both {
     }
   }
 
-  /** Takes a box away. */
+  /** Hands a box to the other thread. */
   interface Sink {
     void put(Box box) throws Exception;
   }
 
   private Both() {}
 
-  /** Runs both to their ends. */
+  /** Runs two threads, and waits for both. */
   static void run(Code one, Code other) throws InterruptedException {
     Thread first = Threads.start(Thread.ofVirtual().name("one"), one);
     Thread second = Threads.start(Thread.ofVirtual().name("other"), other);
@@ -32,17 +32,17 @@ final class Both {
     second.join();
   }
 
-  /** The same as a program in a table. */
+  /** An entry for a map of named programs. */
   static Map.Entry<String, Code> program(String name, Code one, Code other) {
     return Map.entry(name, () -> run(one, other));
   }
 
-  /** Both do the same. */
+  /** Runs the same code on both threads. */
   static void run(Code body) throws InterruptedException {
     run(body, body);
   }
 
-  /** Both count, each after it has entered and before it leaves. */
+  /** Both threads increment a counter between {@code enter} and {@code leave}. */
   static void count(Code enter, Code leave) throws InterruptedException {
     Box box = new Box(0);
     run(() -> {
@@ -52,13 +52,13 @@ final class Both {
     });
   }
 
-  /** One writes and gives a sign; the other writes when it has seen the sign. */
-  static void signal(Code sign, Callable<Boolean> isSeen) throws InterruptedException {
+  /** One thread writes and signals. The other writes after seeing the signal. */
+  static void signal(Code signal, Callable<Boolean> isSeen) throws InterruptedException {
     Box box = new Box(0);
     run(
         () -> {
           box.value = 1;
-          sign.run();
+          signal.run();
         },
         () -> {
           while (!isSeen.call()) {
@@ -68,7 +68,7 @@ final class Both {
         });
   }
 
-  /** One makes a box and gives it away; the other writes into it when it has got it. */
+  /** One thread fills a box and hands it over. The other then writes to it. */
   static void handOver(Sink to, Callable<Box> from) throws InterruptedException {
     run(
         () -> {
@@ -86,18 +86,18 @@ final class Both {
         });
   }
 
-  /** The other one begins when time has passed. */
-  static void oneAfterOther(Code one, Code other) throws InterruptedException {
+  /** Delays the second thread, without synchronizing it with the first. */
+  static void staggered(Code one, Code other) throws InterruptedException {
     run(
         one,
         () -> {
-          later();
+          letTimePass();
           other.run();
         });
   }
 
-  /** Lets time pass, which is no edge. */
-  static void later() throws InterruptedException {
+  /** Sleeping creates no happens-before edge. */
+  static void letTimePass() throws InterruptedException {
     Thread.sleep(100);
   }
 }

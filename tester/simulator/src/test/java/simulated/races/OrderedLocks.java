@@ -12,8 +12,8 @@ import java.util.concurrent.locks.StampedLock;
 import simulated.races.Both.Box;
 
 /**
- * Two threads that a lock or a synchronizer orders. {@code simulated.LockStyles} and {@code
- * simulated.MonitorStyles}, in which nothing races either, have the usual ones.
+ * Race-free programs ordered by a lock or synchronizer. The common cases are covered by {@code
+ * simulated.LockStyles} and {@code simulated.MonitorStyles}.
  */
 public final class OrderedLocks {
 
@@ -39,7 +39,7 @@ public final class OrderedLocks {
         () -> lock.unlock());
   }
 
-  /** A writer that goes on as a reader lets nobody write meanwhile. */
+  /** No other writer can get in while a write lock is downgraded. */
   public void downgradedLock() throws Exception {
     ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     Both.run(() -> {
@@ -105,15 +105,15 @@ public final class OrderedLocks {
         });
   }
 
-  /** The last to come does the action, and then all go on. */
+  /** The last thread to arrive runs the action before any thread continues. */
   public void barrier() throws Exception {
     int[] parts = new int[2];
     Box sum = new Box(0);
     CyclicBarrier barrier = new CyclicBarrier(2, () -> sum.value = parts[0] + parts[1]);
-    Both.run(() -> addsRounds(parts, 0, sum, barrier), () -> addsRounds(parts, 1, sum, barrier));
+    Both.run(() -> addRounds(parts, 0, sum, barrier), () -> addRounds(parts, 1, sum, barrier));
   }
 
-  private static void addsRounds(int[] parts, int mine, Box sum, CyclicBarrier barrier)
+  private static void addRounds(int[] parts, int mine, Box sum, CyclicBarrier barrier)
       throws Exception {
     for (int round = 0; round < 3; round++) {
       parts[mine] = sum.value + round;

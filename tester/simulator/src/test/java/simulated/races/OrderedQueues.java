@@ -33,52 +33,55 @@ import java.util.concurrent.TimeUnit;
 import simulated.Threads.Code;
 import simulated.races.Both.Box;
 
-/** One hands something to the other by a collection for several threads. */
+/** Race-free programs that hand over an object through a thread-safe collection. */
 public final class OrderedQueues {
 
-  private static void by(BlockingQueue<Box> queue) throws Exception {
+  private static void handOverThrough(BlockingQueue<Box> queue) throws Exception {
     Both.handOver(box -> queue.put(box), () -> queue.take());
   }
 
-  private static void by(Queue<Box> queue) throws Exception {
+  private static void handOverThrough(Queue<Box> queue) throws Exception {
     Both.handOver(box -> queue.add(box), () -> queue.poll());
   }
 
-  private static void by(Map<Integer, Box> map) throws Exception {
+  private static void handOverThrough(Map<Integer, Box> map) throws Exception {
     Both.handOver(box -> map.put(1, box), () -> map.get(1));
   }
 
-  private static void by(List<Box> list) throws Exception {
+  private static void handOverThrough(List<Box> list) throws Exception {
     Both.handOver(box -> list.add(box), () -> list.isEmpty() ? null : list.get(0));
   }
 
-  private static void by(Set<String> set) throws Exception {
+  private static void handOverThrough(Set<String> set) throws Exception {
     Both.signal(() -> set.add("a"), () -> set.contains("a"));
   }
 
   public Map<String, Code> collections() {
     return Map.ofEntries(
-        entry("linkedBlockingQueue", () -> by(new LinkedBlockingQueue<>())),
-        entry("linkedBlockingDeque", () -> by(new LinkedBlockingDeque<>())),
-        entry("arrayBlockingQueue", () -> by(new ArrayBlockingQueue<>(1))),
-        entry("synchronousQueue", () -> by(new SynchronousQueue<>())),
-        entry("transferQueue", () -> by(new LinkedTransferQueue<>())),
-        entry("priorityBlockingQueue", () -> by(new PriorityBlockingQueue<>(1, (one, other) -> 0))),
-        entry("concurrentLinkedQueue", () -> by(new ConcurrentLinkedQueue<>())),
-        entry("concurrentLinkedDeque", () -> by(new ConcurrentLinkedDeque<>())),
-        entry("concurrentHashMap", () -> by(new ConcurrentHashMap<>())),
-        entry("skipListMap", () -> by(new ConcurrentSkipListMap<>())),
-        entry("synchronizedMap", () -> by(Collections.synchronizedMap(new HashMap<>()))),
-        entry("hashtable", () -> by(new Hashtable<>())),
-        entry("vector", () -> by(new Vector<>())),
-        entry("copyOnWrite", () -> by(new CopyOnWriteArrayList<>())),
-        entry("skipListSet", () -> by(new ConcurrentSkipListSet<>())),
-        entry("keySet", () -> by(ConcurrentHashMap.newKeySet())));
+        entry("linkedBlockingQueue", () -> handOverThrough(new LinkedBlockingQueue<>())),
+        entry("linkedBlockingDeque", () -> handOverThrough(new LinkedBlockingDeque<>())),
+        entry("arrayBlockingQueue", () -> handOverThrough(new ArrayBlockingQueue<>(1))),
+        entry("synchronousQueue", () -> handOverThrough(new SynchronousQueue<>())),
+        entry("transferQueue", () -> handOverThrough(new LinkedTransferQueue<>())),
+        entry(
+            "priorityBlockingQueue",
+            () -> handOverThrough(new PriorityBlockingQueue<>(1, (one, other) -> 0))),
+        entry("concurrentLinkedQueue", () -> handOverThrough(new ConcurrentLinkedQueue<>())),
+        entry("concurrentLinkedDeque", () -> handOverThrough(new ConcurrentLinkedDeque<>())),
+        entry("concurrentHashMap", () -> handOverThrough(new ConcurrentHashMap<>())),
+        entry("skipListMap", () -> handOverThrough(new ConcurrentSkipListMap<>())),
+        entry(
+            "synchronizedMap", () -> handOverThrough(Collections.synchronizedMap(new HashMap<>()))),
+        entry("hashtable", () -> handOverThrough(new Hashtable<>())),
+        entry("vector", () -> handOverThrough(new Vector<>())),
+        entry("copyOnWrite", () -> handOverThrough(new CopyOnWriteArrayList<>())),
+        entry("skipListSet", () -> handOverThrough(new ConcurrentSkipListSet<>())),
+        entry("keySet", () -> handOverThrough(ConcurrentHashMap.newKeySet())));
   }
 
   private record Key(int first, String second) {}
 
-  public void keysOfTheirOwn() throws Exception {
+  public void userDefinedKeys() throws Exception {
     Map<Key, Box> map = new ConcurrentHashMap<>();
     Both.handOver(box -> map.put(new Key(1, "a"), box), () -> map.get(new Key(1, "a")));
   }
@@ -129,7 +132,7 @@ public final class OrderedQueues {
     });
   }
 
-  /** Whoever computes the value of a key is its only owner meanwhile. */
+  /** The compute callback has exclusive access to the key's value. */
   public void compute() throws Exception {
     Map<String, List<Integer>> lists = new ConcurrentHashMap<>();
     Both.run(() -> {
@@ -147,7 +150,7 @@ public final class OrderedQueues {
     lists.get("a").size();
   }
 
-  /** Who replaces what nobody has replaced meanwhile goes on from there. */
+  /** A successful replace publishes the new value to the next reader. */
   public void replace() throws Exception {
     Map<String, Box> latest = new ConcurrentHashMap<>(Map.of("a", new Box(0)));
     Both.run(() -> {
@@ -193,7 +196,7 @@ public final class OrderedQueues {
         });
   }
 
-  public void iterationThatSeesLaterOnes() throws Exception {
+  public void iterationSeesLaterInsertions() throws Exception {
     Map<Integer, Box> map = new ConcurrentHashMap<>(Map.of(1, new Box(1), 40, new Box(4)));
     Both.run(
         () -> {

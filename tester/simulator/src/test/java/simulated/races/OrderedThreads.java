@@ -26,17 +26,17 @@ import java.util.stream.IntStream;
 import simulated.Threads;
 import simulated.races.Both.Box;
 
-/** What the start and the end of threads and tasks orders. */
+/** Race-free programs ordered by the start and end of threads and tasks. */
 public final class OrderedThreads {
 
-  /** Has a task run, and waits for its end. */
+  /** Runs a task on another thread, and waits for it. */
   private interface Runner {
     void run(Runnable task) throws Exception;
   }
 
   private final Box box = new Box(0);
 
-  /** This thread writes, then a task does, then this thread again. */
+  /** This thread writes, then a task, then this thread again. */
   private void inTurn(Runner runner) throws Exception {
     box.value++;
     runner.run(() -> box.value++);
@@ -65,7 +65,7 @@ public final class OrderedThreads {
     inTurn(task -> Thread.startVirtualThread(task).join(Duration.ofSeconds(5)));
   }
 
-  /** The handler runs on the thread that has failed, before that ends. */
+  /** The handler runs on the failed thread, before that thread ends. */
   public void uncaughtException() throws Exception {
     inTurn(task ->
         Thread.ofPlatform()
@@ -192,7 +192,7 @@ public final class OrderedThreads {
     });
   }
 
-  /** Each run of a periodic task comes after the one before it, on whichever thread. */
+  /** Each execution of a periodic task happens-before the next, even on another thread. */
   public void periodicTask() throws Exception {
     inTurn(task -> {
       CountDownLatch five = new CountDownLatch(5);
@@ -209,7 +209,7 @@ public final class OrderedThreads {
     });
   }
 
-  /** It gives itself to the pool again, and may find itself on another thread. */
+  /** The task reschedules itself, and may move to another thread. */
   public void rescheduledTask() throws Exception {
     CountDownLatch isDone = new CountDownLatch(1);
     try (ScheduledExecutorService pool = Executors.newScheduledThreadPool(3)) {
@@ -273,7 +273,7 @@ public final class OrderedThreads {
     loop.join();
   }
 
-  /** What stands before a cancellation comes before what its victim does about it. */
+  /** Writes before a cancellation happen-before the task's reaction to it. */
   public void cancelledTask() throws Exception {
     try (ExecutorService pool = Executors.newSingleThreadExecutor()) {
       Future<?> task =
@@ -302,7 +302,7 @@ public final class OrderedThreads {
         .forEach(box -> box.value++);
   }
 
-  /** As a replicated state machine does: who waits is found by a number. */
+  /** Looks up waiters by index, as a replicated state machine does. */
   public void futuresInAMap() throws Exception {
     Map<Integer, CompletableFuture<Box>> waiting = new ConcurrentHashMap<>();
     LinkedBlockingQueue<Integer> started = new LinkedBlockingQueue<>();
@@ -331,7 +331,7 @@ public final class OrderedThreads {
     });
   }
 
-  /** Each stage comes after those that it needs, on whichever thread it runs. */
+  /** Each stage is ordered after its dependencies, whichever thread runs it. */
   public void chainOfFutures() {
     Box left = new Box(0);
     Box right = new Box(0);
@@ -356,7 +356,7 @@ public final class OrderedThreads {
     results[1]++;
   }
 
-  /** What an exception brings along. */
+  /** Completing exceptionally creates an edge too. */
   public void failedFuture() {
     List<String> notes = new ArrayList<>();
     CompletableFuture<String> failed =
@@ -396,13 +396,12 @@ public final class OrderedThreads {
     map.size();
   }
 
-  /** Each thread has its own. */
   public void threadLocal() throws Exception {
     ThreadLocal<List<Integer>> lists = ThreadLocal.withInitial(ArrayList::new);
     Both.run(() -> lists.get().add(1));
   }
 
-  /** What a child gets from its parent was there before it was started. */
+  /** The inherited value was written before the child started. */
   public void inheritedThreadLocal() throws Exception {
     InheritableThreadLocal<Box> box = new InheritableThreadLocal<>();
     box.set(new Box(1));

@@ -21,7 +21,7 @@ import java.util.logging.Logger;
 import simulated.Threads;
 import simulated.races.Both.Box;
 
-/** Two threads that a variable orders, or that use different variables. */
+/** Race-free programs that synchronize through a variable, or use separate variables. */
 public final class OrderedVariables {
 
   private static final VarHandle PLAIN;
@@ -50,7 +50,7 @@ public final class OrderedVariables {
   private volatile int state;
   private volatile Box box;
 
-  // ---- A variable that tells the other thread
+  // ---- Signaling through a variable
 
   public void volatileFlag() throws Exception {
     Both.signal(() -> isDone = true, () -> isDone);
@@ -108,7 +108,7 @@ public final class OrderedVariables {
         made -> latest.set(made, true), () -> latest.isMarked() ? latest.getReference() : null);
   }
 
-  /** The list itself is never changed: each change makes a new one. */
+  /** Copy on write: a published list is never modified. */
   public void replacedLists() throws Exception {
     AtomicReference<List<Integer>> list = new AtomicReference<>(List.of());
     Both.run(() -> {
@@ -133,14 +133,14 @@ public final class OrderedVariables {
     });
   }
 
-  /** Whoever counts down to zero owns what all have left. */
+  /** The thread that counts down to zero owns all the results. */
   public void lastOneOut() throws Exception {
     int[] parts = new int[2];
     AtomicInteger left = new AtomicInteger(2);
-    Both.run(() -> leaves(parts, 0, left), () -> leaves(parts, 1, left));
+    Both.run(() -> leave(parts, 0, left), () -> leave(parts, 1, left));
   }
 
-  private static void leaves(int[] parts, int mine, AtomicInteger left) {
+  private static void leave(int[] parts, int mine, AtomicInteger left) {
     parts[mine] = 1;
     if (left.decrementAndGet() == 0) {
       parts[1 - mine]++;
@@ -162,7 +162,7 @@ public final class OrderedVariables {
     waiting.join();
   }
 
-  // ---- Different variables, or nobody writes
+  // ---- Separate variables, or no writes
 
   public void otherFields() throws Exception {
     Both.run(() -> x++, () -> y++);
@@ -178,7 +178,7 @@ public final class OrderedVariables {
     Both.run(() -> list.set(0, 3), () -> list.set(1, 5));
   }
 
-  public void valueOfAKnownKey() throws Exception {
+  public void valueOfAnExistingKey() throws Exception {
     Map<Integer, Integer> map = new HashMap<>(Map.of(1, 2, 3, 4));
     Both.run(() -> map.put(1, 4), () -> map.get(3));
   }
@@ -189,12 +189,12 @@ public final class OrderedVariables {
     Both.run(() -> Thread.sleep(list.get(0) + list.size() + x));
   }
 
-  public void pollOfNothing() throws Exception {
+  public void pollOfEmptyQueue() throws Exception {
     Queue<String> empty = new ArrayDeque<>();
     Both.run(empty::poll);
   }
 
-  public void viewsAreMadeOnly() throws Exception {
+  public void referenceWithoutAccess() throws Exception {
     List<Integer> list = new ArrayList<>();
     List<List<Integer>> kept = List.of(list);
     Both.run(() -> list.add(1), () -> List.of(kept.get(0)));
@@ -215,7 +215,7 @@ public final class OrderedVariables {
         });
   }
 
-  /** What was taken out of a list has nothing to do with the list any more. */
+  /** Using an element does not access the list that it came from. */
   public void listFromAList() throws Exception {
     ReentrantLock lock = new ReentrantLock();
     List<List<Integer>> rows = new ArrayList<>(List.of(List.of(1, 2)));
@@ -236,7 +236,7 @@ public final class OrderedVariables {
         });
   }
 
-  // ---- What a class does when it is initialized comes before all use of it
+  // ---- Class initialization happens-before every use of the class
 
   private static final class Names {
     private static final Map<Integer, String> BY_NUMBER = new HashMap<>();
@@ -247,7 +247,7 @@ public final class OrderedVariables {
     }
   }
 
-  public void tableOfAClass() throws Exception {
+  public void staticTable() throws Exception {
     Both.run(() -> Names.BY_NUMBER.forEach((number, name) -> name.length()));
   }
 
@@ -262,7 +262,7 @@ public final class OrderedVariables {
     Both.run(() -> Thread.sleep(Kind.ONE.values[1]), () -> Thread.sleep(Kind.ONE.values[0]));
   }
 
-  // ---- Printing orders nothing, but what is printed may have a lock of its own
+  // ---- Printing creates no edges, but a printed object's own lock does
 
   private static final class Account {
     private int balance;

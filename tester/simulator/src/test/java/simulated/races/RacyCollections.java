@@ -20,7 +20,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import simulated.Threads.Code;
 
-/** Collections that are not made for several threads, and are used by them. */
+/** Programs that share collections that are not thread-safe. */
 public final class RacyCollections {
 
   private final List<Integer> list = new ArrayList<>();
@@ -35,7 +35,7 @@ public final class RacyCollections {
     Code add = () -> list.add(1);
     return Map.ofEntries(
         program("addAndSize", add, () -> list.size()),
-        program("loopAndSet", () -> goThrough(pair), () -> pair.set(0, 5)),
+        program("loopAndSet", () -> iterate(pair), () -> pair.set(0, 5)),
         program("getAndSet", () -> pair.get(1), () -> pair.set(1, 5)),
         program("iteratorRemoves", this::removeByIterator, () -> pair.size()),
         program("sortedInPlace", () -> Collections.sort(pair), () -> pair.get(0)),
@@ -57,7 +57,7 @@ public final class RacyCollections {
     Map<String, Integer> part = whole.headMap("m");
     Map<String, Integer> linked = new LinkedHashMap<>(Map.of("a", 1));
     return Map.ofEntries(
-        program("valuesOfMap", () -> single.put("b", 4), () -> goThrough(values)),
+        program("valuesOfMap", () -> single.put("b", 4), () -> iterate(values)),
         program("putAndGet", () -> map.put("a", 4), () -> map.get("b")),
         program("sameKey", () -> single.put("a", 4), () -> single.get("a")),
         program("treeMap", () -> tree.put("a", 4), () -> tree.containsKey("b")),
@@ -90,7 +90,7 @@ public final class RacyCollections {
         program("stringBuilderRead", () -> text.append("x"), () -> text.toString()));
   }
 
-  private static void goThrough(Collection<Integer> all) throws InterruptedException {
+  private static void iterate(Collection<Integer> all) throws InterruptedException {
     for (int each : all) {
       Thread.sleep(each);
     }

@@ -15,20 +15,20 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import simulated.Threads;
 import simulated.Threads.Code;
 
-/** What looks as if it ordered two threads, and does not. */
+/** Programs with operations that look like synchronization but create no edge. */
 public final class RacyEdges {
 
   private int x;
 
-  /** One writes and then does something; after it the other does the same and reads. */
-  private void after(Code does) throws Exception {
-    Both.oneAfterOther(
+  /** One thread writes and performs the action. Later, the other performs it and reads. */
+  private void raceAcross(Code action) throws Exception {
+    Both.staggered(
         () -> {
           x = 1;
-          does.run();
+          action.run();
         },
         () -> {
-          does.run();
+          action.run();
           x++;
         });
   }
@@ -36,12 +36,12 @@ public final class RacyEdges {
   public Map<String, Code> calls() {
     Random random = new Random();
     return Map.of(
-        "sleep", () -> after(() -> Thread.sleep(1)),
-        "println", () -> after(() -> System.out.println("a")),
-        "random", () -> after(random::nextInt),
-        "format", () -> after(() -> String.format("%d", 5).length()),
-        "trace", () -> after(() -> trace.Trace.log("a", "%d", 5)),
-        "nanoTime", () -> after(System::nanoTime));
+        "sleep", () -> raceAcross(() -> Thread.sleep(1)),
+        "println", () -> raceAcross(() -> System.out.println("a")),
+        "random", () -> raceAcross(random::nextInt),
+        "format", () -> raceAcross(() -> String.format("%d", 5).length()),
+        "trace", () -> raceAcross(() -> trace.Trace.log("a", "%d", 5)),
+        "nanoTime", () -> raceAcross(System::nanoTime));
   }
 
   public void unpark() throws Exception {
@@ -50,7 +50,7 @@ public final class RacyEdges {
           LockSupport.park();
           x++;
         });
-    Both.later();
+    Both.letTimePass();
     x = 1;
     LockSupport.unpark(parked);
     parked.join();
@@ -58,7 +58,7 @@ public final class RacyEdges {
 
   public void otherKey() throws Exception {
     Map<String, Integer> map = new ConcurrentHashMap<>();
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           x = 1;
           map.put("a", 1);
@@ -113,9 +113,9 @@ public final class RacyEdges {
     });
   }
 
-  public void readLocksAfterEachOther() throws Exception {
+  public void consecutiveReadLocks() throws Exception {
     ReadWriteLock lock = new ReentrantReadWriteLock();
-    after(() -> {
+    raceAcross(() -> {
       lock.readLock().lock();
       lock.readLock().unlock();
     });
@@ -123,7 +123,7 @@ public final class RacyEdges {
 
   public void failedTryLock() throws Exception {
     ReentrantLock lock = new ReentrantLock();
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           lock.lock();
           x = 1;
@@ -139,7 +139,7 @@ public final class RacyEdges {
 
   public void semaphoreForTwo() throws Exception {
     Semaphore two = new Semaphore(2);
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           two.acquire();
           Thread.sleep(10);
@@ -157,7 +157,7 @@ public final class RacyEdges {
   public void submitWithoutGet() throws Exception {
     try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
       pool.submit(() -> x++);
-      Both.later();
+      Both.letTimePass();
       x++;
     }
   }
@@ -167,7 +167,7 @@ public final class RacyEdges {
       Callable<RacyEdges> counts =
           () -> {
             x++;
-            Both.later(); // so that it does not end before the other one begins
+            Both.letTimePass(); // so that the two tasks overlap
             return this;
           };
       pool.submit(counts);
@@ -187,17 +187,17 @@ public final class RacyEdges {
 
   public void threadNotJoined() throws Exception {
     Thread.ofVirtual().start(() -> x++);
-    Both.later();
+    Both.letTimePass();
     x++;
   }
 
   public void platformThreadNotJoined() throws Exception {
     new Thread(() -> x++).start();
-    Both.later();
+    Both.letTimePass();
     x++;
   }
 
-  public void timedJoinInVain() throws Exception {
+  public void timedOutJoin() throws Exception {
     Thread slow =
         Threads.start(() -> {
           x++;

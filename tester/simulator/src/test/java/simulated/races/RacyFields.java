@@ -8,7 +8,7 @@ import java.util.Map;
 import simulated.Threads.Code;
 import simulated.races.Both.Box;
 
-/** Fields and elements of arrays that race. */
+/** Programs that race on fields and array elements. */
 public final class RacyFields {
 
   private static int shared;
@@ -32,11 +32,11 @@ public final class RacyFields {
     return Map.ofEntries(
         program("twoWrites", () -> x = 1, () -> x = 2),
         program("increments", () -> x++, () -> x++),
-        program("longField", () -> wide = 1L << 40, () -> shown(wide)),
+        program("longField", () -> wide = 1L << 40, () -> consume(wide)),
         program("staticField", () -> shared++, () -> shared++),
         program("fieldOfSuperclass", () -> below.y = 1, () -> below.y = 2),
         program(
-            "listOfBoxes", () -> boxes.getFirst().value++, () -> shown(boxes.getFirst().value)));
+            "listOfBoxes", () -> boxes.getFirst().value++, () -> consume(boxes.getFirst().value)));
   }
 
   public Map<String, Code> arrays() {
@@ -46,17 +46,17 @@ public final class RacyFields {
     return Map.ofEntries(
         program("elementOfArray", () -> elements[1] = 1, () -> elements[1]++),
         program(
-            "elementOfVolatileArray", () -> volatileArray[0] = 1, () -> shown(volatileArray[0])),
-        program("elementOfTwoDimensions", () -> table[1][1] = 1, () -> shown(table[1][1])),
+            "elementOfVolatileArray", () -> volatileArray[0] = 1, () -> consume(volatileArray[0])),
+        program("elementOfTwoDimensions", () -> table[1][1] = 1, () -> consume(table[1][1])),
         program("arraycopy", () -> from[2] = 1, () -> System.arraycopy(from, 1, new int[4], 0, 3)),
-        program("arrayClone", () -> from[2] = 1, () -> shown(from.clone().length)),
-        program("arrayFill", () -> Arrays.fill(all, 1), () -> shown(all[3])),
+        program("arrayClone", () -> from[2] = 1, () -> consume(from.clone().length)),
+        program("arrayFill", () -> Arrays.fill(all, 1), () -> consume(all[3])),
         program("captured", () -> from[0]++, () -> from[0]++));
   }
 
   public void writeAndRead() throws Exception {
-    Both.run(() -> x = 1, () -> Both.later());
-    Both.run(() -> x = 2, () -> shown(x));
+    Both.run(() -> x = 1, () -> Both.letTimePass());
+    Both.run(() -> x = 2, () -> consume(x));
   }
 
   public void flagInLoop() throws Exception {
@@ -87,17 +87,17 @@ public final class RacyFields {
               }
             }
           }
-          shown(((Box) reference).value);
+          consume(((Box) reference).value);
         };
-    Both.oneAfterOther(initializes, initializes);
+    Both.staggered(initializes, initializes);
   }
 
   public void unsafePublication() throws Exception {
-    Both.oneAfterOther(
+    Both.staggered(
         () -> reference = new Box(1),
         () -> {
           if (reference instanceof Box box) {
-            shown(box.value);
+            consume(box.value);
           }
         });
   }
@@ -116,7 +116,7 @@ public final class RacyFields {
         });
   }
 
-  private static void shown(Object value) {
+  private static void consume(Object value) {
     if (value == null) {
       throw new IllegalStateException();
     }

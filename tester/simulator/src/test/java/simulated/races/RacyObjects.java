@@ -20,14 +20,14 @@ import java.util.stream.Stream;
 import simulated.Threads;
 import simulated.races.Both.Box;
 
-/** What is protected in part: a container but not its contents, one step but not the next. */
+/** Programs that are only partly protected: a container but not its contents, for example. */
 public final class RacyObjects {
 
-  /** Each call locks the list; going through it is many calls. */
-  private static void whileOneGoesThrough(List<Integer> list) throws Exception {
+  /** Each call locks the list, but an iteration takes many calls. */
+  private static void addWhileIterating(List<Integer> list) throws Exception {
     Both.run(
         () -> {
-          Both.later();
+          Both.letTimePass();
           list.add(1);
         },
         () -> {
@@ -38,24 +38,24 @@ public final class RacyObjects {
   }
 
   public void synchronizedList() throws Exception {
-    whileOneGoesThrough(Collections.synchronizedList(new ArrayList<>()));
+    addWhileIterating(Collections.synchronizedList(new ArrayList<>()));
   }
 
   public void vector() throws Exception {
-    whileOneGoesThrough(new Vector<>());
+    addWhileIterating(new Vector<>());
   }
 
   public void streamOfSynchronizedMap() throws Exception {
     Map<Integer, Integer> map = Collections.synchronizedMap(new HashMap<>());
     Both.run(
         () -> {
-          Both.later();
+          Both.letTimePass();
           map.put(1, 1);
         },
         () -> map.values().stream().mapToInt(i -> i).sum());
   }
 
-  /** The map is made for several threads, the lists in it are not. */
+  /** The map is thread-safe, but its lists are not. */
   public void listInAConcurrentMap() throws Exception {
     ConcurrentHashMap<String, List<Integer>> lists = new ConcurrentHashMap<>();
     Both.run(() -> lists.computeIfAbsent("a", key -> new ArrayList<>()).add(1));
@@ -68,7 +68,7 @@ public final class RacyObjects {
 
   public void changedAfterPublication() throws Exception {
     AtomicReference<List<Integer>> latest = new AtomicReference<>(List.of());
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           List<Integer> list = new ArrayList<>();
           latest.set(list);
@@ -77,11 +77,11 @@ public final class RacyObjects {
         () -> latest.get().size());
   }
 
-  /** A stream looks when it is used, and then the lock is free. */
+  /** A stream reads lazily, after the lock has been released. */
   public void streamUsedAfterTheLock() throws Exception {
     List<Integer> list = new ArrayList<>(List.of(1, 2));
     ReentrantLock lock = new ReentrantLock();
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           Stream<Integer> all;
           lock.lock();
@@ -98,7 +98,7 @@ public final class RacyObjects {
   public void iteratorUsedAfterTheLock() throws Exception {
     Map<Integer, Integer> map = new TreeMap<>(Map.of(1, 2));
     ReentrantLock lock = new ReentrantLock();
-    Both.oneAfterOther(
+    Both.staggered(
         () -> {
           Iterator<Integer> all;
           lock.lock();
@@ -112,8 +112,8 @@ public final class RacyObjects {
         () -> Threads.locked(lock, () -> map.put(3, 4)));
   }
 
-  /** Such a map is changed by each look: the latest comes last. */
-  public void mapInOrderOfAccess() throws Exception {
+  /** In an access-ordered map, get() is a write. */
+  public void accessOrderedMap() throws Exception {
     Map<String, Integer> latest = new LinkedHashMap<>(16, 0.75f, true);
     latest.put("a", 1);
     latest.put("b", 2);
@@ -137,8 +137,8 @@ public final class RacyObjects {
     Both.run(() -> map.put(TimeUnit.DAYS, 1), () -> map.get(TimeUnit.DAYS));
   }
 
-  /** The monitor is that of a number, and there is another one after each change. */
-  public void monitorOfANumber() throws Exception {
+  /** Each increment replaces the Integer, and with it the monitor. */
+  public void monitorOfABoxedInteger() throws Exception {
     Counter counter = new Counter();
     Both.run(counter::increment, counter::increment);
   }
@@ -154,15 +154,15 @@ public final class RacyObjects {
     }
   }
 
-  /** It was still running when the time was up. */
-  public void timedWaitInVain() throws Exception {
+  /** The other thread still holds the lock when tryLock times out. */
+  public void timedOutTryLock() throws Exception {
     Box box = new Box(0);
     ReentrantLock lock = new ReentrantLock();
     Both.run(
         () -> {
           lock.lock();
           try {
-            Both.later();
+            Both.letTimePass();
             box.value++;
           } finally {
             lock.unlock();

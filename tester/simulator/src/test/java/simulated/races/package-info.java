@@ -1,6 +1,6 @@
 /**
- * Small programs with a data race ({@code Racy...}), and those that look as if they had one ({@code
- * Ordered...}): each public method is one, or returns a table of them, and is called on a new
- * object. For the tests of {@link labkit.simulator.hooks}.
+ * Small programs with a data race ({@code Racy...}), and similar ones without ({@code Ordered...}),
+ * for testing the race detector. Each public method is a program or returns a map of programs, and
+ * is called on a new instance.
  */
 package simulated.races;

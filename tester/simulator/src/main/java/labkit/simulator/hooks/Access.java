@@ -3,10 +3,9 @@ package labkit.simulator.hooks;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** An access to a variable. */
+/** A read or write of a variable, as a race report describes it. */
 public record Access(Kind kind, AccessSite site, AccessContext context) {
 
-  /** What is done to the variable. */
   public enum Kind {
     READ,
     WRITE

@@ -1,5 +1,5 @@
 package labkit.simulator.hooks;
 
-/** A thread and its locks. Accesses share one object until the locks change. */
+/** A thread and the locks that it holds. Accesses share one instance until those locks change. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record AccessContext(Actor actor, Object[] locks) {}

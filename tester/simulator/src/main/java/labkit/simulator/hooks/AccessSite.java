@@ -4,20 +4,19 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A place in the code under test that accesses a variable.
+ * A source location that accesses a variable.
  *
- * @param what the field, such as {@code Raft.log}; empty if it is no field
- * @param file its source file
- * @param type the class, by its name in the class file
+ * @param field the field, such as {@code Raft.log}; empty for an array or collection
+ * @param type the internal name of the enclosing class
  */
-public record AccessSite(String what, String file, int line, String type, String method) {
+public record AccessSite(String field, String file, int line, String type, String method) {
 
   private static final List<AccessSite> ALL = new ArrayList<>();
 
   /**
-   * Registers this place when its class is rewritten; returns the number by which it is known.
+   * Registers this site while its class is rewritten, and returns the ID that hooks will receive.
    *
-   * @param field that is accessed here; empty if it is no field
+   * @param field the field accessed here, or empty
    */
   public int register(String field) {
     synchronized (ALL) {
@@ -27,7 +26,7 @@ public record AccessSite(String what, String file, int line, String type, String
   }
 
   public AccessSite atLine(int otherLine) {
-    return new AccessSite(what, file, otherLine, type, method);
+    return new AccessSite(field, file, otherLine, type, method);
   }
 
   static AccessSite of(int number) {

@@ -6,12 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The stacks of accesses that raced in an earlier run of the seed: to keep all would cost too much.
- */
+/** Captures stack traces at the sites that raced in an earlier run. Capturing all is too slow. */
 final class AccessStacks {
 
-  /** Names the thread by its number, which is the same in each run. */
+  /** Identifies the thread by its number, which is stable across runs. */
   private record Key(AccessSite site, int thread) {
 
     static Key of(Access access) {
@@ -19,37 +17,34 @@ final class AccessStacks {
     }
   }
 
-  /** The latest access to one variable. */
-  private record Taken(Object variable, DataRace.Stack stack) {}
+  /** The stack of the latest access to one variable. */
+  private record Capture(Object variable, DataRace.Stack stack) {}
 
-  private final Map<Key, List<Taken>> taken = new HashMap<>();
+  private final Map<Key, List<Capture>> captured = new HashMap<>();
 
   AccessStacks(List<DataRace> earlier) {
     for (DataRace race : earlier) {
-      taken.put(Key.of(race.first().access()), new ArrayList<>());
+      captured.put(Key.of(race.first().access()), new ArrayList<>());
     }
   }
 
-  /** A thread accesses a variable. */
-  @SuppressWarnings("ReferenceEquality") // one object for each variable
-  void accessed(Object variable, ThreadState thread, int site) {
-    if (taken.isEmpty()) {
+  @SuppressWarnings("ReferenceEquality") // variables go by identity
+  void record(Object variable, ThreadState thread, int site) {
+    if (captured.isEmpty()) {
       return;
     }
-    List<Taken> there = taken.get(new Key(AccessSite.of(site), thread.held.actor.number()));
-    if (there != null) {
-      there.removeIf(before -> before.variable == variable);
-      there.add(new Taken(variable, DataRace.Stack.now(thread.held.actor)));
+    List<Capture> atSite =
+        captured.get(new Key(AccessSite.of(site), thread.heldLocks.actor.number()));
+    if (atSite != null) {
+      atSite.removeIf(previous -> previous.variable == variable);
+      atSite.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.actor)));
     }
   }
 
-  /**
-   * The stack of the latest such access to the variable; null unless an earlier run had a race
-   * there.
-   */
+  /** The stack of the latest matching access; null unless an earlier run had a race there. */
   @SuppressWarnings("ReferenceEquality")
   DataRace.@Nullable Stack of(Object variable, Access access) {
-    for (Taken each : taken.getOrDefault(Key.of(access), List.of())) {
+    for (Capture each : captured.getOrDefault(Key.of(access), List.of())) {
       if (each.variable == variable) {
         return each.stack;
       }

@@ -2,18 +2,18 @@ package labkit.simulator.hooks;
 
 import java.util.OptionalInt;
 
-/** What a race report says of a thread. */
+/** A thread, as a race report sees it. */
 public interface Actor {
 
-  /** What it is called among the threads of its server. */
+  /** The thread's name, without its server. */
   String name();
 
-  /** Counted from 1 in the order of the starts. */
+  /** The thread's position in start order, from 1. */
   int number();
 
-  /** The server on which it runs; nothing if it runs on behalf of the test. */
+  /** Empty for a thread that runs on behalf of the test. */
   OptionalInt server();
 
-  /** The virtual time since the start of the run. */
+  /** The current virtual time, relative to the start of the run. */
   long nanosSinceStart();
 }

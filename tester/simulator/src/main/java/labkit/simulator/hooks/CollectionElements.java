@@ -4,18 +4,18 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * The elements of a collection. Two threads may set different elements at once, or both read all;
- * only setting one races with reading all.
+ * The race detector's state for a collection's elements. Threads may concurrently write different
+ * elements, or concurrently read them all, but writing one races with reading all.
  */
 final class CollectionElements {
 
   private final Map<Object, VariableState> byKey = new HashMap<>();
-  private final ConcurrentAccesses writesOfOne = new ConcurrentAccesses();
-  private final ConcurrentAccesses readsOfAll = new ConcurrentAccesses();
+  private final ConcurrentAccesses elementWrites = new ConcurrentAccesses();
+  private final ConcurrentAccesses bulkReads = new ConcurrentAccesses();
 
-  /** The variable of an element whose key is a value: see {@link TrackedCollections#isValue}. */
+  /** The variable for one element. The key must satisfy {@link TrackedCollections#isValue}. */
   VariableState of(Object key) {
-    VariableState found = byKey.get(key); // no lambda: to link one, the JVM needs hashes
+    VariableState found = byKey.get(key); // linking a lambda here would reenter the hooks
     if (found == null) {
       found = new VariableState();
       byKey.put(key, found);
@@ -23,24 +23,24 @@ final class CollectionElements {
     return found;
   }
 
-  /** All elements are read, or one is set. */
+  /** Records a read of all elements, or a write of one. */
   void access(Access.Kind kind, ThreadState thread, int site, Object owner) {
     boolean isRead = kind == Access.Kind.READ;
-    if (isRead && readsOfAll.contains(thread.epoch)) {
+    if (isRead && bulkReads.contains(thread.epoch)) {
       return;
     }
-    ConcurrentAccesses same = isRead ? readsOfAll : writesOfOne;
-    ConcurrentAccesses others = isRead ? writesOfOne : readsOfAll;
-    Access.Kind kindOfOthers = isRead ? Access.Kind.WRITE : Access.Kind.READ;
-    for (int i = 0; i < others.count(); i++) {
-      if (!thread.knows(others.epoch(i))) {
-        Access now = thread.access(kind, site);
-        thread.detector.found(others, others.access(kindOfOthers, i), now, owner, -1);
+    ConcurrentAccesses sameKind = isRead ? bulkReads : elementWrites;
+    ConcurrentAccesses conflicting = isRead ? elementWrites : bulkReads;
+    Access.Kind conflictingKind = isRead ? Access.Kind.WRITE : Access.Kind.READ;
+    for (int i = 0; i < conflicting.count(); i++) {
+      if (!thread.hasSeen(conflicting.epoch(i))) {
+        Access now = thread.newAccess(kind, site);
+        thread.detector.report(conflicting, conflicting.access(conflictingKind, i), now, owner, -1);
       }
     }
-    if (thread.initializing == 0 && !same.contains(thread.epoch)) {
-      thread.accesses(same, site);
-      same.add(thread, thread.epoch, site, thread.held.context());
+    if (thread.initializerDepth == 0 && !sameKind.contains(thread.epoch)) {
+      thread.onAccess(sameKind, site);
+      sameKind.add(thread, thread.epoch, site, thread.heldLocks.context());
     }
   }
 }

@@ -6,42 +6,41 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Called by rewritten code around calls of collections that are not concurrent. A collection has
- * one variable for which elements there are, one for each element, and {@link CollectionElements}
- * for all of them together.
+ * Race detection hooks around calls to collections that are not thread-safe. A collection has one
+ * variable for its <em>structure</em> (which elements exist), one for each element, and {@link
+ * CollectionElements} for bulk reads.
  */
 public final class CollectionHooks {
 
-  /** The size if it is unknown. */
   private static final int NO_SIZE = -1;
 
   private CollectionHooks() {}
 
   /** Before a call that reads all elements. */
-  public static void readsAll(@Nullable Object object, int site) {
+  public static void readAll(@Nullable Object object, int site) {
     ThreadState thread = RaceDetector.running;
-    Object base = base(object);
+    Object base = backingCollection(object);
     if (thread == null || object == null || base == null) {
       ArrayHooks.readArray(object, site);
       return;
     }
     ShadowState entry = thread.detector.objects.of(base);
     Object monitor = TrackedCollections.enter(thread, object, base);
-    thread.mayYieldBefore(entry.structure());
+    thread.maybeYieldBefore(entry.structure());
     entry.elements().access(Access.Kind.READ, thread, site, base);
     entry.structure().read(thread, site, base, -1);
     TrackedCollections.leave(thread, monitor);
   }
 
-  /** Before a call that asks only which elements there are, or how many. */
-  public static void readsStructure(@Nullable Object object, int site) {
-    use(object, null, site, Access.Kind.READ);
+  /** Before a call that depends only on the structure, such as {@code size}. */
+  public static void readStructure(@Nullable Object object, int site) {
+    access(object, null, site, Access.Kind.READ);
   }
 
   /** Before or after a call that adds or removes elements. */
-  public static void changesStructure(@Nullable Object object, int site) {
+  public static void writeStructure(@Nullable Object object, int site) {
     ThreadState thread = RaceDetector.running;
-    Object base = base(object);
+    Object base = backingCollection(object);
     if (thread != null && object != null && base != null) {
       Object monitor = TrackedCollections.enter(thread, object, base);
       thread.detector.objects.of(base).structure().write(thread, site, base, -1);
@@ -50,36 +49,38 @@ public final class CollectionHooks {
   }
 
   /** Before a call that gets an element. */
-  public static void readsElement(@Nullable Object object, @Nullable Object key, int site) {
-    element(object, key, site, Access.Kind.READ);
+  public static void readElement(@Nullable Object object, @Nullable Object key, int site) {
+    getOrSetElement(object, key, site, Access.Kind.READ);
   }
 
   /** Before a call that replaces an element. */
-  public static void writesElement(@Nullable Object object, @Nullable Object key, int site) {
-    element(object, key, site, Access.Kind.WRITE);
+  public static void writeElement(@Nullable Object object, @Nullable Object key, int site) {
+    getOrSetElement(object, key, site, Access.Kind.WRITE);
   }
 
-  private static void element(
+  private static void getOrSetElement(
       @Nullable Object object, @Nullable Object key, int site, Access.Kind kind) {
-    if (TrackedCollections.isChangedByReading(object)) {
-      changesStructure(object, site);
+    if (TrackedCollections.isAccessOrdered(object)) {
+      writeStructure(object, site);
     } else {
-      use(object, key, site, kind);
+      access(object, key, site, kind);
     }
   }
 
-  /** Before an entry of a map gets another value. */
-  public static void writesValue(@Nullable Object entry, int site) {
-    Object map = base(entry);
-    if (map != null && entry instanceof Map.Entry<?, ?> one && TrackedCollections.isOfTheJdk(one)) {
-      use(map, one.getKey(), site, Access.Kind.WRITE);
+  /** Before {@code Map.Entry.setValue}. */
+  public static void writeEntryValue(@Nullable Object entry, int site) {
+    Object map = backingCollection(entry);
+    if (map != null
+        && entry instanceof Map.Entry<?, ?> element
+        && TrackedCollections.isJdkObject(element)) {
+      access(map, element.getKey(), site, Access.Kind.WRITE);
     }
   }
 
-  /** Before a call that may add or remove: the number of elements. */
+  /** Before a call that may add or remove an element: returns the size to compare with later. */
   public static int sizeOf(@Nullable Object object) {
-    Object base = base(object);
-    if (base == null || !TrackedCollections.isOfTheJdk(base)) {
+    Object base = backingCollection(object);
+    if (base == null || !TrackedCollections.isJdkObject(base)) {
       return NO_SIZE;
     }
     if (base instanceof Collection<?> collection) {
@@ -88,47 +89,47 @@ public final class CollectionHooks {
     return base instanceof Map<?, ?> map ? map.size() : NO_SIZE;
   }
 
-  /** After such a call: if the size is the same, nothing was added or removed. */
-  public static void mayHaveChanged(@Nullable Object object, int sizeBefore, int site) {
+  /** An unchanged size means that nothing was added or removed. */
+  public static void afterAddOrRemove(@Nullable Object object, int sizeBefore, int site) {
     if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
-      readsStructure(object, site);
+      readStructure(object, site);
     } else {
-      changesStructure(object, site);
+      writeStructure(object, site);
     }
   }
 
-  /** After a put: if the size is the same, it has replaced an element. */
-  public static void mayHavePut(
+  /** An unchanged size means that the put replaced a value. */
+  public static void afterPut(
       @Nullable Object object, @Nullable Object key, int sizeBefore, int site) {
     if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
-      writesElement(object, key, site);
+      writeElement(object, key, site);
     } else {
-      changesStructure(object, site);
+      writeStructure(object, site);
     }
   }
 
-  /** Accesses an element, or only the structure, without changing which elements there are. */
-  @SuppressWarnings("ReferenceEquality") // the collection itself, not its equal
-  private static void use(
+  /** Reads the structure, and accesses the element with the given key if there is one. */
+  @SuppressWarnings("ReferenceEquality") // collections go by identity
+  private static void access(
       @Nullable Object object, @Nullable Object key, int site, Access.Kind kind) {
     ThreadState thread = RaceDetector.running;
-    Object base = base(object);
+    Object base = backingCollection(object);
     if (thread != null && object != null && base != null) {
       ShadowState entry = thread.detector.objects.of(base);
       Object monitor = TrackedCollections.enter(thread, object, base);
-      thread.mayYieldBefore(entry.structure());
+      thread.maybeYieldBefore(entry.structure());
       entry.structure().read(thread, site, base, -1);
       if (key != null && object == base) {
-        useElement(thread, entry, base, key, site, kind);
+        accessElement(thread, entry, base, key, site, kind);
       }
       TrackedCollections.leave(thread, monitor);
     }
   }
 
-  private static void useElement(
+  private static void accessElement(
       ThreadState thread, ShadowState entry, Object owner, Object key, int site, Access.Kind kind) {
     if (owner instanceof List<?> list
-        && TrackedCollections.isOfTheJdk(list)
+        && TrackedCollections.isJdkObject(list)
         && key instanceof Integer i) {
       if (i < 0 || i >= list.size()) {
         return;
@@ -144,8 +145,8 @@ public final class CollectionHooks {
     }
   }
 
-  /** The collection that the object is or is a view of; null if it is not tracked. */
-  private static @Nullable Object base(@Nullable Object object) {
+  /** The tracked collection that the object is, or is a view of; otherwise null. */
+  private static @Nullable Object backingCollection(@Nullable Object object) {
     if (RaceDetector.running == null || object == null) {
       return null;
     }
@@ -157,44 +158,41 @@ public final class CollectionHooks {
     return base != null && TrackedCollections.isTracked(base) ? base : null;
   }
 
-  /** The result of a call is a view of the called collection. */
+  /** After a call that returns a view, such as an iterator. */
   @SuppressWarnings("ReferenceEquality") // a collection may return itself
-  public static void returnsView(@Nullable Object view, @Nullable Object of) {
-    if (RaceDetector.running == null || view == null || of == null || view == of) {
+  public static void onViewReturned(@Nullable Object view, @Nullable Object source) {
+    if (RaceDetector.running == null || view == null || source == null || view == source) {
       return;
     }
-    if (MapHooks.view(view, of)) {
+    if (MapHooks.recordView(view, source)) {
       return;
     }
-    Object base = base(of);
+    Object base = backingCollection(source);
     if (base != null && !TrackedCollections.isTracked(view)) {
-      RaceDetector.current().objects.of(view).isViewOf(base);
+      RaceDetector.current().objects.of(view).setViewOf(base);
     }
   }
 
-  /** A call has returned an element: only an entry of a map is a view of the collection. */
-  public static void returnsElement(@Nullable Object element, @Nullable Object from) {
+  /** After a call that returns an element. A map entry counts as a view of its map. */
+  public static void onElementReturned(@Nullable Object element, @Nullable Object from) {
     if (element instanceof Map.Entry) {
-      returnsView(element, from);
+      onViewReturned(element, from);
     }
   }
 
-  /**
-   * Before a text is made of an object: reads it, or each element of an array, if it is a
-   * collection.
-   */
-  public static void usedInText(@Nullable Object object, int site) {
+  /** Formatting a collection reads it. An array is taken to be varargs. */
+  public static void beforeToString(@Nullable Object object, int site) {
     if (RaceDetector.running == null) {
       return;
     }
-    if (object instanceof Object[] several) {
-      for (Object one : several) {
-        if (one != null && !one.getClass().isArray()) {
-          readsAll(one, site);
+    if (object instanceof Object[] array) {
+      for (Object element : array) {
+        if (element != null && !element.getClass().isArray()) {
+          readAll(element, site);
         }
       }
     } else if (object != null && !object.getClass().isArray()) {
-      readsAll(object, site);
+      readAll(object, site);
     }
   }
 }

@@ -3,14 +3,14 @@ package labkit.simulator.hooks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** Concurrent accesses: none happens before another. */
+/** A set of mutually concurrent accesses: none happens-before another. */
 final class ConcurrentAccesses {
 
-  private static final int FIRST_ROOM = 4;
+  private static final int INITIAL_CAPACITY = 4;
 
-  private long[] epochs = new long[FIRST_ROOM];
-  private int[] sites = new int[FIRST_ROOM];
-  private @Nullable AccessContext[] contexts = new AccessContext[FIRST_ROOM];
+  private long[] epochs = new long[INITIAL_CAPACITY];
+  private int[] sites = new int[INITIAL_CAPACITY];
+  private @Nullable AccessContext[] contexts = new AccessContext[INITIAL_CAPACITY];
   private int count;
 
   ConcurrentAccesses copy() {
@@ -31,11 +31,11 @@ final class ConcurrentAccesses {
     return false;
   }
 
-  /** Adds an access, and drops those that happened before it. */
+  /** Adds an access, and drops those that happen-before it. */
   void add(ThreadState thread, long epoch, int site, @Nullable AccessContext context) {
     int kept = 0;
     for (int i = 0; i < count; i++) {
-      if (!thread.knows(epochs[i])) {
+      if (!thread.hasSeen(epochs[i])) {
         epochs[kept] = epochs[i];
         sites[kept] = sites[i];
         contexts[kept] = contexts[i];
@@ -62,7 +62,7 @@ final class ConcurrentAccesses {
     return epochs[i];
   }
 
-  /** One of the accesses, all of which are of the given kind. */
+  /** The caller supplies the kind, which is the same for the whole set. */
   Access access(Access.Kind kind, int i) {
     return Access.of(kind, sites[i], contexts[i]);
   }

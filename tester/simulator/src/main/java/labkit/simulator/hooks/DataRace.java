@@ -4,27 +4,27 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Two accesses to one variable, at least one of them a write, of which neither happens before the
- * other.
+ * Two accesses to one variable, at least one of them a write, that are not ordered by
+ * happens-before.
  *
- * @param variable its name, such as {@code Raft.log}; empty if it has none
- * @param owner the class of the array or collection whose part it is; empty if it is a field
- * @param index of the element, or -1
+ * @param variable the variable's name, such as {@code Raft.log}, or empty
+ * @param owner the class of the enclosing array or collection; empty for a field
+ * @param index the element's index, or -1
  */
 public record DataRace(String variable, String owner, int index, Side first, Side second) {
 
   /**
-   * One of the accesses.
+   * One of the two accesses.
    *
-   * @param locks names of the locks that its thread held
-   * @param stack for the first access known only if the run was repeated
+   * @param locks the names of the locks that the thread held
+   * @param stack for the first access, available only in a rerun
    */
   public record Side(Access access, List<String> locks, Optional<Stack> stack) {}
 
   /**
-   * The stack of an access.
+   * The stack trace of an access.
    *
-   * @param nanos when it was taken, since the start of the run
+   * @param nanos virtual time since the start of the run
    */
   public record Stack(long nanos, List<StackTraceElement> frames) {
 
@@ -33,22 +33,18 @@ public record DataRace(String variable, String owner, int index, Side first, Sid
     }
   }
 
-  /**
-   * Identifies a race by its field and its two places, in either order.
-   *
-   * @param what the field
-   */
-  public record Pair(String what, String one, String other) {
+  /** Identifies a race by its field and its two source locations, in either order. */
+  public record Pair(String field, String one, String other) {
 
     static Pair of(Access first, Access second) {
       String one = first.site().place();
       String other = second.site().place();
-      String what = second.site().what();
-      return one.compareTo(other) <= 0 ? new Pair(what, one, other) : new Pair(what, other, one);
+      String field = second.site().field();
+      return one.compareTo(other) <= 0 ? new Pair(field, one, other) : new Pair(field, other, one);
     }
   }
 
-  /** What distinguishes this race from others. */
+  /** The key by which races are deduplicated. */
   public Pair pair() {
     return Pair.of(first.access, second.access);
   }

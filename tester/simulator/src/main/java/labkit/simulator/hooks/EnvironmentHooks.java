@@ -9,8 +9,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hooks for what a program asks about the computer, the JVM, the system properties and the
- * environment. In a simulation they are the same everywhere.
+ * Hooks that hide the machine, the JVM, system properties and environment variables, so that
+ * simulated code sees the same values everywhere.
  */
 public final class EnvironmentHooks {
 
@@ -40,8 +40,8 @@ public final class EnvironmentHooks {
           Map.entry("user.name", "student"),
           Map.entry("user.timezone", "UTC"));
 
-  /** Properties that differ from computer to computer. All others keep their real values. */
-  private static final List<String> OF_THE_COMPUTER =
+  /** All other properties keep their real values. */
+  private static final List<String> MACHINE_SPECIFIC_PREFIXES =
       List.of(
           "file.", "java.", "jdk.", "line.", "native.", "os.", "path.", "stderr.", "stdin.",
           "stdout.", "sun.", "user.");
@@ -65,14 +65,14 @@ public final class EnvironmentHooks {
   }
 
   public static @Nullable String getProperty(String key) {
-    return Hooks.isActive() && OF_THE_COMPUTER.stream().anyMatch(key::startsWith)
+    return Hooks.isActive() && MACHINE_SPECIFIC_PREFIXES.stream().anyMatch(key::startsWith)
         ? PROPERTIES.get(key)
         : System.getProperty(key);
   }
 
-  public static @Nullable String getProperty(String key, String otherwise) {
+  public static @Nullable String getProperty(String key, String fallback) {
     String value = getProperty(key);
-    return value == null ? otherwise : value;
+    return value == null ? fallback : value;
   }
 
   public static boolean getBoolean(String key) {
@@ -83,34 +83,34 @@ public final class EnvironmentHooks {
     return getInteger(key, null);
   }
 
-  public static Integer getInteger(String key, int otherwise) {
-    return number(key, Integer::decode, otherwise);
+  public static Integer getInteger(String key, int fallback) {
+    return numericProperty(key, Integer::decode, fallback);
   }
 
-  public static @Nullable Integer getInteger(String key, @Nullable Integer otherwise) {
-    return EnvironmentHooks.<@Nullable Integer>number(key, Integer::decode, otherwise);
+  public static @Nullable Integer getInteger(String key, @Nullable Integer fallback) {
+    return EnvironmentHooks.<@Nullable Integer>numericProperty(key, Integer::decode, fallback);
   }
 
   public static @Nullable Long getLong(String key) {
     return getLong(key, null);
   }
 
-  public static Long getLong(String key, long otherwise) {
-    return number(key, Long::decode, otherwise);
+  public static Long getLong(String key, long fallback) {
+    return numericProperty(key, Long::decode, fallback);
   }
 
-  public static @Nullable Long getLong(String key, @Nullable Long otherwise) {
-    return EnvironmentHooks.<@Nullable Long>number(key, Long::decode, otherwise);
+  public static @Nullable Long getLong(String key, @Nullable Long fallback) {
+    return EnvironmentHooks.<@Nullable Long>numericProperty(key, Long::decode, fallback);
   }
 
-  /** The number that a property has, as {@link Integer#getInteger} and its like read it. */
-  private static <T extends @Nullable Object> T number(
-      String key, Function<String, T> decode, T otherwise) {
+  /** Parses a property the way {@link Integer#getInteger} does. */
+  private static <T extends @Nullable Object> T numericProperty(
+      String key, Function<String, T> decode, T fallback) {
     String value = getProperty(key);
     try {
-      return value == null ? otherwise : decode.apply(value);
+      return value == null ? fallback : decode.apply(value);
     } catch (NumberFormatException _) {
-      return otherwise;
+      return fallback;
     }
   }
 
@@ -128,7 +128,7 @@ public final class EnvironmentHooks {
         members, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
   }
 
-  /** Nothing in a simulation depends on what the collector does, or when. */
+  /** A simulation must not depend on when the garbage collector runs. */
   public static void gc() {
     if (!Hooks.isActive()) {
       System.gc();

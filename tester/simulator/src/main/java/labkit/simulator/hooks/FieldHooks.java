@@ -3,34 +3,34 @@ package labkit.simulator.hooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Called by rewritten code where it uses a field. Each field that is not final has a {@link
- * VariableState} beside it, which is created on first use. It is null if the object is null; then
- * the access itself throws.
+ * Race detection hooks for field accesses. Each non-final field has a shadow field with its {@link
+ * VariableState}. The state is null if the receiver is null, in which case the access itself
+ * throws.
  */
 public final class FieldHooks {
 
   /**
-   * Whether some code uses VarHandles or updaters, which can access a plain field as a volatile
-   * one. A handle does not tell its field, so all volatile accesses to one object then count as
-   * accesses to one variable.
+   * Whether any code uses VarHandles or field updaters, which can access a plain field with
+   * volatile semantics. A handle does not reveal its field, so all volatile accesses to an object
+   * then synchronize with each other.
    */
-  private static boolean areVolatileByObject;
+  private static boolean areHandlesUsed;
 
-  /** Takes the place of the object for static fields. */
+  /** Stands in for the receiver of a static field. */
   private static final Object STATIC = new Object();
 
   private FieldHooks() {}
 
-  /** Called when a class is rewritten that uses such handles. */
-  public static void handlesAreUsed() {
-    areVolatileByObject = true;
+  /** Called while rewriting a class that uses a VarHandle or field updater. */
+  public static void markHandlesUsed() {
+    areHandlesUsed = true;
   }
 
   /** Before a read. */
   public static void readField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isReadIn(thread.epoch)) {
-      thread.mayYieldBefore(variable);
+      thread.maybeYieldBefore(variable);
       variable.read(thread, site, null, -1);
     }
   }
@@ -39,78 +39,78 @@ public final class FieldHooks {
   public static void writeField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isOnlyWrittenIn(thread.epoch)) {
-      thread.mayYieldBefore(variable);
+      thread.maybeYieldBefore(variable);
       variable.write(thread, site, null, -1);
     }
   }
 
   /**
-   * After a read of a volatile field: before it, another thread could still write.
+   * After a volatile read. Any earlier, and another thread could write in between.
    *
-   * @param object whose field it is; null if it is static
+   * @param object the receiver; null for a static field
    */
   public static void volatileRead(@Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && thread.ignoringEdges == 0) {
+    if (thread != null && variable != null && thread.ignoreDepth == 0) {
       thread.acquire(variable.sync(thread));
-      if (areVolatileByObject) {
-        handleReads(object);
+      if (areHandlesUsed) {
+        afterHandleRead(object);
       }
     }
   }
 
-  /** Before a write of a volatile field. */
+  /** Before a volatile write. */
   public static void volatileWrite(@Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && thread.ignoringEdges == 0) {
+    if (thread != null && variable != null && thread.ignoreDepth == 0) {
       thread.release(variable.sync(thread));
-      if (areVolatileByObject) {
-        handleWrites(object);
+      if (areHandlesUsed) {
+        beforeHandleWrite(object);
       }
     }
   }
 
-  /** After a VarHandle has read a field of the object; null if the field is static. */
-  public static void handleReads(@Nullable Object object) {
+  /** The object is null for a static field, here and in the next two hooks. */
+  public static void afterHandleRead(@Nullable Object object) {
     HappensBeforeHooks.acquire(object == null ? STATIC : object);
   }
 
-  /** Before a VarHandle writes a field of the object. */
-  public static void handleWrites(@Nullable Object object) {
+  public static void beforeHandleWrite(@Nullable Object object) {
     HappensBeforeHooks.release(object == null ? STATIC : object);
   }
 
-  /** Before a VarHandle reads and writes a field at once. */
-  public static void handleReadsAndWrites(@Nullable Object object) {
-    HappensBeforeHooks.both(object == null ? STATIC : object);
+  public static void beforeHandleUpdate(@Nullable Object object) {
+    HappensBeforeHooks.acquireAndRelease(object == null ? STATIC : object);
   }
 
-  /** A value is stored in a field, after which it is named unless it has a name. */
+  /** Names a value after the first field that it is stored in, for use in reports. */
   public static void nameAfterField(@Nullable Object value, String field) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && value != null) {
-      ObjectNames.give(thread.detector.objects, value, field);
+      ObjectNames.assignName(thread.detector.objects, value, field);
     }
   }
 
-  // ---- old values
+  // ---- Stale reads
 
-  /** Before a write of a plain field: keeps the value that it still has. */
-  public static void keepOldValue(@Nullable Object old, @Nullable VariableState variable) {
+  /** Before a write to a plain field. */
+  public static void saveOldValue(@Nullable Object old, @Nullable VariableState variable) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null) {
-      variable.keep(thread, old);
+      variable.saveOldValue(thread, old);
     }
   }
 
   /**
-   * After a read of a plain field: the value that the code under test gets. If the last write does
-   * not happen before the read, Java allows the read to find the value before it (JLS 17.4.5). This
-   * shows the effects of reading a field without a lock.
+   * After a read of a plain field: returns the value that the code under test will see. Unless the
+   * last write happens-before the read, Java allows the read to return the previous value (JLS
+   * 17.4.5). Doing so exposes the effect of reading a field without its lock.
    */
-  public static @Nullable Object mayFindOldValue(
+  public static @Nullable Object maybeStaleValue(
       @Nullable Object value, @Nullable VariableState variable) {
     ThreadState thread = RaceDetector.running;
-    return thread != null && variable != null && variable.findsOld(thread) ? variable.old() : value;
+    return thread != null && variable != null && variable.shouldReadOldValue(thread)
+        ? variable.oldValue()
+        : value;
   }
 }

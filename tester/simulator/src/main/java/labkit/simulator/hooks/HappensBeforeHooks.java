@@ -3,30 +3,29 @@ package labkit.simulator.hooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Called by rewritten code at happens-before edges: monitors, volatile fields in
- * java.util.concurrent, interrupts. A thread that acquires an object learns what the threads knew
- * that have released it.
+ * Hooks for happens-before edges: monitors, volatile fields in java.util.concurrent, interrupts and
+ * joins. Releasing an object happens-before every later acquire of it.
  */
 public final class HappensBeforeHooks {
 
   private HappensBeforeHooks() {}
 
-  /** The running thread if its edges count now; null if not, or if the caller is another thread. */
+  /** The running thread; null if it is ignoring edges or the caller is not simulated. */
   private static @Nullable ThreadState active() {
     ThreadState thread = RaceDetector.running;
-    return thread != null && thread.ignoringEdges == 0 && Thread.currentThread().isVirtual()
+    return thread != null && thread.ignoreDepth == 0 && Thread.currentThread().isVirtual()
         ? thread
         : null;
   }
 
-  /** The running thread learns what the threads knew that have released the object. */
+  /** Joins the object's vector clock into the running thread's. */
   public static void acquire(@Nullable Object object) {
     ThreadState thread = active();
     if (thread == null || object == null) {
       return;
     }
-    if (thread.map != null) {
-      MapHooks.again(thread);
+    if (thread.currentMap != null) {
+      MapHooks.reacquire(thread);
     }
     ShadowState entry = thread.detector.objects.find(object);
     SyncObject sync = entry == null ? null : entry.syncOrNull();
@@ -35,7 +34,7 @@ public final class HappensBeforeHooks {
     }
   }
 
-  /** The running thread stores what it knows with the object. */
+  /** Joins the running thread's vector clock into the object's. */
   public static void release(@Nullable Object object) {
     ThreadState thread = active();
     if (thread != null && object != null) {
@@ -43,93 +42,89 @@ public final class HappensBeforeHooks {
     }
   }
 
-  public static void both(@Nullable Object object) {
+  public static void acquireAndRelease(@Nullable Object object) {
     acquire(object);
     release(object);
   }
 
-  // ---- locks for one writer or several readers
+  // ---- Read-write locks
 
-  /** A writer has entered: unlike a reader, it learns what earlier readers knew, too. */
-  public static void writerEnters(Object lock) {
+  /** Unlike a reader, a writer is also ordered after earlier readers. */
+  public static void acquireWriteLock(Object lock) {
     acquire(lock);
     ThreadState thread = active();
     ShadowState entry = thread == null ? null : thread.detector.objects.find(lock);
-    SyncObject readers = entry == null ? null : entry.syncs().get(MapHooks.NoKey.READERS);
+    SyncObject readers = entry == null ? null : entry.syncs().get(MapHooks.SpecialKey.READERS);
     if (thread != null && readers != null) {
       thread.acquire(readers);
     }
   }
 
-  /** A reader leaves: later writers learn what it knows, other readers do not. */
-  public static void readerLeaves(Object lock) {
+  /** Orders a reader before later writers, but not before other readers. */
+  public static void releaseReadLock(Object lock) {
     ThreadState thread = active();
     if (thread != null) {
-      thread.release(thread.detector.objects.of(lock).syncOf(MapHooks.NoKey.READERS));
+      thread.release(thread.detector.objects.of(lock).syncOf(MapHooks.SpecialKey.READERS));
     }
   }
 
-  // ---- synchronization that makes no edges
+  // ---- Synchronization that must not create edges
 
   /**
-   * From now on the running thread makes no edges. The JDK's locks call this on other threads, too;
-   * those calls are ignored.
+   * Suppresses the running thread's edges until {@link #stopIgnoringEdges}. The JDK's locks also
+   * call this on real threads, where it does nothing.
    */
   public static void ignoreEdges() {
     ThreadState thread = RaceDetector.running;
     if (thread != null && Thread.currentThread().isVirtual()) {
-      thread.ignoringEdges++;
+      thread.ignoreDepth++;
     }
   }
 
-  public static void countEdges() {
+  public static void stopIgnoringEdges() {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && thread.ignoringEdges > 0 && Thread.currentThread().isVirtual()) {
-      thread.ignoringEdges--;
+    if (thread != null && thread.ignoreDepth > 0 && Thread.currentThread().isVirtual()) {
+      thread.ignoreDepth--;
     }
   }
 
   /**
-   * A method of the code under test begins that makes a text. Logging may have called it, which
-   * makes no edges; but the method itself does.
+   * On entry to a user method that builds a string. Its caller may be a logger, whose edges are
+   * ignored, but the method's own edges must count.
    *
-   * @return what to pass to {@link #endText}
+   * @return the state to pass to {@link #exitToString}
    */
-  public static int beginText() {
+  public static int enterToString() {
     ThreadState thread = RaceDetector.running;
     if (thread == null || !Thread.currentThread().isVirtual()) {
       return 0;
     }
-    int before = thread.ignoringEdges;
-    thread.ignoringEdges = 0;
+    int before = thread.ignoreDepth;
+    thread.ignoreDepth = 0;
     return before;
   }
 
-  /** The method ends. */
-  public static void endText(int before) {
+  public static void exitToString(int before) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && Thread.currentThread().isVirtual()) {
-      thread.ignoringEdges = before;
+      thread.ignoreDepth = before;
     }
   }
 
-  // ---- classes
+  // ---- Class initialization
 
-  /**
-   * A static initializer begins. It happens before all uses of the class, so its accesses need not
-   * be recorded.
-   */
-  public static void initializerBegins() {
+  /** A static initializer happens-before every use of its class, so its accesses are ignored. */
+  public static void onInitializerStart() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.initializing++;
+      thread.initializerDepth++;
     }
   }
 
-  public static void initializerEnds() {
+  public static void onInitializerEnd() {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && thread.initializing > 0) {
-      thread.initializing--;
+    if (thread != null && thread.initializerDepth > 0) {
+      thread.initializerDepth--;
     }
   }
 
@@ -137,32 +132,31 @@ public final class HappensBeforeHooks {
   static void syncInitializerDepth() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.initializing = InitializerHooks.initializerDepth();
+      thread.initializerDepth = InitializerHooks.initializerDepth();
     }
   }
 
-  // ---- exceptions, interrupts and ends of threads
+  // ---- Exceptions, interrupts and joins
 
-  /** An exception has been caught: it has left all calls without edges and static initializers. */
-  public static void caught(Throwable thrown) {
+  /** Resets the state of the calls and static initializers that the exception has unwound. */
+  public static void onCatch(Throwable thrown) {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.ignoringEdges = 0;
-      thread.initializing = InitializerHooks.initializerDepth();
-      thread.map = null;
+      thread.ignoreDepth = 0;
+      thread.initializerDepth = InitializerHooks.initializerDepth();
+      thread.currentMap = null;
       if (thrown instanceof InterruptedException) {
-        thread.seesInterrupt();
+        thread.acquireInterrupts();
       }
     }
   }
 
-  /** The running thread has found out whether another one has ended. */
-  public static void joined(Object other) {
-    RaceDetector.joined(Hooks.active().raceStateOf((Thread) other));
+  /** After any check that may have observed another thread's termination. */
+  public static void afterJoin(Object other) {
+    RaceDetector.onJoin(Hooks.active().raceStateOf((Thread) other));
   }
 
-  /** The running thread interrupts another one. */
-  public static void interrupts(Object other) {
+  public static void beforeInterrupt(Object other) {
     ThreadState thread = RaceDetector.running;
     ThreadState target = Hooks.active().raceStateOf((Thread) other);
     if (thread != null && target != null) {
@@ -170,25 +164,24 @@ public final class HappensBeforeHooks {
     }
   }
 
-  /** After the thread has asked whether it is interrupted. */
-  public static void interruptSeen() {
+  public static void afterInterruptCheck() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.seesInterrupt();
+      thread.acquireInterrupts();
     }
   }
 
   // ---- StampedLock
 
-  /** An optimistic read begins: accesses are not recorded until the lock has validated it. */
-  public static void optimistic() {
+  /** Reads are not recorded until the lock has validated the stamp. */
+  public static void beginOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.isOptimistic = true;
     }
   }
 
-  public static void validated() {
+  public static void endOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.isOptimistic = false;

@@ -6,14 +6,14 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** What a thread holds: monitors and the exclusive locks of java.util.concurrent. */
+/** The monitors and exclusive java.util.concurrent locks that one thread holds. */
 public final class HeldLocks {
 
   private static final Object[] NONE = {};
 
   final Actor actor;
 
-  /** The latest last. */
+  /** In acquisition order, most recent last. */
   private final List<Object> locks = new ArrayList<>(2);
 
   private @Nullable AccessContext context;
@@ -27,7 +27,7 @@ public final class HeldLocks {
     context = null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // List.remove would call equals of the code under test
+  @SuppressWarnings("ReferenceEquality") // List.remove would call the user's equals
   public void remove(Object lock) {
     for (int i = locks.size() - 1; i >= 0; i--) {
       if (locks.get(i) == lock) {
@@ -42,22 +42,22 @@ public final class HeldLocks {
     return locks.isEmpty();
   }
 
-  public boolean hasUsersLock() {
-    return locks.stream().anyMatch(HeldLocks::isUsers);
+  public boolean hasUserLock() {
+    return locks.stream().anyMatch(HeldLocks::isUserLock);
   }
 
-  /** Whether a lock is the user's, not one inside the JDK's executors and queues. */
-  static boolean isUsers(Object lock) {
-    return isReentrant(lock) || !lock.getClass().getName().startsWith("java.util.concurrent.");
+  /** False for the internal locks of the JDK's executors and queues. */
+  static boolean isUserLock(Object lock) {
+    return isReentrantSync(lock) || !lock.getClass().getName().startsWith("java.util.concurrent.");
   }
 
-  /** Whether it is the part of a ReentrantLock or ReentrantReadWriteLock that has an owner. */
-  static boolean isReentrant(Object lock) {
+  /** Whether this is the synchronizer inside a ReentrantLock or ReentrantReadWriteLock. */
+  static boolean isReentrantSync(Object lock) {
     Class<?> type = lock.getClass().getEnclosingClass();
     return type == ReentrantLock.class || type == ReentrantReadWriteLock.class;
   }
 
-  /** The thread and what it holds now, for a report. */
+  /** A snapshot of the thread and its locks, for race reports. */
   AccessContext context() {
     if (context == null) {
       context = new AccessContext(actor, locks.isEmpty() ? NONE : locks.toArray());

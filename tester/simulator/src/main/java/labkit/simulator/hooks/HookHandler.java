@@ -4,8 +4,9 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the hooks do: here for real threads, and overridden for those of the running simulation. In
- * a simulation each method is called by the thread that it concerns; only one runs at a time.
+ * Implements {@link Hooks}. The defaults here are for real threads, and the simulator overrides
+ * them. In a simulation, each method runs on the thread concerned, and only one thread runs at a
+ * time.
  */
 public abstract class HookHandler {
 
@@ -13,35 +14,35 @@ public abstract class HookHandler {
     return System.nanoTime();
   }
 
-  /** The code under test looks at a clock. The next look must show a later time. */
-  public void looksAtClock() {}
+  /** The code under test reads a clock. The next read must return a later time. */
+  public void onClockRead() {}
 
   /** An unsimulated test tool is about to read the clock. Its loops take no virtual time. */
   public void beforeToolReadsClock() {}
 
-  /** A random number in a simulation; elsewhere zero. */
+  /** A seeded random number in a simulation, and zero otherwise. */
   public long randomLong() {
     return 0;
   }
 
-  // ---- places where another thread may run, if the seed says so
+  // ---- Preemption points
 
-  /** An iteration of a loop has ended. */
-  public void backEdge() {}
+  /** At the end of a loop iteration. */
+  public void onBackEdge() {}
 
-  /** The thread is about to look at something that others may have changed. */
-  public void mayYield() {}
+  /** Before an operation that may observe other threads' writes. */
+  public void maybeYield() {}
 
-  /** The same if the thread holds no lock. */
-  public void mayYieldUnlocked() {}
+  /** A preemption point only if the thread holds no lock. */
+  public void maybeYieldIfUnlocked() {}
 
-  /** The thread has just done something that others may see. */
-  public void mayYieldAfter() {}
+  /** After an operation that other threads may observe. */
+  public void maybeYieldAfter() {}
 
-  /** The thread holds no lock and is about to use a variable that another thread has used. */
-  public void mayYieldBeforeSharedAccess() {}
+  /** Before a thread that holds no lock accesses a variable that another thread has used. */
+  public void maybeYieldBeforeSharedAccess() {}
 
-  // ---- monitors and locks
+  // ---- Monitors and locks
 
   public void monitorEnter(Object monitor) {}
 
@@ -51,7 +52,7 @@ public abstract class HookHandler {
     return Thread.holdsLock(monitor);
   }
 
-  /** Waits as {@link Object#wait(long)} does; zero: forever. */
+  /** Implements {@link Object#wait(long)}. */
   @SuppressWarnings("WaitNotInLoop") // the caller has the loop
   public void await(Object monitor, long millis) throws InterruptedException {
     monitor.wait(millis);
@@ -69,74 +70,72 @@ public abstract class HookHandler {
     }
   }
 
-  /** An exclusive lock of java.util.concurrent has a new owner. */
-  public void owns(Object lock, @Nullable Thread owner) {}
+  /** An exclusive java.util.concurrent lock has been acquired, or released if the owner is null. */
+  public void onOwnerChanged(Object lock, @Nullable Thread owner) {}
 
-  // ---- threads
+  // ---- Threads
 
-  /** The running thread, as the code under test knows it. */
+  /** The Thread object that the code under test should see. */
   public Thread currentThread() {
     return Thread.currentThread();
   }
 
-  /** A virtual thread is about to start. */
-  public void starting(Thread thread) {}
+  /** Before a virtual thread starts. */
+  public void beforeStart(Thread thread) {}
 
-  /** Starts a simulated thread in place of a platform thread; returns whether it did. */
-  public boolean startsTwin(Thread platform) {
+  /** Starts a <em>twin</em>: a virtual thread that runs a platform thread's code in its place. */
+  public boolean tryStartTwin(Thread platform) {
     return false;
   }
 
-  /** The simulated thread that runs in a platform thread's place; null if there is none. */
-  public @Nullable Thread twin(Thread platform) {
+  public @Nullable Thread twinOf(Thread platform) {
     return null;
   }
 
-  /** The id of a new thread, the same in each run; zero: the JVM chooses it. */
+  /** A deterministic ID for a new thread, or zero to let the JVM choose. */
   public long nextThreadId() {
     return 0;
   }
 
-  /** Runs a task as the common pool would; returns whether it does. */
-  public boolean runsAsync(Runnable task) {
+  /** Runs a task in place of the common pool. Returns false outside a simulation. */
+  public boolean tryRunAsync(Runnable task) {
     return false;
   }
 
-  /** The same for a delayed task, which it returns; null if it does not run it. */
-  public @Nullable ScheduledFuture<?> runsDelayed(ScheduledFuture<?> task) {
+  /** Runs a delayed task in place of the common pool, and returns it. Null outside a simulation. */
+  public @Nullable ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
     return null;
   }
 
-  /** The running thread unparks another one. */
-  public void wakes(Thread thread) {}
+  public void beforeUnpark(Thread thread) {}
 
   /**
-   * Waits until another thread has ended or the time is over. JDK 27 would wait in the thread's
-   * monitor, which is the JVM's.
+   * Implements {@link Thread#join(long)}, which on JDK 27 would wait on a real JVM monitor.
    *
-   * @param millis zero: forever
-   * @return whether the other thread is simulated; if not, it has not waited
+   * @return false, without waiting, if the thread is not simulated
    */
-  public boolean joins(Thread thread, long millis) throws InterruptedException {
+  public boolean tryJoin(Thread thread, long millis) throws InterruptedException {
     return false;
   }
 
-  /** The state of a thread in the race detector; null if it has none. */
+  /** Null if the thread is not simulated or race detection is off. */
   public @Nullable ThreadState raceStateOf(Thread thread) {
     return null;
   }
 
-  /** The running thread is about to block its carrier thread, and so the whole simulation. */
-  public void pinned() {}
+  /** The running thread is about to block its carrier, and with it the whole simulation. */
+  public void onPinned() {}
 
-  // ---- the rest
+  // ---- Other hooks
 
-  /** The thread has called a method of the kit: with this byte array, or else of this object. */
-  public void entersKitMethod(KitMethod method, Object argument) {}
+  /**
+   * The argument is the method's first parameter if that is a byte array, otherwise its receiver.
+   */
+  public void onKitMethod(KitMethod method, Object argument) {}
 
-  /** A static initializer has ended. */
-  public void initialized(Class<?> type) {}
+  /** A class's static initializer has finished. */
+  public void onInitialized(Class<?> type) {}
 
-  /** Throws: the code under test does what cannot be simulated. */
+  /** In a simulation, throws because the named operation is unsupported. */
   public void refuse(String what) {}
 }

@@ -16,8 +16,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The static methods that rewritten code calls instead of the JDK's. On a thread that is not
- * simulated they do what the original does. Most are described at {@link HookHandler}.
+ * The hooks for time, monitors and threads, which rewritten code calls in place of JDK methods. On
+ * a real thread they behave like the originals. Most are documented in {@link HookHandler}.
  */
 public final class Hooks {
 
@@ -25,13 +25,13 @@ public final class Hooks {
   private static final long NANOS_PER_MS = 1_000_000;
   private static final long NANOS_PER_S = 1_000_000_000;
 
-  /** Handles the calls of threads that are not simulated. */
+  /** The handler for threads that are not simulated. */
   public static final HookHandler REAL = new HookHandler() {};
 
-  /** The running simulation; {@link #REAL} if there is none. */
+  /** The running simulation's handler, or {@link #REAL} if there is none. */
   public static volatile HookHandler handler = REAL;
 
-  private static final List<Class<?>> EARLY = new CopyOnWriteArrayList<>();
+  private static final List<Class<?>> INITIALIZED_EARLY = new CopyOnWriteArrayList<>();
 
   private Hooks() {}
 
@@ -50,20 +50,20 @@ public final class Hooks {
     active().refuse(what);
   }
 
-  public static void entersKitMethod(KitMethod method, Object argument) {
-    active().entersKitMethod(method, argument);
+  public static void onKitMethod(KitMethod method, Object argument) {
+    active().onKitMethod(method, argument);
   }
 
-  // ---- clocks
+  // ---- Clocks
 
   public static long nanoTime() {
-    active().looksAtClock();
+    active().onClockRead();
     return active().nanoTime();
   }
 
   /**
-   * What the JDK's code sees. It looks at the clock more often in the first run than in later ones,
-   * as it initializes its classes, so no time passes.
+   * Reads the clock at no cost in virtual time. The JDK reads it more often in the first run, while
+   * it initializes its classes, and that must not change the run.
    */
   public static long nanoTimeInJdk() {
     return active().nanoTime();
@@ -77,12 +77,12 @@ public final class Hooks {
     return isActive() ? EPOCH_MS + nanoTimeInJdk() / NANOS_PER_MS : System.currentTimeMillis();
   }
 
-  /** For java.time: the nanoseconds since {@code offsetSeconds} after the start of 1970. */
+  /** For java.time: the nanoseconds since {@code offsetSeconds} after the epoch. */
   public static long nanosSince(long offsetSeconds, long real) {
     return isActive() ? (EPOCH_MS / 1000 - offsetSeconds) * NANOS_PER_S + nanoTime() : real;
   }
 
-  // ---- monitors
+  // ---- Monitors
 
   public static void monitorEnter(Object monitor) {
     Objects.requireNonNull(monitor);
@@ -93,16 +93,14 @@ public final class Hooks {
     active().monitorExit(monitor);
   }
 
-  /**
-   * Enters a monitor. In a simulation the JVM locks another object, which no other thread locks.
-   */
-  public static Object enterInstead(Object monitor) {
+  /** Enters a simulated monitor, and returns an uncontended object for the JVM to lock instead. */
+  public static Object enterSubstituteMonitor(Object monitor) {
     monitorEnter(monitor);
     return isActive() ? Thread.currentThread() : monitor;
   }
 
-  /** Leaves the monitor; returns the object that the JVM is to unlock. */
-  public static Object exitInstead(Object monitor) {
+  /** Exits a simulated monitor, and returns the object for the JVM to unlock. */
+  public static Object exitSubstituteMonitor(Object monitor) {
     monitorExit(monitor);
     return isActive() ? Thread.currentThread() : monitor;
   }
@@ -137,89 +135,89 @@ public final class Hooks {
     active().signalAll(monitor);
   }
 
-  public static void owns(Object lock, @Nullable Thread owner) {
-    active().owns(lock, owner);
+  public static void onOwnerChanged(Object lock, @Nullable Thread owner) {
+    active().onOwnerChanged(lock, owner);
   }
 
-  // ---- places where another thread may run
+  // ---- Preemption points
 
-  public static void backEdge() {
-    active().backEdge();
+  public static void onBackEdge() {
+    active().onBackEdge();
   }
 
-  public static void mayYield() {
-    active().mayYield();
+  public static void maybeYield() {
+    active().maybeYield();
   }
 
-  public static void mayYieldUnlocked() {
-    active().mayYieldUnlocked();
+  public static void maybeYieldIfUnlocked() {
+    active().maybeYieldIfUnlocked();
   }
 
-  public static void mayYieldAfter() {
-    active().mayYieldAfter();
+  public static void maybeYieldAfter() {
+    active().maybeYieldAfter();
   }
 
-  // ---- threads
+  // ---- Threads
 
   public static Thread currentThread() {
     return active().currentThread();
   }
 
-  public static void starting(Thread thread) {
-    handler.starting(thread);
+  public static void beforeStart(Thread thread) {
+    handler.beforeStart(thread);
   }
 
-  public static boolean startsTwin(Thread platform) {
-    return !platform.isVirtual() && active().startsTwin(platform);
+  public static boolean tryStartTwin(Thread platform) {
+    return !platform.isVirtual() && active().tryStartTwin(platform);
   }
 
-  public static @Nullable Thread twin(@Nullable Thread thread) {
-    return thread == null || thread.isVirtual() ? null : handler.twin(thread);
+  public static @Nullable Thread twinOf(@Nullable Thread thread) {
+    return thread == null || thread.isVirtual() ? null : handler.twinOf(thread);
   }
 
   public static long nextThreadId() {
     return handler.nextThreadId();
   }
 
-  public static boolean joins(Thread thread, long millis) throws InterruptedException {
-    return millis >= 0 && active().joins(thread, millis);
+  public static boolean tryJoin(Thread thread, long millis) throws InterruptedException {
+    return millis >= 0 && active().tryJoin(thread, millis);
   }
 
-  /** The thread to unpark when the code under test unparks the given one. */
-  public static @Nullable Thread wakes(@Nullable Thread thread) {
-    Thread twin = twin(thread);
+  /** Returns the thread to unpark, which for a platform thread is its twin. */
+  public static @Nullable Thread beforeUnpark(@Nullable Thread thread) {
+    Thread twin = twinOf(thread);
     Thread woken = twin == null ? thread : twin;
     if (woken != null) {
-      handler.wakes(woken);
+      handler.beforeUnpark(woken);
     }
     return woken;
   }
 
-  public static void pinned() {
-    active().pinned();
+  public static void onPinned() {
+    active().onPinned();
   }
 
-  /** What toString() of a thread returns: without the carrier thread. Elsewhere null. */
-  public static @Nullable String describe(Thread thread) {
+  /** A virtual thread's toString() without its carrier thread. Null outside a simulation. */
+  public static @Nullable String describeThread(Thread thread) {
     String state = thread.getState().toString().toLowerCase(Locale.ROOT);
     return isActive()
         ? "VirtualThread[#%d,%s]/%s".formatted(thread.threadId(), thread.getName(), state)
         : null;
   }
 
-  // ---- the common pool
+  // ---- The common pool
 
-  public static boolean runsAsync(Runnable task) {
-    return active().runsAsync(task);
+  public static boolean tryRunAsync(Runnable task) {
+    return active().tryRunAsync(task);
   }
 
   /** Runs the task on a simulated thread of its own. Returns null outside a simulation. */
   public static @Nullable ForkJoinTask<?> fork(ForkJoinTask<?> task) {
-    return runsAsync(task::quietlyInvoke) ? task : null;
+    return tryRunAsync(task::quietlyInvoke) ? task : null;
   }
 
-  public static @Nullable ScheduledFuture<?> runsDelayed(ScheduledFuture<?> task) {
-    return active().runsDelayed(task);
+  public static @Nullable ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
+    return active().tryRunDelayed(task);
   }
 
   public static <T> Stream<T> parallelStream(Collection<T> collection) {
@@ -242,9 +240,11 @@ public final class Hooks {
     return stream;
   }
 
-  // ---- what the JVM does at moments that no seed controls
+  // ---- Cleaners and class initialization
 
-  /** What Cleaner.register returns: the action runs only when asked for. Elsewhere null. */
+  /**
+   * Replaces Cleaner.register, so that the action runs only on request. Null outside a simulation.
+   */
   public static Cleaner.@Nullable Cleanable cleanable(Runnable action) {
     return isActive() ? new OnceCleanable(action) : null;
   }
@@ -259,25 +259,24 @@ public final class Hooks {
 
     @Override
     public void clean() {
-      Runnable todo = action;
+      Runnable pending = action;
       action = null;
-      if (todo != null) {
-        todo.run();
+      if (pending != null) {
+        pending.run();
       }
     }
   }
 
-  /** A static initializer has ended. */
-  public static void initialized(Class<?> type) {
+  public static void onInitialized(Class<?> type) {
     if (handler == REAL) {
-      EARLY.add(type);
+      INITIALIZED_EARLY.add(type);
     } else {
-      handler.initialized(type);
+      handler.onInitialized(type);
     }
   }
 
-  /** The classes of the code under test that were initialized before the first simulation. */
+  /** The rewritten classes that were initialized before the first simulation. */
   public static List<Class<?>> initializedEarly() {
-    return List.copyOf(EARLY);
+    return List.copyOf(INITIALIZED_EARLY);
   }
 }

@@ -9,23 +9,23 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Identity hashes that differ from object to object, and are the same in each run of a seed. The
- * JVM's differ from process to process; build/sim.args makes them all equal, and these hooks give
- * an object its hash before it is first used. Threads that are not simulated are not affected.
+ * Assigns identity hashes that are distinct, yet the same in every run of a seed. The JVM's own
+ * vary between processes, so build/sim.args makes them all 1, and these hooks overwrite an object's
+ * hash before its first use. Real threads are unaffected.
  *
- * <p>Each class has its own count, in the order in which hashes are first asked for: what the JDK
- * does only once in a process must not change the hashes of other classes.
+ * <p>Each class has its own counter, so that the JDK's one-time work in a process does not shift
+ * the hashes of other classes.
  */
 public final class IdentityHashes {
 
-  /** Odd, so that the products of different counts differ. */
+  /** Odd, so that different counts yield different products. */
   private static final int SPREAD = 0x9E37_79B1;
 
-  private static final int FIRST_SWEEP = 1000;
+  private static final int FIRST_PRUNE_SIZE = 1000;
 
   /**
-   * Whether a class overrides hashCode(). The hash of a Class object never changes, either, nor
-   * that of an open jar: the JDK keeps these in a map that outlives the run.
+   * Whether to leave a class's hashCode() alone, usually because it is overridden. Class objects
+   * and open jars also keep their hashes, because the JDK stores them in maps that outlive the run.
    */
   private static final ClassValue<Boolean> HAS_OWN_HASH =
       new ClassValue<>() {
@@ -37,65 +37,62 @@ public final class IdentityHashes {
         }
       };
 
-  /** The numbered objects. Some outlive the run, and the next one clears their hashes. */
-  private static List<WeakReference<Object>> numbered = new ArrayList<>();
+  /** The objects hashed in this run. Some outlive it, so the next run clears their hashes. */
+  private static List<WeakReference<Object>> hashed = new ArrayList<>();
 
   private static Map<String, Integer> counts = new HashMap<>();
-  private static int start;
-  private static int sweepAt = FIRST_SWEEP;
+  private static int base;
+  private static int pruneAtSize = FIRST_PRUNE_SIZE;
 
   private IdentityHashes() {}
 
   /** Loads the classes that the hooks need, before the JDK's maps call them. */
   public static void load() {
-    mayHash(new Object());
-    give(new Object());
+    beforeHashCode(new Object());
+    assignHash(new Object());
   }
 
-  /** A run begins. */
-  public static void begin(long seed) {
-    for (WeakReference<Object> reference : numbered) {
+  public static void beginRun(long seed) {
+    for (WeakReference<Object> reference : hashed) {
       Object object = reference.get();
       if (object != null) {
         MarkWord.clearHash(object);
       }
     }
-    numbered = new ArrayList<>();
+    hashed = new ArrayList<>();
     counts = new HashMap<>();
-    start = Long.hashCode(seed * SPREAD);
-    sweepAt = FIRST_SWEEP;
+    base = Long.hashCode(seed * SPREAD);
+    pruneAtSize = FIRST_PRUNE_SIZE;
   }
 
-  // ---- hooks
+  // ---- Hooks
 
-  /** hashCode() of the object is about to be called. */
-  public static void mayHash(@Nullable Object object) {
+  public static void beforeHashCode(@Nullable Object object) {
     if (object != null
         && !(object instanceof String)
         && Hooks.isActive()
         && !HAS_OWN_HASH.get(object.getClass())) {
-      give(object);
+      assignHash(object);
     }
   }
 
-  /** The object's identity hash code is about to be used. */
-  public static void number(@Nullable Object object) {
+  public static void beforeIdentityHash(@Nullable Object object) {
     if (object != null && !(object instanceof Class) && Hooks.isActive()) {
-      give(object);
+      assignHash(object);
     }
   }
 
   public static int hashCode(Object object) {
-    mayHash(object);
+    beforeHashCode(object);
     return object.hashCode();
   }
 
   public static int identityHashCode(@Nullable Object object) {
-    number(object);
+    beforeIdentityHash(object);
     return System.identityHashCode(object);
   }
 
-  /** The hash code of an enum's constant, made of its name: a constant outlives a run. */
+  /** Derives an enum constant's hash from its name, because the constant outlives the run. */
   public static int hashOfEnum(Enum<?> constant) {
     Class<?> type = constant.getDeclaringClass();
     return type.getClassLoader() == null
@@ -115,7 +112,7 @@ public final class IdentityHashes {
     return withFixedAddress(type, type.getTypeName());
   }
 
-  // ---- helpers
+  // ---- Helpers
 
   /**
    * The name of a lambda's class ends with an address that differs from process to process. The
@@ -127,37 +124,37 @@ public final class IdentityHashes {
         : name;
   }
 
-  /** Gives an object an identity hash, if it has none yet. */
-  private static void give(Object object) {
+  /** Does nothing if the object already has a hash. */
+  private static void assignHash(Object object) {
     RaceDetector detector = RaceDetector.current;
-    boolean hasNumber = detector != null && detector.objects.hasNumbered(object);
-    if (MarkWord.isTaken(object) && !hasNumber) {
+    boolean hasShadowId = detector != null && detector.objects.hasId(object);
+    if (MarkWord.hasHash(object) && !hasShadowId) {
       return;
     }
     String name = nameOf(object.getClass());
-    int count = counts.getOrDefault(name, 0) + 1; // no lambda: to link one, the JVM needs hashes
+    int count = counts.getOrDefault(name, 0) + 1; // linking a lambda here would reenter the hooks
     counts.put(name, count);
-    int hash = Math.max(1, (start + name.hashCode() + count * SPREAD) & Integer.MAX_VALUE);
-    if (hasNumber) {
-      RaceDetector.current().objects.rename(object, hash);
+    int hash = Math.max(1, (base + name.hashCode() + count * SPREAD) & Integer.MAX_VALUE);
+    if (hasShadowId) {
+      RaceDetector.current().objects.replaceIdWithHash(object, hash);
     } else {
       MarkWord.setHash(object, hash);
     }
-    if (numbered.size() >= sweepAt) {
-      sweep();
+    if (hashed.size() >= pruneAtSize) {
+      prune();
     }
-    numbered.add(new WeakReference<>(object));
+    hashed.add(new WeakReference<>(object));
   }
 
-  private static void sweep() {
+  private static void prune() {
     List<WeakReference<Object>> alive = new ArrayList<>();
-    for (WeakReference<Object> reference : numbered) {
+    for (WeakReference<Object> reference : hashed) {
       if (reference.get() != null) {
         alive.add(reference);
       }
     }
-    numbered = alive;
-    sweepAt = FIRST_SWEEP + 2 * alive.size();
+    hashed = alive;
+    pruneAtSize = FIRST_PRUNE_SIZE + 2 * alive.size();
   }
 
   private static boolean overridesHashCode(Class<?> type) {
@@ -165,15 +162,15 @@ public final class IdentityHashes {
       try {
         return next.getDeclaredMethod("hashCode").getParameterCount() == 0;
       } catch (NoSuchMethodException _) {
-        // Perhaps a superclass declares it.
+        // A superclass may declare it.
       } catch (LinkageError _) {
-        return true; // its methods cannot be read: leave its hash code alone
+        return true; // its methods cannot be resolved, so leave its hash alone
       }
     }
     return false;
   }
 
-  /** The name of a class; for a lambda's class, without the address in it. */
+  /** The class's name, without the address if it is a lambda's. */
   private static String nameOf(Class<?> type) {
     String name = type.getName();
     return type.isHidden() ? name.substring(0, name.indexOf('/')) : name;

@@ -4,63 +4,59 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The elements of an array or a list, by index. Those that were never used individually share one
- * variable: most byte arrays are only used as a whole.
+ * The race detector's variables for the elements of an array or list. Elements share one variable
+ * until they are accessed individually, because most byte arrays are only used as a whole.
  */
 final class IndexedElements {
 
-  private static final int PAGE = 16;
+  private static final int PAGE_SIZE = 16;
   private static final VariableState[][] NO_PAGES = {};
 
-  /** The variable of all elements that are not in the pages. */
-  private @Nullable VariableState rest;
+  /** The variable for all elements that are not in {@link #pages}. */
+  private @Nullable VariableState shared;
 
-  /** The elements that were used individually; a long array has few. */
+  /** Individually accessed elements, stored sparsely. */
   private @Nullable VariableState[] @Nullable [] pages = NO_PAGES;
 
-  VariableState rest() {
-    if (rest == null) {
-      rest = new VariableState();
+  VariableState shared() {
+    if (shared == null) {
+      shared = new VariableState();
     }
-    return rest;
+    return shared;
   }
 
-  /**
-   * The variable of one element. When it is first used individually, it gets the history of the
-   * shared one.
-   */
+  /** One element's variable, which starts as a copy of the shared one. */
   VariableState element(int index) {
-    int number = index / PAGE;
-    if (number >= pages.length) {
-      pages = Arrays.copyOf(pages, Math.max(number + 1, 2 * pages.length));
+    int pageIndex = index / PAGE_SIZE;
+    if (pageIndex >= pages.length) {
+      pages = Arrays.copyOf(pages, Math.max(pageIndex + 1, 2 * pages.length));
     }
-    @Nullable VariableState[] page = pages[number];
+    @Nullable VariableState[] page = pages[pageIndex];
     if (page == null) {
-      page = new VariableState[PAGE];
-      pages[number] = page;
+      page = new VariableState[PAGE_SIZE];
+      pages[pageIndex] = page;
     }
-    VariableState found = page[index % PAGE];
+    VariableState found = page[index % PAGE_SIZE];
     if (found == null) {
-      found = rest == null ? new VariableState() : rest.copy();
-      page[index % PAGE] = found;
+      found = shared == null ? new VariableState() : shared.copy();
+      page[index % PAGE_SIZE] = found;
     }
     return found;
   }
 
-  /** The running thread reads or writes all elements. */
-  void all(Access.Kind kind, ThreadState thread, int site, @Nullable Object owner) {
-    rest().access(kind, thread, site, owner, -1);
-    for (int number = 0; number < pages.length; number++) {
-      @Nullable VariableState[] page = pages[number];
-      for (int i = 0; page != null && i < PAGE; i++) {
+  void accessAll(Access.Kind kind, ThreadState thread, int site, @Nullable Object owner) {
+    shared().access(kind, thread, site, owner, -1);
+    for (int pageIndex = 0; pageIndex < pages.length; pageIndex++) {
+      @Nullable VariableState[] page = pages[pageIndex];
+      for (int i = 0; page != null && i < PAGE_SIZE; i++) {
         VariableState element = page[i];
         if (element != null) {
-          element.access(kind, thread, site, owner, number * PAGE + i);
+          element.access(kind, thread, site, owner, pageIndex * PAGE_SIZE + i);
         }
       }
     }
     if (kind == Access.Kind.WRITE) {
-      pages = NO_PAGES; // all have the same history again
+      pages = NO_PAGES; // all elements share one history again
     }
   }
 }

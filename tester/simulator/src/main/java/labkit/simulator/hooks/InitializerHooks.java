@@ -73,7 +73,7 @@ public final class InitializerHooks {
     return INITIALIZING.isEmpty() ? 0 : Collections.frequency(INITIALIZING, Thread.currentThread());
   }
 
-  // ---- hooks
+  // ---- Hooks
 
   /** Precedes a use of a class's static fields, static methods or constructors. */
   public static void useClass(int id) {
@@ -129,7 +129,7 @@ public final class InitializerHooks {
     HappensBeforeHooks.syncInitializerDepth();
   }
 
-  // ---- helpers
+  // ---- Helpers
 
   private static synchronized @Nullable Entry find(String className) {
     return BY_NAME.get(className);

@@ -2,12 +2,12 @@ package labkit.simulator.hooks;
 
 import static labkit.simulator.hooks.JdkMembers.accessible;
 import static labkit.simulator.hooks.JdkMembers.call;
-import static labkit.simulator.hooks.JdkMembers.constant;
 import static labkit.simulator.hooks.JdkMembers.field;
 import static labkit.simulator.hooks.JdkMembers.get;
+import static labkit.simulator.hooks.JdkMembers.loadClass;
 import static labkit.simulator.hooks.JdkMembers.method;
 import static labkit.simulator.hooks.JdkMembers.set;
-import static labkit.simulator.hooks.JdkMembers.type;
+import static labkit.simulator.hooks.JdkMembers.staticValue;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
@@ -36,12 +36,12 @@ public final class JdkInternals {
   private static final int NO_CHARACTERISTICS = 0;
 
   static {
-    // Their initializers draw random numbers: only the first run would do so.
-    type("java.util.concurrent.ThreadLocalRandom");
-    type("java.util.SplittableRandom");
+    // Their initializers draw random numbers, which would happen only in the first run.
+    loadClass("java.util.concurrent.ThreadLocalRandom");
+    loadClass("java.util.SplittableRandom");
   }
 
-  private static final Class<?> VIRTUAL = type("java.lang.VirtualThread");
+  private static final Class<?> VIRTUAL = loadClass("java.lang.VirtualThread");
   private static final Constructor<?> NEW_VIRTUAL_THREAD =
       accessible(
           call(() ->
@@ -51,37 +51,38 @@ public final class JdkInternals {
   private static final Field INHERITED = field(Thread.class, "inheritableThreadLocals");
   private static final Field PROBE = field(Thread.class, "threadLocalRandomProbe");
   private static final Field TIMER_QUEUES =
-      field(type("java.lang.VirtualThread$DelayedTaskSchedulers"), "INSTANCE");
+      field(loadClass("java.lang.VirtualThread$DelayedTaskSchedulers"), "INSTANCE");
   private static final Method EXCLUSIVE_OWNER =
       method(AbstractOwnableSynchronizer.class, "getExclusiveOwnerThread");
   private static final Object MATH_RANDOM =
-      constant(type("java.lang.Math$RandomNumberGeneratorHolder"), "randomNumberGenerator");
+      staticValue(loadClass("java.lang.Math$RandomNumberGeneratorHolder"), "randomNumberGenerator");
   private static final Field SHUFFLE_RANDOM = field(Collections.class, "r");
   private static final Field THREAD_NUMBER =
-      field(type("java.lang.Thread$ThreadNumbering"), "next");
+      field(loadClass("java.lang.Thread$ThreadNumbering"), "next");
   private static final Object POOL_NUMBER =
-      constant(type("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
-  private static final Object TIMER_NUMBER = constant(Timer.class, "nextSerialNumber");
+      staticValue(loadClass("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
+  private static final Object TIMER_NUMBER = staticValue(Timer.class, "nextSerialNumber");
 
   private static final Field STATE = field(VIRTUAL, "state");
-  private static final int BLOCKED = (int) constant(VIRTUAL, "BLOCKED");
-  private static final int UNBLOCKED = (int) constant(VIRTUAL, "UNBLOCKED");
-  private static final Class<?> SNAPSHOTS = type("jdk.internal.vm.ThreadSnapshot");
+  private static final int BLOCKED = (int) staticValue(VIRTUAL, "BLOCKED");
+  private static final int UNBLOCKED = (int) staticValue(VIRTUAL, "UNBLOCKED");
+  private static final Class<?> SNAPSHOTS = loadClass("jdk.internal.vm.ThreadSnapshot");
   private static final Method SNAPSHOT = method(SNAPSHOTS, "of", Thread.class);
   private static final Method THREAD_STATE = method(SNAPSHOTS, "threadState");
   private static final Method BLOCKED_ON = method(SNAPSHOTS, "blockedOn");
   private static final Field LOCKS = field(SNAPSHOTS, "locks");
   private static final Field LOCKED =
-      field(type("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
+      field(loadClass("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
 
   private static final Field HOLDER = field(Thread.class, "holder");
-  private static final Field TASK = field(type("java.lang.Thread$FieldHolder"), "task");
-  private static final Class<?> WORKER = type("java.util.concurrent.ThreadPoolExecutor$Worker");
+  private static final Field TASK = field(loadClass("java.lang.Thread$FieldHolder"), "task");
+  private static final Class<?> WORKER =
+      loadClass("java.util.concurrent.ThreadPoolExecutor$Worker");
   private static final Field EXECUTOR = field(WORKER, "this$0");
 
   private JdkInternals() {}
 
-  /** A new virtual thread that is not started; {@link #schedule} sets its scheduler. */
+  /** Creates an unstarted virtual thread. Call {@link #setScheduler} before it starts. */
   public static Thread newThread(String name, Runnable body) {
     return call(() ->
         (Thread)
@@ -89,32 +90,30 @@ public final class JdkInternals {
                 (Executor) Runnable::run, name, NO_CHARACTERISTICS, body));
   }
 
-  /** Sets the scheduler of a virtual thread that has not started. */
-  public static void schedule(Thread thread, Executor scheduler) {
+  /** The thread must be virtual and not yet started. */
+  public static void setScheduler(Thread thread, Executor scheduler) {
     set(SCHEDULER, thread, scheduler);
   }
 
-  /** The scheduler of a virtual thread. */
   public static Executor schedulerOf(Thread thread) {
     return call(() -> (Executor) SCHEDULER.get(thread));
   }
 
-  /** Gives a thread the inheritable thread-local values of another one. */
-  public static void inherit(Thread heir, Thread from) {
-    set(INHERITED, heir, get(INHERITED, from));
+  public static void copyInheritableLocals(Thread to, Thread from) {
+    set(INHERITED, to, get(INHERITED, from));
   }
 
   /** Sets the service that wakes sleeping virtual threads. */
-  public static void wakeBy(ScheduledExecutorService service) {
+  public static void setTimerService(ScheduledExecutorService service) {
     Arrays.fill((ScheduledExecutorService[]) call(() -> TIMER_QUEUES.get(null)), service);
   }
 
-  /** Who holds a lock of java.util.concurrent; null if nobody does. */
+  /** The owner of a java.util.concurrent lock; null if it is free. */
   public static @Nullable Thread ownerOf(AbstractOwnableSynchronizer lock) {
     return call(() -> (Thread) EXCLUSIVE_OWNER.invoke(lock));
   }
 
-  /** The executor of which a platform thread is a worker; empty if there is none. */
+  /** The pool that a platform thread works for, if any. */
   public static Optional<ThreadPoolExecutor> executorOf(Thread platform) {
     Object task = call(() -> TASK.get(HOLDER.get(platform)));
     return WORKER.isInstance(task)
@@ -122,24 +121,24 @@ public final class JdkInternals {
         : Optional.empty();
   }
 
-  /** Seeds generators that all threads share. The caller must be the carrier thread. */
+  /** Seeds the JDK's shared generators. Must be called on the carrier thread. */
   public static void seedRandomness(Random random) {
     ((Random) MATH_RANDOM).setSeed(random.nextLong());
     set(PROBE, Thread.currentThread(), 1);
-    set(SHUFFLE_RANDOM, null, null); // made anew when needed
+    set(SHUFFLE_RANDOM, null, null); // recreated on demand
   }
 
-  /** Restarts the numbers in the default names of threads, pools and timers. */
+  /** Resets the counters in the default names of threads, pools and timers. */
   public static void resetNames() {
     ((AtomicInteger) POOL_NUMBER).set(1);
     ((AtomicInteger) TIMER_NUMBER).set(0);
     set(THREAD_NUMBER, null, 0);
   }
 
-  // ---- monitors of the JVM
+  // ---- Real JVM monitors
 
   /** Whether a thread is blocked on a monitor, or was unblocked and has not run since. */
-  public static boolean isStopped(Thread thread) {
+  public static boolean isBlockedOnMonitor(Thread thread) {
     try {
       int state = STATE.getInt(thread);
       return state == BLOCKED || state == UNBLOCKED;
@@ -148,7 +147,7 @@ public final class JdkInternals {
     }
   }
 
-  /** The object whose monitor the thread is blocked on; empty if there is none, or no longer. */
+  /** The object on whose monitor the thread is currently blocked, if any. */
   public static Optional<Object> blockedOn(Thread thread) {
     return call(() -> {
       Object snapshot = SNAPSHOT.invoke(null, thread);

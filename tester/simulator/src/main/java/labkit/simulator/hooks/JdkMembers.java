@@ -6,10 +6,9 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import org.jspecify.annotations.Nullable;
 
-/** Reflection on classes of the JDK. If a member is missing, the JDK cannot be simulated. */
+/** Reflection on JDK classes. A missing member means that this JDK is unsupported. */
 final class JdkMembers {
 
-  /** A step of reflection. */
   interface Reflection<T extends @Nullable Object> {
     T call() throws ReflectiveOperationException;
   }
@@ -26,8 +25,8 @@ final class JdkMembers {
     }
   }
 
-  /** A class, which is initialized. */
-  static Class<?> type(String name) {
+  /** Loads and initializes a class. */
+  static Class<?> loadClass(String name) {
     return call(() -> Class.forName(name));
   }
 
@@ -44,14 +43,11 @@ final class JdkMembers {
     return member;
   }
 
-  /** The value of a static field. */
-  static Object constant(Class<?> type, String name) {
+  static Object staticValue(Class<?> type, String name) {
     return call(() -> field(type, name).get(null));
   }
 
-  /**
-   * The value of an accessible field. Hooks call this, so it has no lambda, which needs linking.
-   */
+  /** Reads an accessible field. Hooks call this, so it avoids lambdas, which need linking. */
   static @Nullable Object get(Field field, @Nullable Object object) {
     try {
       return field.get(object);

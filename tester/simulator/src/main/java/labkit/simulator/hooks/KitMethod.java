@@ -1,8 +1,8 @@
 package labkit.simulator.hooks;
 
 /**
- * The methods in src/main/java that the simulator knows by name. A call of one takes time, is
- * recorded, or tells what a thread waits for.
+ * The methods in src/main/java that the simulator hooks by name: to charge virtual time, to log
+ * data, or to learn what a thread is waiting for.
  */
 public enum KitMethod {
   CALL(
@@ -23,7 +23,7 @@ public enum KitMethod {
   ENCODE_MESSAGE("labrpc/Codec", "encode", "(Ljava/lang/Object;)[B"),
   ENCODE_JSON("labrpc/json/Json", "encode", "(Ljava/lang/Object;)[B");
 
-  /** Its class, as class files name it. */
+  /** The internal name of the declaring class. */
   public final String owner;
 
   public final String method;
@@ -35,20 +35,19 @@ public enum KitMethod {
     this.descriptor = descriptor;
   }
 
-  /** Whether it reads all of its argument. Only the search for races needs to know of that. */
+  /** Whether the method reads its whole argument. Only race detection hooks these. */
   public boolean isEncoder() {
     return method.equals(ENCODE.method);
   }
 
-  /** Whether it has this class and this name, whatever its parameters. */
-  public boolean is(String otherOwner, String otherMethod) {
+  /** Ignores parameter types. */
+  public boolean matches(String otherOwner, String otherMethod) {
     return owner.equals(otherOwner) && method.equals(otherMethod);
   }
 
-  /** Whether a thread with this stack is in the method. */
   public boolean isIn(StackTraceElement[] stack) {
     for (StackTraceElement frame : stack) {
-      if (is(frame.getClassName().replace('.', '/'), frame.getMethodName())) {
+      if (matches(frame.getClassName().replace('.', '/'), frame.getMethodName())) {
         return true;
       }
     }

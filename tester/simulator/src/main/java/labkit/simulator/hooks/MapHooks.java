@@ -7,15 +7,15 @@ import java.util.concurrent.ConcurrentSkipListSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Called by rewritten code before and after it calls a concurrent map: a put makes an edge to later
- * gets of the same key. The map's volatile fields are not used for this: some maps have plain reads
- * and fences instead, and different keys must make no edges.
+ * Happens-before hooks around calls to concurrent maps: a put happens-before later gets of the same
+ * key. The map's own volatile fields are ignored, because some maps use plain reads and fences, and
+ * because different keys must not synchronize with each other.
  */
 public final class MapHooks {
 
-  /** Stands among the keys of {@link ShadowState#syncs}, but is no key of a map. */
-  enum NoKey {
-    /** All keys, and each key whose hashCode() is the code under test's. */
+  /** Entries in {@link ShadowState#syncs} that are not map keys. */
+  enum SpecialKey {
+    /** Stands for every key. Also used for keys with a user-defined hashCode(). */
     ALL,
     /** The readers of a read-write lock. */
     READERS
@@ -23,8 +23,8 @@ public final class MapHooks {
 
   private MapHooks() {}
 
-  /** The concurrent map that an object is, or is a view of; null if there is none. */
-  private static @Nullable Object concurrent(@Nullable Object object) {
+  /** The concurrent map that the object is, or is a view of; otherwise null. */
+  private static @Nullable Object backingMap(@Nullable Object object) {
     if (object instanceof ConcurrentMap || object instanceof ConcurrentSkipListSet) {
       return object;
     }
@@ -32,14 +32,14 @@ public final class MapHooks {
       return keys.getMap();
     }
     RaceDetector detector = RaceDetector.current();
-    if (object == null || !detector.hasViewsOfMaps) {
+    if (object == null || !detector.hasMapViews) {
       return null;
     }
     ShadowState entry = detector.objects.find(object);
     return entry != null && entry.viewOf() instanceof ConcurrentMap<?, ?> map ? map : null;
   }
 
-  @SuppressWarnings("ReferenceEquality") // the map itself, not its equal
+  @SuppressWarnings("ReferenceEquality") // maps go by identity
   private static Object keyOf(@Nullable Object object, Object map, @Nullable Object key) {
     boolean isByKey = object == map || object instanceof Set;
     return isByKey
@@ -47,90 +47,87 @@ public final class MapHooks {
             && key != null
             && TrackedCollections.isValue(key)
         ? key
-        : NoKey.ALL;
+        : SpecialKey.ALL;
   }
 
-  /** Before a call that only reads. */
   public static void beforeMapRead(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && thread.ignoringEdges == 0 && concurrent(object) != null) {
-      thread.map = object;
-      thread.mapKey = key;
-      again(thread);
+    if (thread != null && thread.ignoreDepth == 0 && backingMap(object) != null) {
+      thread.currentMap = object;
+      thread.currentMapKey = key;
+      reacquire(thread);
     }
   }
 
-  /** Before a call that may write this key; null: any key. */
+  /** A null key means that any key may be written. */
   public static void beforeMapWrite(@Nullable Object object, @Nullable Object key) {
     if (release(object, key)) {
       beforeMapRead(object, key);
     }
   }
 
-  /** Returns whether there was anything to release: a key of a concurrent map. */
+  /** Returns false, and does nothing, unless the object is backed by a concurrent map. */
   private static boolean release(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
-    Object map = thread == null || thread.ignoringEdges > 0 ? null : concurrent(object);
+    Object map = thread == null || thread.ignoreDepth > 0 ? null : backingMap(object);
     if (thread != null && map != null) {
       thread.release(thread.detector.objects.of(map).syncOf(keyOf(object, map, key)));
     }
     return map != null;
   }
 
-  /** The call goes on: the thread may have waited, and others may have put something since. */
-  static void again(ThreadState thread) {
-    acquire(thread, thread.map, thread.mapKey);
+  /**
+   * Acquires the key again mid-call, since others may have written while this thread was blocked.
+   */
+  static void reacquire(ThreadState thread) {
+    acquire(thread, thread.currentMap, thread.currentMapKey);
   }
 
-  /** After the call. */
   public static void afterMapCall(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.map = null;
-      if (thread.ignoringEdges == 0) {
+      thread.currentMap = null;
+      if (thread.ignoreDepth == 0) {
         acquire(thread, object, key);
       }
     }
   }
 
-  /** After a call that has applied a function of the caller to the present value. */
+  /** After a call such as {@code compute}, whose callback's effects must be released too. */
   public static void afterMapFunction(@Nullable Object object, @Nullable Object key) {
     afterMapCall(object, key);
     release(object, key);
   }
 
   private static void acquire(ThreadState thread, @Nullable Object object, @Nullable Object key) {
-    Object map = concurrent(object);
+    Object map = backingMap(object);
     ShadowState entry = map == null ? null : RaceDetector.current().objects.find(map);
     if (map == null || entry == null) {
       return;
     }
-    Object known = keyOf(object, map, key);
-    if (known == NoKey.ALL) {
+    Object syncKey = keyOf(object, map, key);
+    if (syncKey == SpecialKey.ALL) {
       for (SyncObject sync : entry.syncs().values()) {
         thread.acquire(sync);
       }
       return;
     }
-    SyncObject ofKey = entry.syncs().get(known);
-    if (ofKey != null) {
-      thread.acquire(ofKey);
+    SyncObject keySync = entry.syncs().get(syncKey);
+    if (keySync != null) {
+      thread.acquire(keySync);
     }
-    SyncObject ofAll = entry.syncs().get(NoKey.ALL);
-    if (ofAll != null) {
-      thread.acquire(ofAll);
+    SyncObject allKeysSync = entry.syncs().get(SpecialKey.ALL);
+    if (allKeysSync != null) {
+      thread.acquire(allKeysSync);
     }
   }
 
-  /**
-   * Whether the called object is a concurrent map or a view of one; then the result is recorded as
-   * a view.
-   */
-  static boolean view(Object view, Object of) {
-    Object map = concurrent(of);
-    if (map != null && concurrent(view) == null && !TrackedCollections.isValue(view)) {
-      RaceDetector.current().hasViewsOfMaps = true;
-      RaceDetector.current().objects.of(view).isViewOf(map);
+  /** Records a view of a concurrent map. Returns false if the source is not backed by one. */
+  static boolean recordView(Object view, Object source) {
+    Object map = backingMap(source);
+    if (map != null && backingMap(view) == null && !TrackedCollections.isValue(view)) {
+      RaceDetector.current().hasMapViews = true;
+      RaceDetector.current().objects.of(view).setViewOf(map);
     }
     return map != null;
   }

@@ -8,14 +8,14 @@ import java.util.RandomAccess;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Called by rewritten code before it sends a message. To encode a message is to read all of it,
- * which races if the message shares mutable state with its sender.
+ * The race detection hook that precedes encoding a message. Encoding reads the whole message, so it
+ * races if the message shares mutable state with its sender.
  */
 public final class MessageHooks {
 
-  private static final int DEEPEST = 6;
+  private static final int MAX_DEPTH = 6;
 
-  /** The fields of a class that are read: variables of the detector, and references. */
+  /** A class's reference fields, which include the race detector's shadow fields. */
   private static final ClassValue<Field[]> FIELDS =
       new ClassValue<>() {
         @Override
@@ -44,20 +44,20 @@ public final class MessageHooks {
     return fields.toArray(new Field[0]);
   }
 
-  public static void sendsMessage(@Nullable Object message, int site) {
+  public static void beforeEncode(@Nullable Object message, int site) {
     if (RaceDetector.running != null && !(message instanceof byte[])) {
       read(message, site, 0);
     }
   }
 
   private static void read(@Nullable Object object, int site, int depth) {
-    if (object == null || depth > DEEPEST || TrackedCollections.isValue(object)) {
+    if (object == null || depth > MAX_DEPTH || TrackedCollections.isValue(object)) {
       return;
     }
-    CollectionHooks.readsAll(object, site);
+    CollectionHooks.readAll(object, site);
     if (object instanceof List<?> list
         && list instanceof RandomAccess
-        && TrackedCollections.isOfTheJdk(list)) {
+        && TrackedCollections.isJdkObject(list)) {
       for (int i = 0; i < list.size(); i++) {
         read(list.get(i), site, depth + 1);
       }

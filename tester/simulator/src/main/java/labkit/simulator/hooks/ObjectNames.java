@@ -8,28 +8,28 @@ import org.jspecify.annotations.Nullable;
 /** Names locks, arrays and collections after the first field in which they are stored. */
 public final class ObjectNames {
 
-  // The fields with the synchronizer of a lock, by which the JDK knows the lock's owner.
+  // The JDK tracks ownership on a lock's synchronizer, not on the lock itself.
   private static final Field LOCK = JdkMembers.field(ReentrantLock.class, "sync");
   private static final Field READ_WRITE_LOCK =
       JdkMembers.field(ReentrantReadWriteLock.class, "sync");
 
   private ObjectNames() {}
 
-  /** Loads the classes that are needed. */
-  static void prepare() {
-    stateOf(new ReentrantLock());
-    stateOf(new ReentrantReadWriteLock());
+  /** Preloads the classes that the hooks need. */
+  static void load() {
+    synchronizerOf(new ReentrantLock());
+    synchronizerOf(new ReentrantReadWriteLock());
   }
 
-  /** {@code a Raft}, {@code an ArrayList}. */
+  /** For example, {@code a Raft} or {@code an ArrayList}. */
   public static String withArticle(String noun) {
     return ("AEIOaeio".indexOf(noun.charAt(0)) >= 0 ? "an " : "a ") + noun;
   }
 
-  static void give(ShadowTable objects, Object value, String field) {
-    Object state = stateOf(value);
-    if (state != null) {
-      nameIfUnnamed(objects.of(state), field);
+  static void assignName(ShadowTable objects, Object value, String field) {
+    Object synchronizer = synchronizerOf(value);
+    if (synchronizer != null) {
+      nameIfUnnamed(objects.of(synchronizer), field);
     } else if (TrackedCollections.isSynchronizedWrapper(value)) {
       ShadowState wrapper = objects.of(value);
       nameIfUnnamed(wrapper, field);
@@ -50,10 +50,10 @@ public final class ObjectNames {
     }
   }
 
-  /** A lock as a report calls it. */
-  static String ofLock(Object lock, String field) {
+  /** Names a lock for a race report. */
+  static String describeLock(Object lock, String field) {
     Class<?> type = lock.getClass();
-    if (HeldLocks.isReentrant(lock)) {
+    if (HeldLocks.isReentrantSync(lock)) {
       return field.isEmpty() ? withArticle(type.getEnclosingClass().getSimpleName()) : field;
     }
     if (field.isEmpty()) {
@@ -62,7 +62,7 @@ public final class ObjectNames {
     return type == Object.class ? field : "the monitor of " + field;
   }
 
-  private static @Nullable Object stateOf(Object value) {
+  private static @Nullable Object synchronizerOf(Object value) {
     if (value instanceof ReentrantLock) {
       return JdkMembers.get(LOCK, value);
     }

@@ -11,28 +11,28 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the data races of one run from its accesses and happens-before edges. All static methods do
- * nothing if races are not looked for.
+ * Finds the data races in one run from its accesses and happens-before edges, using vector clocks.
+ * The thread callbacks do nothing when race detection is off.
  */
 public final class RaceDetector {
 
-  // The releases of the JDK in which it is known what orders the accesses of two threads.
+  // The JDK releases whose internal synchronization the hooks are known to cover.
   private static final int FIRST_JDK = 25;
   private static final int LAST_JDK = 27;
 
-  /** So many more threads die before the slot of a dead one is reused: see {@link #predecessor}. */
-  private static final int REST_OF_SLOT = 128;
+  /** A dead thread's clock slot is reused after this many more threads have died. */
+  private static final int SLOT_REUSE_DELAY = 128;
 
-  /** The thread that runs; null if none does, or races are not looked for. */
+  /** Null between time slices, and when race detection is off. */
   static @Nullable ThreadState running;
 
-  /** That of the latest run; null if races are not looked for. */
+  /** The latest run's detector; null if race detection is off. */
   static @Nullable RaceDetector current;
 
   private static int runs;
 
-  /** Classes to which rewritten code and the simulation refer. */
-  private static final List<Class<?>> CALLED =
+  /** The classes that rewritten code and the simulator refer to. */
+  private static final List<Class<?>> PRELOADED =
       List.of(
           Access.class,
           AccessContext.class,
@@ -50,21 +50,19 @@ public final class RaceDetector {
           ThreadState.class,
           VariableState.class);
 
-  /** Counts the runs of this JVM. */
+  /** This run's sequence number within the JVM. */
   final int run = ++runs;
 
   final ShadowTable objects = new ShadowTable();
 
-  /** The stacks of accesses that raced in an earlier run. */
   final AccessStacks stacks;
 
-  /** Whether there are views of concurrent maps. */
-  boolean hasViewsOfMaps;
+  boolean hasMapViews;
 
-  /** How many slots the vector clocks have. */
-  int slots;
+  /** The length of the vector clocks. */
+  int slotCount;
 
-  /** The dead threads whose slots are not reused yet, the oldest first. */
+  /** Dead threads whose slots have not been reused yet, oldest first. */
   final Deque<ThreadState> dead = new ArrayDeque<>();
 
   private final Map<DataRace.Pair, DataRace> races = new LinkedHashMap<>();
@@ -74,23 +72,23 @@ public final class RaceDetector {
   }
 
   /**
-   * Loads all classes of the detector, also through the given loader: hooks cannot load classes.
+   * Preloads the detector through the given loader, because hooks must not trigger class loading.
    */
   public static void load(ClassLoader loader) {
     try {
-      for (Class<?> called : CALLED) {
-        Class.forName(called.getName(), true, loader);
+      for (Class<?> type : PRELOADED) {
+        Class.forName(type.getName(), true, loader);
       }
     } catch (ClassNotFoundException e) {
       throw new IllegalStateException("cannot load one of the race detector's classes", e);
     }
-    ObjectNames.prepare();
+    ObjectNames.load();
     TrackedCollections.isSynchronizedWrapper(List.of());
-    TrackedCollections.isChangedByReading(null);
+    TrackedCollections.isAccessOrdered(null);
   }
 
-  /** Why races cannot be looked for with a release of the JDK; empty if they can. */
-  public static Optional<String> whyNot(int release) {
+  /** Why race detection does not work on a JDK release; empty if it does. */
+  public static Optional<String> whyUnsupported(int release) {
     return release >= FIRST_JDK && release <= LAST_JDK
         ? Optional.empty()
         : Optional.of(
@@ -100,35 +98,34 @@ public final class RaceDetector {
   }
 
   /**
-   * Checks that objects can be numbered in this JVM, and that an object keeps its number.
+   * Checks that this JVM lets us store IDs in object headers, and that they survive a collection.
    *
-   * @throws IllegalStateException if not
+   * @throws IllegalStateException if it does not
    */
-  public static void tryOut() {
-    ShadowTable trial = new ShadowTable();
+  public static void selfTest() {
+    ShadowTable table = new ShadowTable();
     Object[] objects = {new Object(), new int[1], new Object()};
     ShadowState[] entries = new ShadowState[objects.length];
     for (int i = 0; i < objects.length; i++) {
-      entries[i] = trial.of(objects[i]);
+      entries[i] = table.of(objects[i]);
     }
-    System.gc(); // objects move
+    System.gc(); // moves the objects
     for (int i = 0; i < objects.length; i++) {
-      if (trial.find(objects[i]) != entries[i] || objects[i].hashCode() != i + 2) {
+      if (table.find(objects[i]) != entries[i] || objects[i].hashCode() != i + 2) {
         throw new IllegalStateException("the race detector cannot assign ids to objects");
       }
     }
-    trial.forget();
+    table.clear();
   }
 
   /**
-   * Begins a run in which races are looked for.
+   * Starts a run with race detection.
    *
-   * @param earlier the races of an earlier run of the same seed: the stacks of their accesses are
-   *     kept
+   * @param earlier races from an earlier run of the same seed, whose stacks should be captured
    */
-  public static void begin(List<DataRace> earlier) {
+  public static void beginRun(List<DataRace> earlier) {
     if (current != null) {
-      current.objects.forget();
+      current.objects.clear();
     }
     current = new RaceDetector(earlier);
     running = null;
@@ -138,70 +135,69 @@ public final class RaceDetector {
     return Objects.requireNonNull(current);
   }
 
-  /** The races found until now, one for each pair of places. */
+  /** The races found so far, one for each pair of source locations. */
   public static List<DataRace> races() {
     return current == null ? List.of() : List.copyOf(current.races.values());
   }
 
-  // ---- threads
+  // ---- Threads
 
   /**
-   * A thread starts another one.
+   * Creates a new thread's state, or returns null if race detection is off.
    *
-   * @param held of the new thread, kept by the caller
-   * @return the state of the new thread; null if races are not looked for
+   * @param heldLocks the new thread's locks, which the caller keeps up to date
    */
-  public static @Nullable ThreadState started(@Nullable ThreadState parent, HeldLocks held) {
+  public static @Nullable ThreadState onThreadStart(
+      @Nullable ThreadState parent, HeldLocks heldLocks) {
     if (current == null) {
       return null;
     }
-    ThreadState child = new ThreadState(current, held);
+    ThreadState child = new ThreadState(current, heldLocks);
     if (parent != null) {
-      parent.forks(child);
+      parent.fork(child);
     }
     return child;
   }
 
   /**
-   * A dead thread whose slot a new one takes; null if there is none. A run can have a million
-   * threads, most of them for one RPC, so a later thread continues the count of a dead one.
+   * Returns a dead thread whose clock slot a new thread can take over, or null. A run can have a
+   * million threads, most of which serve a single RPC, so slots must be reused.
    *
-   * <p>A thread that knows the later one then seems to know the dead one, too: a race with so old
-   * an access may be missed, but no false race is reported.
+   * <p>Synchronizing with the new thread then appears to synchronize with the dead one too. That
+   * can hide a race with a very old access, but never invents one.
    */
-  @Nullable ThreadState predecessor() {
-    return dead.size() > REST_OF_SLOT ? dead.removeFirst() : null;
+  @Nullable ThreadState takeReusableSlot() {
+    return dead.size() > SLOT_REUSE_DELAY ? dead.removeFirst() : null;
   }
 
-  /** From now on this thread runs; null: none of the code under test. */
-  public static void resumed(@Nullable ThreadState thread) {
+  public static void setRunning(@Nullable ThreadState thread) {
     running = thread;
   }
 
-  /** The thread will never run again. */
-  public static void ended(@Nullable ThreadState thread) {
+  /** The thread has terminated or crashed. */
+  public static void onThreadEnd(@Nullable ThreadState thread) {
     if (thread != null) {
-      thread.dies();
+      thread.markDead();
     }
   }
 
-  /** The thread that runs has seen that another one has ended. */
-  public static void joined(@Nullable ThreadState ended) {
+  /** The running thread has checked on another one, which creates an edge if that one has ended. */
+  public static void onJoin(@Nullable ThreadState ended) {
     ThreadState thread = running;
     if (thread != null
         && ended != null
         && thread != ended
         && ended.isDead()
-        && thread.ignoringEdges == 0) {
-      thread.learn(ended);
+        && thread.ignoreDepth == 0) {
+      thread.join(ended);
     }
   }
 
   /**
-   * What the running thread knows when it has constructed a server. Threads that serve calls there
-   * know it, too: see {@link #serves}.
+   * Releases the running thread's clock after it has constructed a server. Handlers acquire the
+   * result in {@link #onHandlerStart}.
    */
-  public static SyncObject published() {
+  public static SyncObject publish() {
     SyncObject sync = new SyncObject();
     ThreadState thread = running;
     if (thread != null) {
@@ -211,35 +207,37 @@ public final class RaceDetector {
   }
 
   /**
-   * The running thread begins to serve a call from another host. The network is no edge, so it
-   * knows only what was published.
+   * The running thread starts serving an RPC. The network creates no edges, so the handler is
+   * ordered only after its server's construction.
    */
-  public static void serves(@Nullable SyncObject published) {
+  public static void onHandlerStart(@Nullable SyncObject published) {
     ThreadState thread = running;
     if (thread != null) {
-      thread.forgetAll();
-      joins(published);
+      thread.resetClock();
+      acquirePublished(published);
     }
   }
 
-  /** The running thread begins to run on another host: it knows what was published there, too. */
-  public static void joins(@Nullable SyncObject published) {
+  /**
+   * Orders the running thread after a server's construction, when it moves to that server's host.
+   */
+  public static void acquirePublished(@Nullable SyncObject published) {
     ThreadState thread = running;
     if (thread != null && published != null) {
       thread.acquire(published);
     }
   }
 
-  void found(Object variable, Access first, Access second, @Nullable Object owner, int index) {
+  void report(Object variable, Access first, Access second, @Nullable Object owner, int index) {
     ThreadState thread = running;
-    running = null; // what is accessed here does not count
+    running = null; // ignore the accesses made while reporting
     try {
       DataRace.Pair pair = DataRace.Pair.of(first, second);
       if (!races.containsKey(pair)) {
         races.put(
             pair,
             new DataRace(
-                owner == null ? second.site().what() : objects.nameOf(owner),
+                owner == null ? second.site().field() : objects.nameOf(owner),
                 owner == null ? "" : owner.getClass().getSimpleName(),
                 index,
                 side(first, stacks.of(variable, first)),
@@ -253,8 +251,8 @@ public final class RaceDetector {
   private DataRace.Side side(Access access, DataRace.@Nullable Stack stack) {
     List<String> locks =
         Arrays.stream(access.context().locks())
-            .filter(HeldLocks::isUsers)
-            .map(lock -> ObjectNames.ofLock(lock, objects.nameOf(lock)))
+            .filter(HeldLocks::isUserLock)
+            .map(lock -> ObjectNames.describeLock(lock, objects.nameOf(lock)))
             .toList();
     return new DataRace.Side(access, locks, Optional.ofNullable(stack));
   }

@@ -11,14 +11,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The hooks for random numbers, which come from the seed of the simulation. The JDK has generators
- * and counters that all threads share: each call would shift the numbers of the other threads.
+ * Hooks that derive random numbers from the seed. The JDK's generators and seed counters are
+ * shared, so a call on one thread would otherwise shift the numbers that other threads get.
  */
 public final class RandomHooks {
 
   private RandomHooks() {}
 
-  /** A random number on a simulated thread, elsewhere zero. */
+  /** Zero outside a simulation. */
   public static long randomLong() {
     return Hooks.active().randomLong();
   }
@@ -41,7 +41,7 @@ public final class RandomHooks {
     }
   }
 
-  /** The seed of a new generator, which the JDK takes from a counter. */
+  /** Replaces the shared counter from which the JDK seeds each new generator. */
   public static long nextSeed(AtomicLong counter, long step) {
     return Hooks.isActive() ? randomLong() : counter.getAndAdd(step);
   }
@@ -50,12 +50,12 @@ public final class RandomHooks {
     return Hooks.isActive() ? (int) randomLong() : counter.addAndGet(step);
   }
 
-  /** Zero in a simulation: a seed made of the time would depend on all that happened before. */
+  /** Zero in a simulation, since a time-based seed would depend on everything that came before. */
   public static long nanoTimeForSeed() {
     return Hooks.isActive() ? 0 : System.nanoTime();
   }
 
-  /** Where the iteration of an immutable set begins. The JDK draws this at each start of a JVM. */
+  /** Fixes the iteration order of immutable sets and maps, which the JDK randomizes at startup. */
   public static long salt() {
     return 0x9E37_79B9L;
   }
@@ -64,8 +64,8 @@ public final class RandomHooks {
     return false;
   }
 
-  /** Fills the array with random bytes if the thread is simulated; returns whether it did. */
-  public static boolean fills(byte[] bytes) {
+  /** Fills the array with seeded bytes. Returns false outside a simulation. */
+  public static boolean tryFill(byte[] bytes) {
     if (!Hooks.isActive()) {
       return false;
     }
@@ -75,33 +75,33 @@ public final class RandomHooks {
     return true;
   }
 
-  /** So many random bytes on a simulated thread, elsewhere null. */
+  /** Null outside a simulation. */
   public static byte @Nullable [] randomBytes(int count) {
     byte[] bytes = new byte[Hooks.isActive() ? count : 0];
-    return fills(bytes) ? bytes : null;
+    return tryFill(bytes) ? bytes : null;
   }
 
   /** Replaces {@link SecureRandom} in rewritten code. */
   public static final class SeededSecureRandom extends SecureRandom {
 
     public SeededSecureRandom() {
-      super(new Source(), null);
+      super(new SeededSpi(), null);
     }
 
-    /** Ignores the seed: in the original, too, it only adds to the randomness. */
+    /** Ignores the seed, which in the original only supplements the entropy. */
     public SeededSecureRandom(byte[] seed) {
       this();
     }
   }
 
-  private static final class Source extends SecureRandomSpi {
+  private static final class SeededSpi extends SecureRandomSpi {
 
     @Override
     protected void engineSetSeed(byte[] seed) {}
 
     @Override
     protected void engineNextBytes(byte[] bytes) {
-      if (!fills(bytes)) {
+      if (!tryFill(bytes)) {
         new SecureRandom().nextBytes(bytes);
       }
     }

@@ -6,24 +6,24 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the detector stores for an object that has no field for it: a lock, an array, a collection.
- * It does not keep the object alive: a run makes millions of arrays, iterators and futures.
+ * The race detector's state for a lock, array or collection, which cannot be given shadow fields.
+ * The reference is weak, because a run creates millions of arrays, iterators and futures.
  */
 final class ShadowState extends WeakReference<Object> {
 
-  /** The next entry with the same hash, for objects that have no number. */
+  /** The next entry in this hash bucket, for objects without an ID. */
   @Nullable ShadowState next;
 
   /** The first field in which the object was stored. */
   @Nullable String name;
 
   /**
-   * The collection of which the object is a view, such as an iterator or a key set. The view keeps
-   * it alive. This must not: else what a solution has dropped would stay in memory.
+   * The backing collection, if the object is a view such as an iterator or key set. A strong
+   * reference would keep collections in memory after the solution has dropped them.
    */
   private @Nullable WeakReference<Object> viewed;
 
-  /** Of a collection: which elements there are. */
+  /** For a collection: the variable that represents which elements exist. */
   private @Nullable VariableState structure;
 
   private @Nullable CollectionElements elements;
@@ -36,19 +36,16 @@ final class ShadowState extends WeakReference<Object> {
     super(owner);
   }
 
-  /** The collection of which the object is a view; null if it is none. */
+  /** The backing collection; null if the object is not a view. */
   @Nullable Object viewOf() {
     return viewed == null ? null : viewed.get();
   }
 
-  void isViewOf(Object collection) {
+  void setViewOf(Object collection) {
     viewed = new WeakReference<>(collection);
   }
 
-  /**
-   * The edge from threads that release the object to those that acquire it; null if none has
-   * released it.
-   */
+  /** Null if no thread has released the object yet. */
   @Nullable SyncObject syncOrNull() {
     return sync;
   }
@@ -60,7 +57,7 @@ final class ShadowState extends WeakReference<Object> {
     return sync;
   }
 
-  /** Of a concurrent map: an edge for each key. */
+  /** For a concurrent map: one sync object per key. */
   Map<Object, SyncObject> syncs() {
     if (syncs == null) {
       syncs = new HashMap<>();
@@ -69,7 +66,7 @@ final class ShadowState extends WeakReference<Object> {
   }
 
   SyncObject syncOf(Object key) {
-    SyncObject found = syncs().get(key); // no lambda: to link one, the JVM needs hashes
+    SyncObject found = syncs().get(key); // linking a lambda here would reenter the hooks
     if (found == null) {
       found = new SyncObject();
       syncs().put(key, found);
@@ -91,7 +88,7 @@ final class ShadowState extends WeakReference<Object> {
     return elements;
   }
 
-  /** The elements of an array or a list. */
+  /** For an array or list: its elements by index. */
   IndexedElements indexed() {
     if (indexed == null) {
       indexed = new IndexedElements();

@@ -6,54 +6,53 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the {@link ShadowState} of an object.
+ * Maps objects to their {@link ShadowState}.
  *
- * <p>An object has a number, the index of its entry, which is stored in place of its identity hash.
- * When the hash is first asked for, it replaces the number, and the entry is then found by the
- * hash. Numbers are given in order and never reused, so they are the same in each run of a seed.
+ * <p>An object's ID indexes this table, and is stored in its header in place of the identity hash.
+ * If the program later asks for the hash, the hash replaces the ID and the entry moves to a hash
+ * map. IDs are sequential and never reused, so they are the same in every run of a seed.
  */
 final class ShadowTable {
 
-  private static final int FIRST_ROOM = 1 << 12;
-  private static final int FIRST_SWEEP = 1 << 16;
+  private static final int INITIAL_CAPACITY = 1 << 12;
+  private static final int FIRST_PRUNE_ID = 1 << 16;
 
-  /** Not 1, which is the hash of each object that was given no other (build/sim.args). */
-  private static final int FIRST_NUMBER = 2;
+  /** Not 1, which is every object's default hash (build/sim.args). */
+  private static final int FIRST_ID = 2;
 
-  private static final int OF_CLASSES = 1;
+  private static final int CLASS_BUCKET = 1;
 
-  private @Nullable ShadowState[] numbered = new ShadowState[FIRST_ROOM];
-  private int nextNumber = FIRST_NUMBER;
-  private int sweepAt = FIRST_SWEEP;
+  private @Nullable ShadowState[] byId = new ShadowState[INITIAL_CAPACITY];
+  private int nextId = FIRST_ID;
+  private int pruneAtId = FIRST_PRUNE_ID;
 
-  /** The entries of objects without a number, by hash. */
-  private final Map<Integer, ShadowState> others = new HashMap<>();
+  /** Entries for objects without an ID. */
+  private final Map<Integer, ShadowState> byHash = new HashMap<>();
 
-  /** The entry of an object; null if it has none. */
   @Nullable ShadowState find(Object object) {
     int hash = MarkWord.hash(object);
     boolean isClass = object instanceof Class;
     if (hash == 0 && !isClass) {
       return null;
     }
-    if (hash > 0 && hash < numbered.length) {
-      ShadowState entry = numbered[hash];
+    if (hash > 0 && hash < byId.length) {
+      ShadowState entry = byId[hash];
       if (entry != null && entry.refersTo(object)) {
         return entry;
       }
     }
-    return others.isEmpty() ? null : findAmongOthers(isClass ? OF_CLASSES : hash, object);
+    return byHash.isEmpty() ? null : findByHash(isClass ? CLASS_BUCKET : hash, object);
   }
 
-  private @Nullable ShadowState findAmongOthers(int hash, Object object) {
-    ShadowState entry = others.get(hash);
+  private @Nullable ShadowState findByHash(int hash, Object object) {
+    ShadowState entry = byHash.get(hash);
     while (entry != null && !entry.refersTo(object)) {
       entry = entry.next;
     }
     return entry;
   }
 
-  /** The entry of an object, which gets one if it has none. */
+  /** Creates the entry if necessary. */
   ShadowState of(Object object) {
     ShadowState found = find(object);
     return found != null ? found : add(object);
@@ -61,55 +60,54 @@ final class ShadowTable {
 
   private ShadowState add(Object object) {
     ShadowState entry = new ShadowState(object);
-    // The JDK has classes in hash maps of its own, so their hash must not change.
-    if (object instanceof Class || MarkWord.isTaken(object)) {
-      put(object instanceof Class ? OF_CLASSES : MarkWord.hash(object), entry);
+    // The JDK keeps classes in its own hash maps, so their hashes must not change.
+    if (object instanceof Class || MarkWord.hasHash(object)) {
+      put(object instanceof Class ? CLASS_BUCKET : MarkWord.hash(object), entry);
       return entry;
     }
-    int number = nextNumber++;
-    if (number >= sweepAt) {
-      sweep();
+    int id = nextId++;
+    if (id >= pruneAtId) {
+      prune();
     }
-    if (number >= numbered.length) {
-      numbered = Arrays.copyOf(numbered, 2 * numbered.length);
+    if (id >= byId.length) {
+      byId = Arrays.copyOf(byId, 2 * byId.length);
     }
-    MarkWord.setHash(object, number);
-    numbered[number] = entry;
+    MarkWord.setHash(object, id);
+    byId[id] = entry;
     return entry;
   }
 
   private void put(int hash, ShadowState entry) {
-    entry.next = others.get(hash);
-    others.put(hash, entry);
+    entry.next = byHash.get(hash);
+    byHash.put(hash, entry);
   }
 
-  private void sweep() {
+  private void prune() {
     int alive = 0;
-    for (int i = FIRST_NUMBER; i < numbered.length; i++) {
-      ShadowState entry = numbered[i];
+    for (int i = FIRST_ID; i < byId.length; i++) {
+      ShadowState entry = byId[i];
       if (entry != null && entry.refersTo(null)) {
-        numbered[i] = null;
+        byId[i] = null;
       } else if (entry != null) {
         alive++;
       }
     }
-    sweepAt = nextNumber + Math.max(FIRST_SWEEP, alive);
+    pruneAtId = nextId + Math.max(FIRST_PRUNE_ID, alive);
   }
 
-  // ---- hashes
+  // ---- Identity hashes
 
-  /** Whether the object has a number in place of its identity hash. */
-  boolean hasNumbered(Object object) {
+  /** Whether the object's header holds an ID instead of an identity hash. */
+  boolean hasId(Object object) {
     int hash = MarkWord.hash(object);
-    ShadowState entry = hash > 0 && hash < numbered.length ? numbered[hash] : null;
+    ShadowState entry = hash > 0 && hash < byId.length ? byId[hash] : null;
     return entry != null && entry.refersTo(object);
   }
 
-  /** Replaces the number of an object by its hash. */
-  void rename(Object object, int hash) {
-    int number = MarkWord.hash(object);
-    ShadowState entry = numbered[number];
-    numbered[number] = null;
+  void replaceIdWithHash(Object object, int hash) {
+    int id = MarkWord.hash(object);
+    ShadowState entry = byId[id];
+    byId[id] = null;
     MarkWord.clearHash(object);
     MarkWord.setHash(object, hash);
     if (entry != null) {
@@ -117,21 +115,21 @@ final class ShadowTable {
     }
   }
 
-  /** Removes the numbers of objects that outlive the run, such as constants and lambdas. */
-  void forget() {
-    for (ShadowState entry : numbered) {
+  /** Also clears the IDs of objects that outlive the run, such as constants and lambdas. */
+  void clear() {
+    for (ShadowState entry : byId) {
       Object object = entry == null ? null : entry.get();
       if (object != null) {
         MarkWord.clearHash(object);
       }
     }
-    numbered = new ShadowState[FIRST_ROOM];
-    others.clear();
+    byId = new ShadowState[INITIAL_CAPACITY];
+    byHash.clear();
   }
 
-  // ---- names
+  // ---- Names
 
-  /** The field in which an object was stored first; empty if it is not known. */
+  /** The first field in which the object was stored; empty if unknown. */
   String nameOf(Object object) {
     ShadowState entry = find(object);
     return entry == null || entry.name == null ? "" : entry.name;

@@ -1,23 +1,22 @@
 package labkit.simulator.hooks;
 
 /**
- * A source of happens-before edges: a lock that one thread releases and another acquires, a
- * volatile field that one writes and another reads. It stores what the releasing threads knew.
+ * The vector clock of something that threads release and acquire, such as a lock or a volatile
+ * field.
  */
 public final class SyncObject {
 
-  /** The slot if several threads have released it. */
-  static final int OF_MANY = -1;
+  /** Marks a clock that merges concurrent releases. */
+  static final int NO_SINGLE_SLOT = -1;
 
-  int[] times = VectorClock.NOTHING;
+  int[] clock = VectorClock.EMPTY;
 
-  /** A thread that knows this slot up to this time knows all that is stored here. */
-  int slot = OF_MANY;
+  /** The latest release. A thread that has seen this slot at this time has seen the whole clock. */
+  int slot = NO_SINGLE_SLOT;
 
   int time;
 
-  /** Whether nobody has released it yet. */
-  boolean isFresh() {
-    return slot == OF_MANY && times.length == 0;
+  boolean isUnreleased() {
+    return slot == NO_SINGLE_SLOT && clock.length == 0;
   }
 }

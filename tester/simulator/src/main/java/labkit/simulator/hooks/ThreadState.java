@@ -2,62 +2,65 @@ package labkit.simulator.hooks;
 
 import org.jspecify.annotations.Nullable;
 
-/** The state of a thread in the detector: its own time, and what it knows of other threads. */
+/**
+ * A thread's state in the race detector: its logical time, and its vector clock of other threads'
+ * times. Each thread owns one <em>slot</em>, an index into all vector clocks.
+ */
 public final class ThreadState {
 
   private static final int SLOT_SHIFT = 32;
 
-  /** The run is above the slot, so that accesses of earlier runs are recognized. */
+  /** An epoch includes the run, so that accesses left over from earlier runs never match. */
   private static final int RUN_SHIFT = 52;
 
   private static final int SLOT_MASK = (1 << (RUN_SHIFT - SLOT_SHIFT)) - 1;
 
-  /** Kept by the simulation. */
-  final HeldLocks held;
+  /** Updated by the simulator. */
+  final HeldLocks heldLocks;
 
   final RaceDetector detector;
   private final long run;
   private final int slot;
   private int time;
 
-  /** Run, slot and time in one number, by which accesses are compared. */
+  /** The run, slot and time packed into one number, which timestamps an access. */
   long epoch;
 
-  private int[] known = VectorClock.NOTHING;
+  private int[] clock = VectorClock.EMPTY;
 
-  /** What the dead thread knew that had this slot before: this one continues its count. */
-  private final int[] inherited;
+  /** The clock of the dead thread whose slot this one has taken over. */
+  private final int[] inheritedClock;
 
-  /** Whether it has learned or accessed anything since its last release. */
-  private boolean hasNews;
+  /** Whether the thread has acquired or accessed anything since its last release. */
+  private boolean isDirty;
 
   private boolean isDead;
   private @Nullable SyncObject interrupts;
 
-  /** Above zero: its synchronization makes no edges. */
-  int ignoringEdges;
+  /** While positive, the thread's synchronization creates no edges. */
+  int ignoreDepth;
 
-  /** Above zero: it runs a static initializer, whose accesses cannot race. */
-  int initializing;
+  /** While positive, the thread is in a static initializer, whose accesses cannot race. */
+  int initializerDepth;
 
-  /** Whether it is in an optimistic read of a StampedLock. */
+  /** Whether the thread is in an optimistic read of a StampedLock. */
   boolean isOptimistic;
 
-  /** The concurrent map whose method it is calling, and the key of that call. */
-  @Nullable Object map;
+  /** The concurrent map that the thread is calling, if any. */
+  @Nullable Object currentMap;
 
-  @Nullable Object mapKey;
+  @Nullable Object currentMapKey;
 
-  ThreadState(RaceDetector detector, HeldLocks held) {
+  ThreadState(RaceDetector detector, HeldLocks heldLocks) {
     this.detector = detector;
-    run = (long) detector.run << RUN_SHIFT; // without the highest bits, which differ only rarely
-    this.held = held;
-    ThreadState predecessor = detector.predecessor();
-    slot = predecessor == null ? detector.slots++ : predecessor.slot;
+    run = (long) detector.run << RUN_SHIFT; // the run's high bits overflow harmlessly
+    this.heldLocks = heldLocks;
+    ThreadState predecessor = detector.takeReusableSlot();
+    slot = predecessor == null ? detector.slotCount++ : predecessor.slot;
     time = predecessor == null ? 1 : predecessor.time + 1;
-    inherited = predecessor == null ? VectorClock.NOTHING : predecessor.known;
+    inheritedClock = predecessor == null ? VectorClock.EMPTY : predecessor.clock;
     epoch = epoch();
-    forgetAll();
+    resetClock();
   }
 
   private long epoch() {
@@ -68,101 +71,98 @@ public final class ThreadState {
     return (int) (epoch >>> SLOT_SHIFT) & SLOT_MASK;
   }
 
-  /** Whether an access at that epoch happened before what this thread does now. */
-  boolean knows(long otherEpoch) {
+  /** Whether an access at that epoch happens-before this thread's current point. */
+  boolean hasSeen(long otherEpoch) {
     int otherSlot = slotOf(otherEpoch);
-    return otherSlot == slot || VectorClock.at(known, otherSlot) >= (int) otherEpoch;
+    return otherSlot == slot || VectorClock.at(clock, otherSlot) >= (int) otherEpoch;
   }
 
-  /** Whether the epoch is that of another thread's access. */
-  boolean isOther(long otherEpoch) {
+  boolean isOtherThread(long otherEpoch) {
     return otherEpoch != 0 && slotOf(otherEpoch) != slot;
   }
 
-  /** Its access at this place, which happens now. */
-  Access access(Access.Kind kind, int site) {
-    return Access.of(kind, site, held.context());
+  Access newAccess(Access.Kind kind, int site) {
+    return Access.of(kind, site, heldLocks.context());
   }
 
-  /** It accesses a variable, so its next release has something new to tell. */
-  void accesses(Object variable, int site) {
-    hasNews = true;
-    detector.stacks.accessed(variable, this, site);
+  /** Notes an access, which the next release must publish. */
+  void onAccess(Object variable, int site) {
+    isDirty = true;
+    detector.stacks.record(variable, this, site);
   }
 
   /**
-   * It is about to use a variable. If it holds no lock and another thread has used the variable,
-   * others may run first. Otherwise an access right beside a locked section would nearly always be
-   * ordered by that lock, and its race would be missed.
+   * Adds a preemption point before an unlocked access to a variable that another thread has used.
+   * Otherwise an access right next to a critical section would almost always be ordered by that
+   * lock, and its race would go unnoticed.
    */
-  void mayYieldBefore(VariableState variable) {
-    if (ignoringEdges == 0 && held.isEmpty() && variable.isShared(this)) {
-      Hooks.active().mayYieldBeforeSharedAccess();
+  void maybeYieldBefore(VariableState variable) {
+    if (ignoreDepth == 0 && heldLocks.isEmpty() && variable.isShared(this)) {
+      Hooks.active().maybeYieldBeforeSharedAccess();
     }
   }
 
-  // ---- edges
+  // ---- Happens-before edges
 
   void release(SyncObject sync) {
-    if (sync.isFresh() || knowsAllOf(sync)) {
-      sync.times = known;
+    if (sync.isUnreleased() || hasSeenAllOf(sync)) {
+      sync.clock = clock;
       sync.slot = slot;
-      sync.time = toldTime();
+      sync.time = releasedTime();
     } else {
-      int[] all = VectorClock.joined(sync.times, sync.times, sync.slot, sync.time);
-      sync.times = VectorClock.joined(all, known, slot, toldTime());
-      sync.slot = SyncObject.OF_MANY;
+      int[] previous = VectorClock.join(sync.clock, sync.clock, sync.slot, sync.time);
+      sync.clock = VectorClock.join(previous, clock, slot, releasedTime());
+      sync.slot = SyncObject.NO_SINGLE_SLOT;
     }
     tick();
   }
 
-  /** The time up to which other threads know this one after a release now. */
-  private int toldTime() {
-    return hasNews ? time : time - 1;
+  /** The time that a release would publish now. */
+  private int releasedTime() {
+    return isDirty ? time : time - 1;
   }
 
   private void tick() {
-    if (hasNews) {
-      hasNews = false;
+    if (isDirty) {
+      isDirty = false;
       time++;
       epoch = epoch();
     }
   }
 
   void acquire(SyncObject sync) {
-    if (!knowsAllOf(sync)) {
-      known = VectorClock.joined(known, sync.times, sync.slot, sync.time);
-      hasNews = true;
+    if (!hasSeenAllOf(sync)) {
+      clock = VectorClock.join(clock, sync.clock, sync.slot, sync.time);
+      isDirty = true;
     }
   }
 
-  /** Whether there is nothing to learn, as far as can be told without comparing all times. */
-  @SuppressWarnings("ReferenceEquality") // the same array: nothing to learn
-  private boolean knowsAllOf(SyncObject sync) {
+  /** A quick, conservative check that an acquire would change nothing. */
+  @SuppressWarnings("ReferenceEquality") // clocks are immutable and often shared
+  private boolean hasSeenAllOf(SyncObject sync) {
     return sync.slot >= 0
-        ? sync.slot == slot || VectorClock.at(known, sync.slot) >= sync.time
-        : sync.times == known;
+        ? sync.slot == slot || VectorClock.at(clock, sync.slot) >= sync.time
+        : sync.clock == clock;
   }
 
-  /** Learns all that another thread knows and has done. */
-  void learn(ThreadState other) {
-    int until = other.toldTime();
-    if (VectorClock.at(known, other.slot) < until) {
-      known = VectorClock.joined(known, other.known, other.slot, until);
-      hasNews = true;
+  /** Merges another thread's clock, so that all it has done or seen happens-before this point. */
+  void join(ThreadState other) {
+    int until = other.releasedTime();
+    if (VectorClock.at(clock, other.slot) < until) {
+      clock = VectorClock.join(clock, other.clock, other.slot, until);
+      isDirty = true;
     }
   }
 
-  /** It starts another one. */
-  void forks(ThreadState child) {
-    child.learn(this);
+  void fork(ThreadState child) {
+    child.join(this);
     tick();
   }
 
-  /** Forgets what it has learned from other threads. */
-  void forgetAll() {
-    known = inherited;
-    hasNews = true;
+  /** Drops all edges from other threads. */
+  void resetClock() {
+    clock = inheritedClock;
+    isDirty = true;
   }
 
   SyncObject interrupts() {
@@ -172,8 +172,8 @@ public final class ThreadState {
     return interrupts;
   }
 
-  /** It has seen that it was interrupted. */
-  void seesInterrupt() {
+  /** Called when the thread notices an interrupt. */
+  void acquireInterrupts() {
     if (interrupts != null) {
       acquire(interrupts);
     }
@@ -183,7 +183,7 @@ public final class ThreadState {
     return isDead;
   }
 
-  void dies() {
+  void markDead() {
     if (!isDead) {
       isDead = true;
       detector.dead.addLast(this);

@@ -19,9 +19,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Recognizes the collections whose accesses are tracked, and those whose methods hold a monitor,
- * such as {@code Collections.synchronizedList}: two calls of the latter never race. A thread that
- * iterates must hold the monitor itself.
+ * Identifies the collections that the race detector tracks, including internally synchronized ones
+ * such as {@code Collections.synchronizedList}. Two calls to one of those never race, but a thread
+ * that iterates must hold the monitor itself.
  */
 final class TrackedCollections {
 
@@ -35,7 +35,7 @@ final class TrackedCollections {
               .split(" "));
 
   private static final ClassValue<Boolean> IS_TRACKED =
-      known(type -> {
+      cached(type -> {
         Class<?> next = type;
         while (next != null && !TRACKED.contains(next.getName())) {
           next = next.getSuperclass();
@@ -44,17 +44,17 @@ final class TrackedCollections {
       });
 
   private static final ClassValue<Boolean> IS_WRAPPER =
-      known(type -> type.getName().startsWith("java.util.Collections$Synchronized"));
+      cached(type -> type.getName().startsWith("java.util.Collections$Synchronized"));
 
   private static final Field ACCESS_ORDER = field(LinkedHashMap.class, "accessOrder");
-  private static final Field MUTEX_OF_COLLECTION =
+  private static final Field COLLECTION_MUTEX =
       field(Collections.synchronizedCollection(List.of()).getClass(), "mutex");
-  private static final Field MUTEX_OF_MAP =
+  private static final Field MAP_MUTEX =
       field(Collections.synchronizedMap(Map.of()).getClass(), "mutex");
 
   private TrackedCollections() {}
 
-  private static ClassValue<Boolean> known(Predicate<Class<?>> predicate) {
+  private static ClassValue<Boolean> cached(Predicate<Class<?>> predicate) {
     return new ClassValue<>() {
       @Override
       protected Boolean computeValue(Class<?> type) {
@@ -63,8 +63,8 @@ final class TrackedCollections {
     };
   }
 
-  /** Whether get() changes the object: a LinkedHashMap in access order. */
-  static boolean isChangedByReading(@Nullable Object object) {
+  /** Whether get() modifies the object, as in an access-ordered LinkedHashMap. */
+  static boolean isAccessOrdered(@Nullable Object object) {
     return object instanceof LinkedHashMap && Boolean.TRUE.equals(get(ACCESS_ORDER, object));
   }
 
@@ -73,56 +73,56 @@ final class TrackedCollections {
     return type == ArrayList.class || type == HashMap.class || IS_TRACKED.get(type);
   }
 
-  /** Whether its class is the JDK's, so that its methods do not call the code under test. */
-  static boolean isOfTheJdk(Object object) {
+  /** Whether the object's class belongs to the JDK, so that calling it runs no user code. */
+  static boolean isJdkObject(Object object) {
     return object.getClass().getClassLoader() == null;
   }
 
-  /** Whether its hashCode() and equals() are the JDK's. All other keys count as one. */
+  /** Whether a key's hashCode() and equals() are the JDK's, and so are safe to call. */
   static boolean isValue(Object key) {
     return key instanceof String
-        || key instanceof Number && isOfTheJdk(key)
+        || key instanceof Number && isJdkObject(key)
         || key instanceof Character
         || key instanceof Boolean
         || key instanceof UUID
         || key instanceof Enum;
   }
 
-  // ---- synchronized collections
+  // ---- Synchronized collections
 
-  /** Whether it is made by a method such as {@code Collections.synchronizedList}. */
+  /** Whether the object came from a method such as {@code Collections.synchronizedList}. */
   static boolean isSynchronizedWrapper(Object object) {
     return IS_WRAPPER.get(object.getClass());
   }
 
-  @SuppressWarnings("ReferenceEquality") // the collection itself, not its equal
+  @SuppressWarnings("ReferenceEquality") // collections go by identity
   private static @Nullable Object monitorOf(Object object, Object base) {
     if (object instanceof Vector || object instanceof Hashtable) {
       return object;
     }
     return object == base || !isSynchronizedWrapper(object)
         ? null
-        : get(object instanceof Collection ? MUTEX_OF_COLLECTION : MUTEX_OF_MAP, object);
+        : get(object instanceof Collection ? COLLECTION_MUTEX : MAP_MUTEX, object);
   }
 
   /**
-   * A thread is about to call a method of the object, which will hold its monitor.
+   * Acquires the monitor that an internally synchronized collection is about to take.
    *
-   * @param base the collection that the object is or is a view of
-   * @return the monitor, to pass to {@link #leave}; null if the object does not lock itself
+   * @param base the backing collection
+   * @return the monitor to pass to {@link #leave}; null if the object is not synchronized
    */
   static @Nullable Object enter(ThreadState thread, Object object, Object base) {
     Object monitor = monitorOf(object, base);
     if (monitor != null) {
       HappensBeforeHooks.acquire(monitor);
-      thread.held.add(monitor); // for a moment in which no other thread runs
+      thread.heldLocks.add(monitor); // only until leave(), and no other thread runs before then
     }
     return monitor;
   }
 
   static void leave(ThreadState thread, @Nullable Object monitor) {
     if (monitor != null) {
-      thread.held.remove(monitor);
+      thread.heldLocks.remove(monitor);
       HappensBeforeHooks.release(monitor);
     }
   }

@@ -3,89 +3,85 @@ package labkit.simulator.hooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The last write of a variable and the reads since then: of a field, an element of an array, or the
- * structure of a collection. Most variables are read by one thread at a time; then one epoch is
- * enough for the reads, too.
+ * The access history of a field, an array element or a collection's structure: its last write and
+ * the reads since. As in FastTrack, a single epoch stands for the reads until two are concurrent.
  */
 public final class VariableState {
 
-  /** The run in which it was last used; in a later one its history begins anew. */
+  /** The run that last used the variable. A later run starts with an empty history. */
   private int run;
 
-  private long write;
+  private long writeEpoch;
   private int writeSite;
   private @Nullable AccessContext writer;
 
-  private long read;
+  private long readEpoch;
   private int readSite;
   private @Nullable AccessContext reader;
 
-  /** The reads, if some are concurrent. */
-  private @Nullable ConcurrentAccesses reads;
+  /** Replaces {@link #readEpoch} once two reads are concurrent. */
+  private @Nullable ConcurrentAccesses concurrentReads;
 
-  /** Its value before the last write, if that may still be found. */
-  private @Nullable Object old;
+  /** The value before the last write, for stale reads. */
+  private @Nullable Object oldValue;
 
-  private boolean hasOld;
+  private boolean hasOldValue;
 
-  /** Of a volatile field: the edge from writes to reads. */
+  /** For a volatile field: carries the edge from writes to reads. */
   private @Nullable SyncObject sync;
 
-  /** A new variable with the same history. */
   VariableState copy() {
     VariableState copy = new VariableState();
     copy.run = run;
-    copy.write = write;
+    copy.writeEpoch = writeEpoch;
     copy.writeSite = writeSite;
     copy.writer = writer;
-    copy.read = read;
+    copy.readEpoch = readEpoch;
     copy.readSite = readSite;
     copy.reader = reader;
-    copy.reads = reads == null ? null : reads.copy();
+    copy.concurrentReads = concurrentReads == null ? null : concurrentReads.copy();
     return copy;
   }
 
-  private void beOfRun(ThreadState thread) {
+  private void resetIfNewRun(ThreadState thread) {
     if (run != thread.detector.run) {
       run = thread.detector.run;
-      write = 0;
-      read = 0;
+      writeEpoch = 0;
+      readEpoch = 0;
       writer = null;
       reader = null;
-      reads = null;
+      concurrentReads = null;
       sync = null;
-      old = null;
-      hasOld = false;
+      oldValue = null;
+      hasOldValue = false;
     }
   }
 
-  /** It is about to be written, and has had this value until now. */
-  void keep(ThreadState thread, @Nullable Object value) {
-    beOfRun(thread);
-    old = value;
-    hasOld = true;
+  void saveOldValue(ThreadState thread, @Nullable Object value) {
+    resetIfNewRun(thread);
+    oldValue = value;
+    hasOldValue = true;
   }
 
-  /** Whether the running thread, which reads it, is to find the value before the last write. */
-  boolean findsOld(ThreadState thread) {
-    beOfRun(thread);
-    return hasOld && isUnknown(write, thread) && (RandomHooks.randomLong() & 1) == 0;
+  /** Randomly decides whether a read that races with the last write returns the previous value. */
+  boolean shouldReadOldValue(ThreadState thread) {
+    resetIfNewRun(thread);
+    return hasOldValue && isConcurrent(writeEpoch, thread) && (RandomHooks.randomLong() & 1) == 0;
   }
 
-  @Nullable Object old() {
-    return old;
+  @Nullable Object oldValue() {
+    return oldValue;
   }
 
-  /** Whether a read at this epoch can be skipped, since an access at the same epoch is recorded. */
+  /** Whether a read can be skipped, because an access in the same epoch is already recorded. */
   boolean isReadIn(long epoch) {
-    return read == epoch || write == epoch;
+    return readEpoch == epoch || writeEpoch == epoch;
   }
 
   boolean isOnlyWrittenIn(long epoch) {
-    return write == epoch && read == 0 && reads == null;
+    return writeEpoch == epoch && readEpoch == 0 && concurrentReads == null;
   }
 
-  /** The running thread reads or writes it. */
   void access(Access.Kind kind, ThreadState thread, int site, @Nullable Object owner, int index) {
     if (kind == Access.Kind.READ) {
       read(thread, site, owner, index);
@@ -95,77 +91,80 @@ public final class VariableState {
   }
 
   /**
-   * The running thread reads it.
+   * Checks and records a read.
    *
-   * @param owner the array or the collection whose part it is; null: it is a field
+   * @param owner the enclosing array or collection; null for a field
    */
   void read(ThreadState thread, int site, @Nullable Object owner, int index) {
-    beOfRun(thread);
+    resetIfNewRun(thread);
     long epoch = thread.epoch;
-    if (isReadIn(epoch) || thread.isOptimistic || thread.initializing > 0) {
+    if (isReadIn(epoch) || thread.isOptimistic || thread.initializerDepth > 0) {
       return;
     }
-    if (reads != null && reads.contains(epoch)) {
+    if (concurrentReads != null && concurrentReads.contains(epoch)) {
       return;
     }
-    thread.accesses(this, site);
-    if (isUnknown(write, thread)) {
-      thread.detector.found(this, lastWrite(), thread.access(Access.Kind.READ, site), owner, index);
+    thread.onAccess(this, site);
+    if (isConcurrent(writeEpoch, thread)) {
+      thread.detector.report(
+          this, lastWrite(), thread.newAccess(Access.Kind.READ, site), owner, index);
     }
-    noteRead(thread, site);
+    recordRead(thread, site);
   }
 
-  private void noteRead(ThreadState thread, int site) {
-    if (reads != null) {
-      reads.add(thread, thread.epoch, site, thread.held.context());
-    } else if (read == 0 || thread.knows(read)) {
-      read = thread.epoch;
+  private void recordRead(ThreadState thread, int site) {
+    if (concurrentReads != null) {
+      concurrentReads.add(thread, thread.epoch, site, thread.heldLocks.context());
+    } else if (readEpoch == 0 || thread.hasSeen(readEpoch)) {
+      readEpoch = thread.epoch;
       readSite = site;
-      reader = thread.held.context();
+      reader = thread.heldLocks.context();
     } else {
-      reads = new ConcurrentAccesses();
-      reads.add(thread, read, readSite, reader);
-      reads.add(thread, thread.epoch, site, thread.held.context());
-      read = 0;
+      concurrentReads = new ConcurrentAccesses();
+      concurrentReads.add(thread, readEpoch, readSite, reader);
+      concurrentReads.add(thread, thread.epoch, site, thread.heldLocks.context());
+      readEpoch = 0;
       reader = null;
     }
   }
 
-  /** The running thread writes it. */
+  /** Checks and records a write. */
   void write(ThreadState thread, int site, @Nullable Object owner, int index) {
-    beOfRun(thread);
+    resetIfNewRun(thread);
     long epoch = thread.epoch;
-    if (isOnlyWrittenIn(epoch) || thread.initializing > 0) {
+    if (isOnlyWrittenIn(epoch) || thread.initializerDepth > 0) {
       return;
     }
-    thread.accesses(this, site);
-    if (isUnknown(write, thread) || isUnknown(read, thread) || reads != null) {
-      compare(thread, thread.access(Access.Kind.WRITE, site), owner, index);
+    thread.onAccess(this, site);
+    if (isConcurrent(writeEpoch, thread)
+        || isConcurrent(readEpoch, thread)
+        || concurrentReads != null) {
+      reportConflicts(thread, thread.newAccess(Access.Kind.WRITE, site), owner, index);
     }
-    write = epoch;
+    writeEpoch = epoch;
     writeSite = site;
-    writer = thread.held.context();
-    read = 0;
+    writer = thread.heldLocks.context();
+    readEpoch = 0;
     reader = null;
-    reads = null;
+    concurrentReads = null;
   }
 
-  private static boolean isUnknown(long epoch, ThreadState thread) {
-    return epoch != 0 && !thread.knows(epoch);
+  private static boolean isConcurrent(long epoch, ThreadState thread) {
+    return epoch != 0 && !thread.hasSeen(epoch);
   }
 
-  /** Reports each earlier access that does not happen before this write. */
-  private void compare(ThreadState thread, Access now, @Nullable Object owner, int index) {
+  /** Reports each earlier access that is concurrent with this write. */
+  private void reportConflicts(ThreadState thread, Access now, @Nullable Object owner, int index) {
     RaceDetector detector = thread.detector;
-    if (isUnknown(write, thread)) {
-      detector.found(this, lastWrite(), now, owner, index);
+    if (isConcurrent(writeEpoch, thread)) {
+      detector.report(this, lastWrite(), now, owner, index);
     }
-    if (isUnknown(read, thread)) {
-      detector.found(this, Access.of(Access.Kind.READ, readSite, reader), now, owner, index);
+    if (isConcurrent(readEpoch, thread)) {
+      detector.report(this, Access.of(Access.Kind.READ, readSite, reader), now, owner, index);
     }
-    for (int i = 0; reads != null && i < reads.count(); i++) {
-      if (!thread.knows(reads.epoch(i))) {
-        detector.found(this, reads.access(Access.Kind.READ, i), now, owner, index);
+    for (int i = 0; concurrentReads != null && i < concurrentReads.count(); i++) {
+      if (!thread.hasSeen(concurrentReads.epoch(i))) {
+        detector.report(this, concurrentReads.access(Access.Kind.READ, i), now, owner, index);
       }
     }
   }
@@ -174,15 +173,16 @@ public final class VariableState {
     return Access.of(Access.Kind.WRITE, writeSite, writer);
   }
 
-  /** Whether another thread has used it in this run. */
+  /** Whether another thread has used the variable in this run. */
   boolean isShared(ThreadState thread) {
-    beOfRun(thread);
-    return reads != null || thread.isOther(write) || thread.isOther(read);
+    resetIfNewRun(thread);
+    return concurrentReads != null
+        || thread.isOtherThread(writeEpoch)
+        || thread.isOtherThread(readEpoch);
   }
 
-  /** The edge of a volatile field. */
   SyncObject sync(ThreadState thread) {
-    beOfRun(thread);
+    resetIfNewRun(thread);
     if (sync == null) {
       sync = new SyncObject();
     }

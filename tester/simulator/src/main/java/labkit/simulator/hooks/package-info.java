@@ -1,19 +1,19 @@
 /**
- * What rewritten code calls in place of the JDK's methods, and around its accesses to variables.
+ * The hooks that rewritten code calls in place of JDK methods and around variable accesses.
  *
- * <p>Read first: {@link labkit.simulator.hooks.Hooks} (what is called) and {@link
- * labkit.simulator.hooks.HookHandler} (what it does in a simulation). {@link
- * labkit.simulator.hooks.JdkInternals} has the access to internals of the JDK, and {@link
- * labkit.simulator.hooks.KitMethod} names the methods of the kit that the simulator knows.
+ * <p>Read first: {@link labkit.simulator.hooks.Hooks} (the entry points) and {@link
+ * labkit.simulator.hooks.HookHandler} (their contract). {@link labkit.simulator.hooks.JdkInternals}
+ * reaches into the JDK, and {@link labkit.simulator.hooks.KitMethod} lists the kit methods that are
+ * hooked by name.
  *
- * <p>{@link labkit.simulator.hooks.RaceDetector} finds the data races of a run, exactly: two
- * accesses to one variable, one of them a write, that nothing orders (FastTrack: Flanagan and
- * Freund, PLDI 2009). {@link labkit.simulator.hooks.ThreadState} is what a thread knows of the
- * others, {@link labkit.simulator.hooks.VariableState} the last accesses to a variable.
+ * <p>{@link labkit.simulator.hooks.RaceDetector} implements FastTrack (Flanagan and Freund, PLDI
+ * 2009). {@link labkit.simulator.hooks.ThreadState} holds a thread's vector clock, and {@link
+ * labkit.simulator.hooks.VariableState} a variable's latest accesses. An <em>edge</em> always means
+ * a happens-before edge.
  *
- * <p>On the boot class path, because classes of the JDK call it, too: it uses the JDK alone. Only
- * one thread of a simulation runs at a time, so nothing here needs a lock. Nothing here calls the
- * code under test.
+ * <p>JDK classes call these hooks too, so the package is on the boot class path and may use only
+ * the JDK. It needs no locks, because only one simulated thread runs at a time, and it never calls
+ * the code under test.
  */
 @NullMarked
 package labkit.simulator.hooks;

@@ -14,43 +14,39 @@ import labkit.simulator.hooks.FieldHooks;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.HookEmitter.Arguments;
 
-/** Adds a call, with hooks for the variables that it accesses and the edges that it makes. */
+/** Emits one method call, with race detection hooks for its accesses and happens-before edges. */
 final class CallInstrumenter {
 
-  private static final Set<String> CHANGING_LISTS =
+  private static final Set<String> LIST_MUTATORS =
       CollectionMethods.words("sort reverse shuffle swap addAll fill rotate replaceAll");
-  private static final Set<String> READING_COLLECTIONS =
+  private static final Set<String> COLLECTION_READERS =
       CollectionMethods.words("min max frequency binarySearch disjoint indexOfSubList enumeration");
-  private static final Set<String> WRITING_ARRAYS =
+  private static final Set<String> ARRAY_WRITERS =
       CollectionMethods.words("fill sort setAll parallelSort parallelPrefix parallelSetAll");
-  private static final Set<String> READING_ARRAYS =
+  private static final Set<String> ARRAY_READERS =
       CollectionMethods.words(
           "copyOf copyOfRange equals hashCode toString stream binarySearch compare mismatch");
 
-  private static final Set<String> COPIED =
+  private static final Set<String> COPY_CONSTRUCTOR_TYPES =
       Set.of("Collection", "Map", "SortedMap", "SortedSet", "PriorityQueue");
 
   private final CodeBuilder code;
   private final InvokeInstruction call;
   private final AccessSite site;
-  private final int free;
+  private final int freeSlot;
   private final String owner;
   private final String method;
 
-  /**
-   * @param free the first local variable that is free
-   */
-  CallInstrumenter(CodeBuilder code, InvokeInstruction call, AccessSite site, int free) {
+  CallInstrumenter(CodeBuilder code, InvokeInstruction call, AccessSite site, int freeSlot) {
     this.code = code;
     this.call = call;
     this.site = site;
-    this.free = free;
+    this.freeSlot = freeSlot;
     owner = call.owner().asInternalName();
     method = call.name().stringValue();
   }
 
-  /** Whether calls of a class of the JDK may need hooks. */
-  static boolean isOfInterest(String owner) {
+  static boolean mayNeedHooks(String owner) {
     return CollectionMethods.isCollection(owner)
         || owner.equals("java/util/Arrays")
         || owner.equals("java/util/Collections")
@@ -58,98 +54,99 @@ final class CallInstrumenter {
         || owner.equals("java/util/Random");
   }
 
-  /**
-   * @param owners the called class and those that it extends
-   */
+  /** The owners are the called class and its superclasses. */
   void emit(List<String> owners) {
     Optional<String> collection =
-        owners.stream().filter(each -> CollectionMethods.isOfCollection(each, method)).findFirst();
+        owners.stream()
+            .filter(each -> CollectionMethods.isCollectionCall(each, method))
+            .findFirst();
     if (method.equals("<init>")) {
-      constructor();
+      emitConstructor();
     } else if (owner.startsWith("java/util/concurrent/atomic/") && owner.endsWith("FieldUpdater")) {
-      FieldHooks.handlesAreUsed();
+      FieldHooks.markHandlesUsed();
       code.with(call);
     } else if (ignoresEdges()) {
-      reportTextArguments(code, call.typeSymbol(), site, free);
+      emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       HookEmitter.withoutEdges(code, call);
-    } else if (KitMethod.CALL.is(owner, method)) {
-      withArgument(1, "sendsMessage");
+    } else if (KitMethod.CALL.matches(owner, method)) {
+      emitWithArgumentHook(1, "beforeEncode");
     } else if (Stream.of(KitMethod.values())
-        .anyMatch(it -> it.isEncoder() && it.is(owner, method))) {
-      withArgument(0, "sendsMessage");
+        .anyMatch(it -> it.isEncoder() && it.matches(owner, method))) {
+      emitWithArgumentHook(0, "beforeEncode");
     } else if (call.opcode() == Opcode.INVOKESTATIC) {
-      ofClass();
+      emitStaticCall();
     } else if (collection.isPresent()) {
       if (collection.get().equals("java/lang/StringBuilder")) {
-        reportTextArguments(code, call.typeSymbol(), site, free);
+        emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       }
-      new CollectionInstrumenter(code, call, collection.get(), site.register(""), free).emit();
+      new CollectionInstrumenter(code, call, collection.get(), site.register(""), freeSlot).emit();
     } else if (owner.equals("java/lang/invoke/VarHandle") || owner.equals("sun/misc/Unsafe")) {
-      ofVarHandle();
+      emitVarHandleCall();
     } else {
-      ofObject();
+      emitInstanceCall();
     }
   }
 
-  /** Whether the edges of the call do not count: logging must not hide a race. */
+  /** Logging and shared random generators synchronize internally, which must not hide a race. */
   private boolean ignoresEdges() {
     return owner.equals("java/io/PrintStream")
         || owner.equals("java/util/Random")
         || owner.startsWith("java/util/logging/");
   }
 
-  private boolean is(String otherOwner, String otherMethod) {
+  private boolean calls(String otherOwner, String otherMethod) {
     return owner.equals(otherOwner) && method.equals(otherMethod);
   }
 
-  private void constructor() {
+  private void emitConstructor() {
     MethodTypeDesc type = call.typeSymbol();
     if (owner.startsWith("java/util/")
         && type.parameterCount() == 1
-        && COPIED.contains(type.parameterType(0).displayName())) {
-      HookEmitter.call(code.dup(), "readsAll", site.register(""));
+        && COPY_CONSTRUCTOR_TYPES.contains(type.parameterType(0).displayName())) {
+      HookEmitter.call(code.dup(), "readAll", site.register(""));
     }
     code.with(call);
   }
 
-  private void ofObject() {
+  private void emitInstanceCall() {
     if (method.equals("clone") && call.owner().asSymbol().isArray()) {
       HookEmitter.call(code.dup(), "readArray", site.register(""));
-    } else if (is("java/lang/Object", "toString")) {
-      HookEmitter.call(code.dup(), "usedInText", site.register(""));
+    } else if (calls("java/lang/Object", "toString")) {
+      HookEmitter.call(code.dup(), "beforeToString", site.register(""));
     }
     code.with(call);
-    if (is("java/lang/Thread", "isInterrupted")) {
-      HookEmitter.call(code, "interruptSeen");
+    if (calls("java/lang/Thread", "isInterrupted")) {
+      HookEmitter.call(code, "afterInterruptCheck");
     } else if (owner.equals("java/util/concurrent/locks/StampedLock")) {
-      HookEmitter.call(code, method.equals("tryOptimisticRead") ? "optimistic" : "validated");
+      HookEmitter.call(
+          code, method.equals("tryOptimisticRead") ? "beginOptimisticRead" : "endOptimisticRead");
     }
   }
 
-  private void ofClass() {
-    boolean isOfCollections = owner.equals("java/util/Collections");
-    boolean isOfArrays = owner.equals("java/util/Arrays");
-    if (is("java/lang/System", "arraycopy")) {
-      arraycopy();
-    } else if (is("java/lang/Thread", "interrupted")) {
-      HookEmitter.call(code.with(call), "interruptSeen");
+  private void emitStaticCall() {
+    boolean isCollections = owner.equals("java/util/Collections");
+    boolean isArrays = owner.equals("java/util/Arrays");
+    if (calls("java/lang/System", "arraycopy")) {
+      emitArraycopy();
+    } else if (calls("java/lang/Thread", "interrupted")) {
+      HookEmitter.call(code.with(call), "afterInterruptCheck");
     } else if (returnsView()) {
-      code.dup().astore(free).with(call);
-      HookEmitter.call(code.dup().aload(free), "returnsView");
-    } else if (isOfCollections && CHANGING_LISTS.contains(method)) {
-      withArgument(0, "changesStructure");
-    } else if ((isOfCollections && READING_COLLECTIONS.contains(method))
+      code.dup().astore(freeSlot).with(call);
+      HookEmitter.call(code.dup().aload(freeSlot), "onViewReturned");
+    } else if (isCollections && LIST_MUTATORS.contains(method)) {
+      emitWithArgumentHook(0, "writeStructure");
+    } else if ((isCollections && COLLECTION_READERS.contains(method))
         || (method.equals("copyOf") && CollectionMethods.isCollection(owner))) {
-      withArgument(0, "readsAll");
-    } else if (isOfArrays && WRITING_ARRAYS.contains(method)) {
-      withArgument(0, "writeArray");
-    } else if (isOfArrays && READING_ARRAYS.contains(method)) {
-      withArgument(0, "readArray");
+      emitWithArgumentHook(0, "readAll");
+    } else if (isArrays && ARRAY_WRITERS.contains(method)) {
+      emitWithArgumentHook(0, "writeArray");
+    } else if (isArrays && ARRAY_READERS.contains(method)) {
+      emitWithArgumentHook(0, "readArray");
     } else {
       if (owner.equals("java/lang/String")
-          || is("java/util/Objects", "toString")
+          || calls("java/util/Objects", "toString")
           || owner.equals("trace/Trace")) {
-        reportTextArguments(code, call.typeSymbol(), site, free);
+        emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       }
       code.with(call);
     }
@@ -165,27 +162,27 @@ final class CallInstrumenter {
     };
   }
 
-  /** Adds a call that accesses one of its arguments. */
-  private void withArgument(int argument, String hook) {
+  /** Passes one of the call's arguments to a hook first. */
+  private void emitWithArgumentHook(int argument, String hook) {
     MethodTypeDesc type = call.typeSymbol();
     if (argument < type.parameterCount() && !type.parameterType(argument).isPrimitive()) {
-      Arguments arguments = new Arguments(code, type, free);
+      Arguments arguments = new Arguments(code, type, freeSlot);
       HookEmitter.call(arguments.load(argument), hook, site.register(""));
       arguments.loadAll();
     }
     code.with(call);
   }
 
-  /** A text is made of the arguments on the stack, which reads the collections among them. */
-  static void reportTextArguments(
-      CodeBuilder code, MethodTypeDesc type, AccessSite site, int free) {
+  /** Hooks the arguments on the stack that may be collections, since formatting one reads it. */
+  static void emitToStringHooks(
+      CodeBuilder code, MethodTypeDesc type, AccessSite site, int freeSlot) {
     if (type.parameterList().stream().noneMatch(CallInstrumenter::mayBeCollection)) {
       return;
     }
-    Arguments arguments = new Arguments(code, type, free);
+    Arguments arguments = new Arguments(code, type, freeSlot);
     for (int i = 0; i < type.parameterCount(); i++) {
       if (mayBeCollection(type.parameterType(i))) {
-        HookEmitter.call(arguments.load(i), "usedInText", site.register(""));
+        HookEmitter.call(arguments.load(i), "beforeToString", site.register(""));
       }
     }
     arguments.loadAll();
@@ -200,9 +197,9 @@ final class CallInstrumenter {
             && CollectionMethods.isCollection(ClassFiles.internalName(type)));
   }
 
-  /** {@code System.arraycopy(source, from, target, to, count)}. */
-  private void arraycopy() {
-    Arguments arguments = new Arguments(code, call.typeSymbol(), free);
+  /** Handles {@code System.arraycopy(source, from, target, to, count)}. */
+  private void emitArraycopy() {
+    Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
     for (int array = 0; array <= 2; array += 2) {
       arguments.load(array);
       arguments.load(array + 1);
@@ -215,28 +212,28 @@ final class CallInstrumenter {
   /**
    * The name of a VarHandle or Unsafe method gives the memory order. Plain access needs no hook.
    */
-  private void ofVarHandle() {
-    FieldHooks.handlesAreUsed();
+  private void emitVarHandleCall() {
+    FieldHooks.markHandlesUsed();
     boolean reads = method.matches("get.*Volatile|getAcquire");
     boolean writes = method.matches("(set|put).*Volatile|setRelease|putOrdered.*");
-    boolean doesBoth =
+    boolean updates =
         method.startsWith("compareAnd")
             || method.startsWith("getAnd")
             || (method.startsWith("weakCompareAnd") && !method.endsWith("Plain"));
     if (reads) {
-      Arguments arguments = new Arguments(code, call.typeSymbol(), free);
+      Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
       arguments.loadAll().with(call);
-      HookEmitter.call(loadObject(arguments), "handleReads");
-    } else if (writes || doesBoth) {
-      Arguments arguments = new Arguments(code, call.typeSymbol(), free);
-      HookEmitter.call(loadObject(arguments), writes ? "handleWrites" : "handleReadsAndWrites");
+      HookEmitter.call(loadObject(arguments), "afterHandleRead");
+    } else if (writes || updates) {
+      Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
+      HookEmitter.call(loadObject(arguments), writes ? "beforeHandleWrite" : "beforeHandleUpdate");
       arguments.loadAll().with(call);
     } else {
       code.with(call);
     }
   }
 
-  /** Pushes the object whose field a VarHandle accesses; null if the field is static. */
+  /** Pushes the object whose field a VarHandle accesses, or null for a static field. */
   private CodeBuilder loadObject(Arguments arguments) {
     boolean isStatic = arguments.types.isEmpty() || arguments.types.getFirst().isPrimitive();
     return isStatic ? code.aconst_null() : arguments.load(0);

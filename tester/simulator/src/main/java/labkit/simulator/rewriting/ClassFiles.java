@@ -22,24 +22,20 @@ import java.util.stream.Stream;
 import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
-/** Superclasses and fields of classes, read from class files: no class is loaded. */
+/** Looks up supertypes and fields by parsing class files, without loading any class. */
 final class ClassFiles {
 
-  /**
-   * What is known of a class.
-   *
-   * @param fields the flags of its fields, by name and type
-   */
-  private record Facts(
+  /** The fields map each name plus descriptor to its access flags. */
+  private record ClassInfo(
       boolean isSimulated,
       @Nullable String superclass,
       List<String> interfaces,
       Map<String, Integer> fields) {}
 
-  private static final Facts UNKNOWN = new Facts(false, null, List.of(), Map.of());
+  private static final ClassInfo UNKNOWN = new ClassInfo(false, null, List.of(), Map.of());
 
-  /** By internal name. */
-  private static final Map<String, Facts> KNOWN = new HashMap<>();
+  /** Keyed by internal name. */
+  private static final Map<String, ClassInfo> CACHE = new HashMap<>();
 
   private final ClassLoader loader;
 
@@ -47,18 +43,18 @@ final class ClassFiles {
     this.loader = loader;
   }
 
-  private Facts facts(String name) {
-    synchronized (KNOWN) {
-      Facts known = KNOWN.get(name);
-      if (known == null) {
-        known = read(name);
-        KNOWN.put(name, known);
+  private ClassInfo info(String name) {
+    synchronized (CACHE) {
+      ClassInfo cached = CACHE.get(name);
+      if (cached == null) {
+        cached = read(name);
+        CACHE.put(name, cached);
       }
-      return known;
+      return cached;
     }
   }
 
-  private Facts read(String name) {
+  private ClassInfo read(String name) {
     Optional<ClassModel> found = parse(loader, name);
     if (found.isEmpty()) {
       return UNKNOWN;
@@ -69,14 +65,14 @@ final class ClassFiles {
       String key = field.fieldName().stringValue() + field.fieldType().stringValue();
       fields.put(key, field.flags().flagsMask());
     }
-    return new Facts(
+    return new ClassInfo(
         CodeUnderTest.contains(loader, name),
-        model.superclass().map(above -> above.asInternalName()).orElse(null),
+        model.superclass().map(superclass -> superclass.asInternalName()).orElse(null),
         model.interfaces().stream().map(ClassEntry::asInternalName).toList(),
         fields);
   }
 
-  /** Reads the file of a class, given by its internal name; empty if there is none. */
+  /** Parses a class by its internal name; empty if the class file does not exist. */
   static Optional<ClassModel> parse(ClassLoader loader, String name) {
     try (InputStream in = loader.getResourceAsStream(name + ".class")) {
       return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
@@ -85,7 +81,7 @@ final class ClassFiles {
     }
   }
 
-  /** Finds superclasses without loading them: the class to rewrite is about to be loaded. */
+  /** Resolves superclasses without loading them, which is unsafe in the middle of a class load. */
   static ClassFile withHierarchyOf(ClassLoader loader) {
     ClassHierarchyResolver resolver =
         ClassHierarchyResolver.ofResourceParsing(loader)
@@ -107,16 +103,16 @@ final class ClassFiles {
   /** The class or interface that declares a field, if it is simulated. */
   Optional<String> simulatedOwnerOf(FieldInstruction field) {
     return simulatedSupertypes(field.owner().asInternalName())
-        .filter(name -> facts(name).fields.containsKey(keyOf(field)))
+        .filter(name -> info(name).fields.containsKey(keyOf(field)))
         .findFirst();
   }
 
   /** In the order in which the JVM searches them for a field. */
   private Stream<String> simulatedSupertypes(String name) {
-    Facts facts = facts(name);
+    ClassInfo info = info(name);
     Stream<String> direct =
-        Stream.concat(facts.interfaces.stream(), Stream.ofNullable(facts.superclass));
-    return facts.isSimulated
+        Stream.concat(info.interfaces.stream(), Stream.ofNullable(info.superclass));
+    return info.isSimulated
         ? Stream.concat(Stream.of(name), direct.flatMap(this::simulatedSupertypes))
         : Stream.empty();
   }
@@ -125,14 +121,14 @@ final class ClassFiles {
     return field.name().stringValue() + field.type().stringValue();
   }
 
-  /** The class itself and those that it extends, by internal name; the nearest first. */
+  /** The internal names of a class and its superclasses, nearest first. */
   List<String> ancestors(ClassDesc type) {
     List<String> names = new ArrayList<>();
     if (type.isClassOrInterface()) {
       String next = internalName(type);
       while (next != null) {
         names.add(next);
-        next = facts(next).superclass;
+        next = info(next).superclass;
       }
     }
     return names;
@@ -144,11 +140,11 @@ final class ClassFiles {
   }
 
   boolean isSimulated(String internalName) {
-    return facts(internalName).isSimulated;
+    return info(internalName).isSimulated;
   }
 
-  /** Whether a class is the user's, so that its fields can race. */
-  boolean isUsers(String internalName) {
+  /** Whether the race detector tracks the class's fields. */
+  boolean isUserClass(String internalName) {
     return isSimulated(internalName) && !CodeUnderTest.isExemptFromRaces(internalName);
   }
 
@@ -156,8 +152,8 @@ final class ClassFiles {
     return (flags(field, false).orElse(0) & ClassFile.ACC_VOLATILE) != 0;
   }
 
-  /** The flags of a field that can race; empty if it cannot. */
-  OptionalInt flagsIfRacing(FieldInstruction field) {
+  /** The field's access flags; empty if the race detector does not track it. */
+  OptionalInt flagsIfTracked(FieldInstruction field) {
     OptionalInt flags = flags(field, true);
     return flags.isPresent() && canRace(flags.getAsInt()) ? flags : OptionalInt.empty();
   }
@@ -167,16 +163,16 @@ final class ClassFiles {
     return (flags & (ClassFile.ACC_FINAL | ClassFile.ACC_SYNTHETIC)) == 0;
   }
 
-  /** The flags of a field, which the named class may have inherited; empty if it is unknown. */
-  private OptionalInt flags(FieldInstruction field, boolean ofUsersOnly) {
+  /** The flags of a declared or inherited field; empty if it is not found. */
+  private OptionalInt flags(FieldInstruction field, boolean userClassesOnly) {
     String key = keyOf(field);
     String name = field.owner().asInternalName();
-    while (name != null && (!ofUsersOnly || isUsers(name))) {
-      Integer flags = facts(name).fields.get(key);
+    while (name != null && (!userClassesOnly || isUserClass(name))) {
+      Integer flags = info(name).fields.get(key);
       if (flags != null) {
         return OptionalInt.of(flags);
       }
-      name = facts(name).superclass;
+      name = info(name).superclass;
     }
     return OptionalInt.empty();
   }

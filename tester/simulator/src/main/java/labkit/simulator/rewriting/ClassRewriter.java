@@ -22,15 +22,14 @@ import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.RewrittenClass.Detail;
 
 /**
- * Rewrites a class of the code under test so that it can be simulated; what it does is the same.
+ * Rewrites a class under test for simulation, preserving its behavior.
  *
  * <ul>
- *   <li>Monitors become those of the simulation: those of the JVM change hands at moments that no
- *       seed controls.
- *   <li>Calls that read a clock, wait or draw a random number go to hooks: see {@link HookedCalls}
+ *   <li>Monitors are simulated, because the JVM hands over its own nondeterministically.
+ *   <li>Calls that read a clock, block or draw a random number go to hooks; see {@link HookedCalls}
  *       and {@link InstructionRewriter}.
- *   <li>The static initializer can be called again, to reset the static state.
- *   <li>Each {@link KitMethod} begins with a hook.
+ *   <li>The static initializer becomes repeatable, so that static state can be reset.
+ *   <li>Each {@link KitMethod} starts with a hook.
  * </ul>
  */
 public final class ClassRewriter implements ClassTransform {
@@ -49,14 +48,16 @@ public final class ClassRewriter implements ClassTransform {
     references = new MethodReferences(type.model(), "$simulator$call$");
   }
 
-  /** Rewrites a class, with as many hooks as fit into its methods. */
-  public static byte[] rewrite(byte[] bytes, ClassLoader loader, RewritingGoal goal) {
+  /** Rewrites a class, dropping optional hooks if a method would exceed the JVM's size limit. */
+  public static byte[] rewrite(
+      byte[] bytes, ClassLoader loader, RaceInstrumentation instrumentation) {
     ClassFile classFile = ClassFiles.withHierarchyOf(loader);
     ClassModel model = classFile.parse(bytes);
     IllegalArgumentException tooLarge = null;
     for (Detail detail : Detail.values()) {
       try {
-        RewrittenClass type = new RewrittenClass(model, new ClassFiles(loader), goal, detail);
+        RewrittenClass type =
+            new RewrittenClass(model, new ClassFiles(loader), instrumentation, detail);
         return classFile.transformClass(model, new ClassRewriter(type));
       } catch (IllegalArgumentException e) {
         tooLarge = e;
@@ -69,30 +70,30 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   /**
-   * Checks that each {@link KitMethod} exists: one that was renamed would silently lose its hooks.
+   * Checks that every {@link KitMethod} exists, since a renamed one would silently lose its hook.
    */
   public static void checkKitMethods(ClassLoader loader) {
-    for (KitMethod known : KitMethod.values()) {
-      if (ClassFiles.parse(loader, known.owner).stream()
+    for (KitMethod kitMethod : KitMethod.values()) {
+      if (ClassFiles.parse(loader, kitMethod.owner).stream()
           .flatMap(model -> model.methods().stream())
-          .noneMatch(method -> is(known, method))) {
+          .noneMatch(method -> matches(kitMethod, method))) {
         throw new IllegalStateException(
             "the simulator depends on %s.%s%s, which does not exist"
-                .formatted(known.owner, known.method, known.descriptor));
+                .formatted(kitMethod.owner, kitMethod.method, kitMethod.descriptor));
       }
     }
   }
 
-  private static boolean is(KitMethod known, MethodModel method) {
-    return method.methodName().equalsString(known.method)
-        && method.methodType().equalsString(known.descriptor);
+  private static boolean matches(KitMethod kitMethod, MethodModel method) {
+    return method.methodName().equalsString(kitMethod.method)
+        && method.methodType().equalsString(kitMethod.descriptor);
   }
 
   @Override
   public void accept(ClassBuilder builder, ClassElement element) {
     switch (element) {
-      case MethodModel method when method.code().isPresent() -> method(builder, method);
-      case FieldModel field when losesFinal(field) ->
+      case MethodModel method when method.code().isPresent() -> rewriteMethod(builder, method);
+      case FieldModel field when needsFinalRemoved(field) ->
           builder.transformField(
               field,
               (to, part) -> {
@@ -102,7 +103,7 @@ public final class ClassRewriter implements ClassTransform {
                   to.with(part);
                 }
               });
-      case ClassFileVersion version -> builder.with(raised(version));
+      case ClassFileVersion version -> builder.with(upgraded(version));
       // Old compilers set other flags on interfaces, which the JVM rejects in a newer class file.
       case AccessFlags flags when flags.has(AccessFlag.INTERFACE) ->
           builder.withFlags((flags.flagsMask() | ClassFile.ACC_ABSTRACT) & ~ClassFile.ACC_SUPER);
@@ -114,7 +115,7 @@ public final class ClassRewriter implements ClassTransform {
    * Rewritten code loads class constants, which need Java 5. The copy of an interface's static
    * initializer is a static method, which needs Java 8.
    */
-  private ClassFileVersion raised(ClassFileVersion version) {
+  private ClassFileVersion upgraded(ClassFileVersion version) {
     int needed =
         type.model().flags().has(AccessFlag.INTERFACE)
             ? ClassFile.JAVA_8_VERSION
@@ -122,8 +123,10 @@ public final class ClassRewriter implements ClassTransform {
     return version.majorVersion() < needed ? ClassFileVersion.of(needed, 0) : version;
   }
 
-  /** Whether a field must become non-final to be reset, as must those of an enum's constants. */
-  private boolean losesFinal(FieldModel field) {
+  /**
+   * Static fields and the fields of enum constants must be assignable so that they can be reset.
+   */
+  private boolean needsFinalRemoved(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
         ? !initializer.isConstant(field)
         : type.model().superclass().stream()
@@ -138,12 +141,12 @@ public final class ClassRewriter implements ClassTransform {
     references.addMethods(builder);
   }
 
-  private void method(ClassBuilder builder, MethodModel method) {
+  private void rewriteMethod(ClassBuilder builder, MethodModel method) {
     if (method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
       initializer.rewrite(builder, method.code().orElseThrow(), () -> instructions(method));
     } else if (method.methodName().equalsString("finalize")
         && method.methodType().equalsString("()V")) {
-      // Emptied: the garbage collector would call it at a moment that no seed controls.
+      // Emptied, because the garbage collector would call it at an unpredictable time.
       builder.withMethodBody(
           method.methodName(),
           method.methodType(),
@@ -156,57 +159,57 @@ public final class ClassRewriter implements ClassTransform {
             switch (part) {
               case AccessFlags flags ->
                   to.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED);
-              case CodeModel original -> to.withCode(code -> body(code, original, method));
+              case CodeModel original -> to.withCode(code -> rewriteBody(code, original, method));
               default -> to.with(part);
             }
           });
     }
   }
 
-  private void body(CodeBuilder code, CodeModel original, MethodModel method) {
+  private void rewriteBody(CodeBuilder code, CodeModel original, MethodModel method) {
     if (type.classes().areResetLazily()) {
       guards(method).guardEntry(code);
     }
-    for (KitMethod known : KitMethod.values()) {
+    for (KitMethod kitMethod : KitMethod.values()) {
       if (type.isKit()
-          && known.owner.equals(type.name())
-          && is(known, method)
-          && !known.isEncoder()) {
-        code.getstatic(KIT_METHOD, known.name(), KIT_METHOD);
-        code.aload(known.descriptor.startsWith("([B") ? 1 : 0);
-        HookEmitter.call(code, "entersKitMethod");
+          && kitMethod.owner.equals(type.name())
+          && matches(kitMethod, method)
+          && !kitMethod.isEncoder()) {
+        code.getstatic(KIT_METHOD, kitMethod.name(), KIT_METHOD);
+        code.aload(kitMethod.descriptor.startsWith("([B") ? 1 : 0);
+        HookEmitter.call(code, "onKitMethod");
       }
     }
-    races.begin(code, method);
+    races.emitPrologue(code, method);
     if (method.flags().has(AccessFlag.SYNCHRONIZED)) {
-      withMonitor(code, original, method);
+      rewriteSynchronizedBody(code, original, method);
     } else {
-      code.transform(original, races.withEnd(instructions(method), method));
+      code.transform(original, races.withEpilogue(instructions(method), method));
     }
   }
 
-  /** A synchronized method becomes one that enters the monitor and leaves it on every way out. */
-  private void withMonitor(CodeBuilder code, CodeModel original, MethodModel method) {
+  /** Replaces the synchronized modifier with hooks that exit the monitor on every path. */
+  private void rewriteSynchronizedBody(CodeBuilder code, CodeModel original, MethodModel method) {
     if (!type.isKit()) {
-      HookEmitter.call(code, "mayYield");
+      HookEmitter.call(code, "maybeYield");
     }
-    callWithMonitor(code, method, "monitorEnter");
-    CodeTransform leaving =
+    emitMonitorHook(code, method, "monitorEnter");
+    CodeTransform exitMonitor =
         HookEmitter.beforeReturn(inner -> {
-          callWithMonitor(inner, method, "monitorExit");
+          emitMonitorHook(inner, method, "monitorExit");
           if (type.yieldsAfter()) {
-            HookEmitter.call(inner, "mayYieldAfter");
+            HookEmitter.call(inner, "maybeYieldAfter");
           }
         });
     Label start = code.newBoundLabel();
-    code.transform(original, races.withEnd(instructions(method).andThen(leaving), method));
+    code.transform(original, races.withEpilogue(instructions(method).andThen(exitMonitor), method));
     Label end = code.newBoundLabel();
     code.exceptionCatchAll(start, end, end);
-    callWithMonitor(code, method, "monitorExit");
+    emitMonitorHook(code, method, "monitorExit");
     code.athrow();
   }
 
-  private void callWithMonitor(CodeBuilder code, MethodModel method, String hook) {
+  private void emitMonitorHook(CodeBuilder code, MethodModel method, String hook) {
     if (method.flags().has(AccessFlag.STATIC)) {
       code.loadConstant(type.model().thisClass().asSymbol());
     } else {
@@ -217,14 +220,14 @@ public final class ClassRewriter implements ClassTransform {
     }
     HookEmitter.call(code, hook);
     if (races.ignoresEdges) {
-      HookEmitter.call(code, "countEdges");
+      HookEmitter.call(code, "stopIgnoringEdges");
     }
   }
 
   private CodeTransform instructions(MethodModel method) {
-    CodeTransform usual = CodeTransform.ofStateful(() -> new InstructionRewriter(type, references));
+    CodeTransform base = CodeTransform.ofStateful(() -> new InstructionRewriter(type, references));
     return races.withHooks(
-        type.classes().areResetLazily() ? guards(method).andThen(usual) : usual, method);
+        type.classes().areResetLazily() ? guards(method).andThen(base) : base, method);
   }
 
   private InitializerGuards guards(MethodModel method) {

@@ -17,7 +17,7 @@ public final class CodeUnderTest {
 
   private static final String JAR = "jar:";
 
-  /** How the jars of the kit's Maven modules are named. They can stand in for kit.jar. */
+  /** The prefix of the kit's Maven module jars, which can stand in for kit.jar. */
   private static final String MODULE_JAR = "labkit-";
 
   private static final SolutionJars SOLUTION =
@@ -25,12 +25,11 @@ public final class CodeUnderTest {
 
   private CodeUnderTest() {}
 
-  /**
-   * Whether a class is rewritten: it is neither the JDK's, nor a library's, nor code of the kit
-   * that only observes.
-   */
+  /** Whether a class is simulated: not part of the JDK, a kit library, or the kit's observers. */
   public static boolean contains(String internalName, @Nullable ProtectionDomain domain) {
-    return !isObserver(internalName) && isOurs(place(domain)) && !isGenerated(internalName, domain);
+    return !isObserver(internalName)
+        && isSimulatedLocation(location(domain))
+        && !isGenerated(internalName, domain);
   }
 
   /** Mocks and proxies borrow another class's location, but have no class file there. */
@@ -39,23 +38,25 @@ public final class CodeUnderTest {
     return loader != null && loader.getResource(internalName + ".class") == null;
   }
 
-  /** Whether a class is in the kit's jar, and not in a folder or another jar. */
+  /** Whether a class was loaded from kit.jar. */
   public static boolean isInKit(@Nullable ProtectionDomain domain) {
-    return place(domain).endsWith("/" + SolutionJars.KIT_JAR);
+    return location(domain).endsWith("/" + SolutionJars.KIT_JAR);
   }
 
-  private static String place(@Nullable ProtectionDomain domain) {
+  private static String location(@Nullable ProtectionDomain domain) {
     CodeSource source = domain == null ? null : domain.getCodeSource();
-    URL place = source == null ? null : source.getLocation();
-    return place == null ? "" : place.toString();
+    URL location = source == null ? null : source.getLocation();
+    return location == null ? "" : location.toString();
   }
 
-  /** The same for a class that is not loaded yet. */
+  /** Whether a class that may not be loaded yet is simulated. */
   static boolean contains(ClassLoader loader, String internalName) {
     URL file = isObserver(internalName) ? null : loader.getResource(internalName + ".class");
-    String place = String.valueOf(file);
-    return isOurs(
-        place.startsWith(JAR) ? place.substring(JAR.length(), place.indexOf('!')) : place);
+    String location = String.valueOf(file);
+    return isSimulatedLocation(
+        location.startsWith(JAR)
+            ? location.substring(JAR.length(), location.indexOf('!'))
+            : location);
   }
 
   private static boolean isObserver(String internalName) {
@@ -82,25 +83,25 @@ public final class CodeUnderTest {
     return constants.contains("nanoTime") || constants.contains("currentTimeMillis");
   }
 
-  /** Whether a place is a folder, the kit, or a jar of the solution's; the JDK's are no files. */
-  private static boolean isOurs(String place) {
-    if (Standalone.isOn() || !place.startsWith("file:") || !place.endsWith(".jar")) {
-      return place.startsWith("file:");
+  /** True for a directory, the kit or a solution's jar. JDK classes do not have file URLs. */
+  private static boolean isSimulatedLocation(String location) {
+    if (Standalone.isOn() || !location.startsWith("file:") || !location.endsWith(".jar")) {
+      return location.startsWith("file:");
     }
-    return place.endsWith("/" + SolutionJars.KIT_JAR)
-        || place.startsWith(MODULE_JAR, place.lastIndexOf('/') + 1)
-        || SOLUTION.contain(path(place));
+    return location.endsWith("/" + SolutionJars.KIT_JAR)
+        || location.startsWith(MODULE_JAR, location.lastIndexOf('/') + 1)
+        || SOLUTION.contains(path(location));
   }
 
-  private static Path path(String place) {
+  private static Path path(String location) {
     try {
-      return Path.of(new URI(place));
+      return Path.of(new URI(location));
     } catch (URISyntaxException e) {
       throw new IllegalStateException("the JVM reported an invalid class location", e);
     }
   }
 
-  /** Whether threads never lose their turn in the middle of the class's methods. */
+  /** Whether this is a simulated kit class, whose methods are never preempted. */
   static boolean isKit(String internalName) {
     return CodeOrigin.ofInternal(internalName) == CodeOrigin.SIMULATED_KIT;
   }

@@ -8,10 +8,10 @@ import java.lang.constant.ConstantDescs;
 import java.util.Set;
 import labkit.simulator.rewriting.CollectionMethods.Effect;
 
-/** Adds a call of a collection by the code under test, with the hooks before and after it. */
+/** Emits one call to a collection, with the race detection hooks before and after it. */
 final class CollectionInstrumenter {
 
-  private static final Set<String> TAKING_COLLECTIONS =
+  private static final Set<String> BULK_METHODS =
       Set.of("addAll", "putAll", "removeAll", "retainAll", "containsAll", "equals");
 
   private final CodeBuilder code;
@@ -20,82 +20,79 @@ final class CollectionInstrumenter {
   private final String method;
   private final int site;
   private final HookEmitter.Arguments arguments;
-  private final int receiver;
-  private final int size;
+  private final int receiverSlot;
+  private final int sizeSlot;
 
-  /**
-   * @param owner the collection that the called class is, or extends
-   * @param free the first local variable that is free
-   */
+  /** The owner is the JDK collection type that the called class is or extends. */
   CollectionInstrumenter(
-      CodeBuilder code, InvokeInstruction call, String owner, int site, int free) {
+      CodeBuilder code, InvokeInstruction call, String owner, int site, int freeSlot) {
     this.code = code;
     this.call = call;
     this.owner = owner;
     this.site = site;
     method = call.name().stringValue();
-    arguments = new HookEmitter.Arguments(code, call.typeSymbol(), free);
-    receiver = arguments.free();
-    size = receiver + 1;
+    arguments = new HookEmitter.Arguments(code, call.typeSymbol(), freeSlot);
+    receiverSlot = arguments.nextFreeSlot();
+    sizeSlot = receiverSlot + 1;
   }
 
-  /** Adds the call, with the hooks around it. */
   void emit() {
-    code.dup().astore(receiver);
+    code.dup().astore(receiverSlot);
     Effect effect = CollectionMethods.effect(owner, method);
-    before(effect);
+    emitBefore(effect);
     boolean mayBeMap = CollectionMethods.mayBeConcurrentMap(owner);
     if (mayBeMap) {
-      boolean onlyReads = CollectionMethods.onlyLooks(owner, method);
-      HookEmitter.call(receiverAndKey(), onlyReads ? "beforeMapRead" : "beforeMapWrite");
+      boolean onlyReads = CollectionMethods.isReadOnly(owner, method);
+      HookEmitter.call(loadReceiverAndKey(), onlyReads ? "beforeMapRead" : "beforeMapWrite");
     }
     arguments.loadAll().with(call);
     if (mayBeMap) {
       boolean runsFunction = CollectionMethods.runsFunction(method);
-      HookEmitter.call(receiverAndKey(), runsFunction ? "afterMapFunction" : "afterMapCall");
+      HookEmitter.call(loadReceiverAndKey(), runsFunction ? "afterMapFunction" : "afterMapCall");
     }
-    after(effect);
+    emitAfter(effect);
   }
 
-  private void before(Effect effect) {
+  private void emitBefore(Effect effect) {
     switch (effect) {
-      case READS_ALL -> HookEmitter.call(code.aload(receiver), "readsAll", site);
-      case READS_STRUCTURE -> HookEmitter.call(code.aload(receiver), "readsStructure", site);
-      case CHANGES_STRUCTURE -> HookEmitter.call(code.aload(receiver), "changesStructure", site);
-      case READS_ELEMENT -> HookEmitter.call(receiverAndKey(), "readsElement", site);
-      case WRITES_ELEMENT -> HookEmitter.call(receiverAndKey(), "writesElement", site);
-      case WRITES_VALUE -> HookEmitter.call(code.aload(receiver), "writesValue", site);
-      case PUTS, MAY_CHANGE -> {
-        HookEmitter.call(code.aload(receiver), "sizeOf");
-        code.istore(size);
+      case READS_ALL -> HookEmitter.call(code.aload(receiverSlot), "readAll", site);
+      case READS_STRUCTURE -> HookEmitter.call(code.aload(receiverSlot), "readStructure", site);
+      case CHANGES_STRUCTURE -> HookEmitter.call(code.aload(receiverSlot), "writeStructure", site);
+      case READS_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "readElement", site);
+      case WRITES_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "writeElement", site);
+      case WRITES_VALUE -> HookEmitter.call(code.aload(receiverSlot), "writeEntryValue", site);
+      case PUTS, MAY_ADD_OR_REMOVE -> {
+        HookEmitter.call(code.aload(receiverSlot), "sizeOf");
+        code.istore(sizeSlot);
       }
       case NONE -> {}
     }
-    if (TAKING_COLLECTIONS.contains(method)) {
+    if (BULK_METHODS.contains(method)) {
       for (int i = 0; i < arguments.types.size(); i++) {
         if (!arguments.types.get(i).isPrimitive()) {
-          HookEmitter.call(arguments.load(i), "readsAll", site);
+          HookEmitter.call(arguments.load(i), "readAll", site);
         }
       }
     }
   }
 
-  private void after(Effect effect) {
+  private void emitAfter(Effect effect) {
     if (effect == Effect.PUTS) {
-      HookEmitter.call(receiverAndKey().iload(size), "mayHavePut", site);
-    } else if (effect == Effect.MAY_CHANGE) {
-      HookEmitter.call(code.aload(receiver).iload(size), "mayHaveChanged", site);
+      HookEmitter.call(loadReceiverAndKey().iload(sizeSlot), "afterPut", site);
+    } else if (effect == Effect.MAY_ADD_OR_REMOVE) {
+      HookEmitter.call(code.aload(receiverSlot).iload(sizeSlot), "afterAddOrRemove", site);
     }
-    boolean isView = CollectionMethods.isView(owner, method);
+    boolean isView = CollectionMethods.returnsView(owner, method);
     if (!call.typeSymbol().returnType().isPrimitive()
-        && (isView || CollectionMethods.takes(owner, method))) {
-      HookEmitter.call(code.dup().aload(receiver), isView ? "returnsView" : "returnsElement");
+        && (isView || CollectionMethods.returnsElement(owner, method))) {
+      HookEmitter.call(
+          code.dup().aload(receiverSlot), isView ? "onViewReturned" : "onElementReturned");
     }
   }
 
-  /** Pushes the collection and the first argument; null if there is none or it cannot be a key. */
-  private CodeBuilder receiverAndKey() {
-    code.aload(receiver);
+  /** Pushes the collection, then the first argument if it could be a key, or else null. */
+  private CodeBuilder loadReceiverAndKey() {
+    code.aload(receiverSlot);
     ClassDesc type = arguments.types.isEmpty() ? ConstantDescs.CD_void : arguments.types.getFirst();
     if (!type.equals(ConstantDescs.CD_int) && !type.equals(ConstantDescs.CD_Object)) {
       return code.aconst_null();

@@ -2,51 +2,47 @@ package labkit.simulator.rewriting;
 
 import java.util.Set;
 
-/** What the methods of collections do to the elements. */
+/** Classifies the methods of JDK collections for race detection. */
 final class CollectionMethods {
 
-  /** What a call does. */
+  /** What a call does to the collection. */
   enum Effect {
-    /** It reads all elements, or some that cannot be known. */
+    /** Reads every element, or elements that we cannot identify. */
     READS_ALL,
-    /** It asks which elements there are. */
+    /** Depends only on which elements exist. */
     READS_STRUCTURE,
     READS_ELEMENT,
     WRITES_ELEMENT,
-    /** It adds or replaces an element. */
+    /** Adds or replaces an element. */
     PUTS,
-    /** It may add or remove an element. */
-    MAY_CHANGE,
+    MAY_ADD_OR_REMOVE,
     CHANGES_STRUCTURE,
-    /** It sets the value of a map's entry. */
+    /** Sets the value of a map entry. */
     WRITES_VALUE,
-    /** It has nothing to do with the elements. */
     NONE
   }
 
-  private static final Set<String> COUNTING =
+  private static final Set<String> STRUCTURE_READERS =
       words(
           "size isEmpty hasNext iterator listIterator descendingIterator values keySet entrySet"
               + " subList containsKey firstKey lastKey headMap tailMap subMap headSet tailSet"
               + " subSet descendingMap descendingSet descendingKeySet navigableKeySet reversed"
               + " length floorKey ceilingKey higherKey lowerKey first last");
 
-  private static final Set<String> CHANGING =
+  private static final Set<String> MUTATORS =
       words(
           "addAll putAll removeAll removeIf retainAll clear sort replaceAll compute"
               + " computeIfAbsent computeIfPresent merge push pop addFirst addLast removeFirst"
               + " removeLast flip ensureCapacity trimToSize append insert delete deleteCharAt"
               + " setLength setCharAt reverse replace");
 
-  private static final Set<String> PERHAPS_CHANGING =
+  private static final Set<String> CONDITIONAL_MUTATORS =
       words(
           "add remove putIfAbsent poll pollFirst pollLast offer offerFirst offerLast"
               + " pollFirstEntry pollLastEntry removeFirstOccurrence removeLastOccurrence");
 
-  /**
-   * Methods of concurrent maps that only read. All others may release something to other threads.
-   */
-  private static final Set<String> LOOKING =
+  /** Read-only methods of concurrent maps. Any other method may publish something. */
+  private static final Set<String> MAP_READERS =
       words(
           "get getOrDefault containsKey containsValue contains size isEmpty mappingCount keySet"
               + " values entrySet iterator hasNext next getValue getKey forEach stream firstKey"
@@ -58,18 +54,18 @@ final class CollectionMethods {
               + " tailSet subSet descendingMap descendingSet descendingKeySet navigableKeySet"
               + " descendingIterator reversed spliterator stream elements keys");
 
-  /** Methods of a stream that return another one, which reads the elements later. */
-  private static final Set<String> STEPS =
+  /** Stream methods that do not read the elements yet. */
+  private static final Set<String> INTERMEDIATE_OPERATIONS =
       words(
           "filter map mapToInt mapToLong mapToDouble mapToObj flatMap flatMapToInt flatMapToLong"
               + " flatMapToDouble mapMulti mapMultiToInt mapMultiToLong mapMultiToDouble distinct"
               + " sorted peek limit skip takeWhile dropWhile boxed asLongStream asDoubleStream"
               + " sequential parallel unordered onClose gather iterator spliterator");
 
-  private static final Set<String> FUNCTIONS =
+  private static final Set<String> REMAPPING_METHODS =
       Set.of("compute", "computeIfAbsent", "computeIfPresent", "merge");
 
-  private static final Set<String> NO_COLLECTIONS =
+  private static final Set<String> NON_COLLECTIONS =
       words(
           "Objects Timer TimerTask UUID Random SplittableRandom Scanner Locale Date Calendar"
               + " Formatter StringJoiner Comparator Base64 StringTokenizer Map$Entry"
@@ -92,10 +88,10 @@ final class CollectionMethods {
       return Effect.NONE;
     }
     if (isIterator(owner)) {
-      return ofIterator(method);
+      return iteratorEffect(method);
     }
     if (isStream(owner)) {
-      return STEPS.contains(method) ? Effect.NONE : Effect.READS_ALL;
+      return INTERMEDIATE_OPERATIONS.contains(method) ? Effect.NONE : Effect.READS_ALL;
     }
     if (isEntry(owner)) {
       return Effect.WRITES_VALUE;
@@ -106,13 +102,13 @@ final class CollectionMethods {
           owner.equals("java/util/BitSet") ? Effect.CHANGES_STRUCTURE : Effect.WRITES_ELEMENT;
       case "put" -> Effect.PUTS;
       default -> {
-        if (COUNTING.contains(method)) {
+        if (STRUCTURE_READERS.contains(method)) {
           yield Effect.READS_STRUCTURE;
         }
-        if (CHANGING.contains(method)) {
+        if (MUTATORS.contains(method)) {
           yield Effect.CHANGES_STRUCTURE;
         }
-        yield PERHAPS_CHANGING.contains(method) ? Effect.MAY_CHANGE : Effect.READS_ALL;
+        yield CONDITIONAL_MUTATORS.contains(method) ? Effect.MAY_ADD_OR_REMOVE : Effect.READS_ALL;
       }
     };
   }
@@ -129,7 +125,7 @@ final class CollectionMethods {
     return owner.equals("java/util/Map$Entry");
   }
 
-  private static Effect ofIterator(String method) {
+  private static Effect iteratorEffect(String method) {
     return switch (method) {
       case "hasNext", "hasPrevious", "nextIndex", "previousIndex" -> Effect.READS_STRUCTURE;
       case "remove", "add", "set" -> Effect.CHANGES_STRUCTURE;
@@ -137,38 +133,37 @@ final class CollectionMethods {
     };
   }
 
-  static boolean onlyLooks(String owner, String method) {
-    return LOOKING.contains(method) || isStream(owner);
+  static boolean isReadOnly(String owner, String method) {
+    return MAP_READERS.contains(method) || isStream(owner);
   }
 
-  /** Whether its result is a view of the collection. */
-  static boolean isView(String owner, String method) {
-    return isStream(owner) ? STEPS.contains(method) : VIEWS.contains(method);
+  static boolean returnsView(String owner, String method) {
+    return isStream(owner) ? INTERMEDIATE_OPERATIONS.contains(method) : VIEWS.contains(method);
   }
 
-  /** Whether it returns an element, which may be an entry of a map. */
-  static boolean takes(String owner, String method) {
+  /** The element may be a map entry, which is a view of its map. */
+  static boolean returnsElement(String owner, String method) {
     return isIterator(owner) && method.equals("next");
   }
 
-  /** Whether it applies a function of the caller to the present value. */
+  /** Whether the method applies the caller's function to the current value. */
   static boolean runsFunction(String method) {
-    return FUNCTIONS.contains(method);
+    return REMAPPING_METHODS.contains(method);
   }
 
-  /** Whether a call is about the elements of a collection. */
-  static boolean isOfCollection(String owner, String method) {
+  /** Whether a call involves a collection's elements. */
+  static boolean isCollectionCall(String owner, String method) {
     return isCollection(owner) || isStream(owner) || (isEntry(owner) && method.equals("setValue"));
   }
 
-  /** Whether a class of the JDK is a collection or a view of one. */
+  /** Whether a JDK type is a collection or a view of one. */
   static boolean isCollection(String owner) {
     return owner.equals("java/lang/Iterable")
         || owner.equals("java/lang/StringBuilder")
         || isConcurrentMap(owner)
         || (owner.startsWith("java/util/")
             && owner.indexOf('/', "java/util/".length()) < 0
-            && !NO_COLLECTIONS.contains(owner.substring("java/util/".length()))
+            && !NON_COLLECTIONS.contains(owner.substring("java/util/".length()))
             && !owner.startsWith("java/util/Optional"));
   }
 

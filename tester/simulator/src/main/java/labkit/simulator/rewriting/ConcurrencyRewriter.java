@@ -32,9 +32,9 @@ import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds hooks for the happens-before edges of java.util.concurrent, at its volatile reads and
- * writes. So the guarantees of its methods need not be listed. Concurrent maps are different: see
- * {@link labkit.simulator.hooks.MapHooks}.
+ * Adds happens-before hooks to java.util.concurrent at its volatile reads and writes, so that we
+ * need not list the guarantees of each method. Concurrent maps are the exception; see {@link
+ * labkit.simulator.hooks.MapHooks}.
  */
 public final class ConcurrencyRewriter {
 
@@ -43,54 +43,55 @@ public final class ConcurrencyRewriter {
   private static final String LOCK = JUC + "locks/ReentrantLock$";
   private static final String READ_WRITE_LOCK = JUC + "locks/ReentrantReadWriteLock$Sync";
 
-  /** Collections whose methods are synchronized by the JVM's monitors. */
+  /** Collections with synchronized methods, which use real JVM monitors. */
   private static final Set<String> SYNCHRONIZED = Set.of("java/util/Hashtable", "java/util/Vector");
 
-  /** Not in JDK 27. */
+  /** Removed in JDK 27. */
   private static final String JOIN = "java/lang/VirtualThread.joinNanos";
 
-  private static final Set<String> STATE = Set.of("getState", "setState", "compareAndSetState");
+  private static final Set<String> STATE_ACCESSORS =
+      Set.of("getState", "setState", "compareAndSetState");
 
-  /** What is added to single methods, by class and name. */
-  private static final Map<String, CodeTransform> METHODS =
+  /** Keyed by class and method name. */
+  private static final Map<String, CodeTransform> METHOD_HOOKS =
       Map.ofEntries(
-          Map.entry(JOIN, atReturn("joined")),
-          Map.entry("java/lang/VirtualThread.alive", atReturn("joined")),
-          Map.entry("java/lang/VirtualThread.threadState", atReturn("joined")),
-          Map.entry("java/lang/VirtualThread.interrupt", atStart("interrupts")),
-          // It keeps its threads in a concurrent map, whose fields make no edges.
+          Map.entry(JOIN, atReturn("afterJoin")),
+          Map.entry("java/lang/VirtualThread.alive", atReturn("afterJoin")),
+          Map.entry("java/lang/VirtualThread.threadState", atReturn("afterJoin")),
+          Map.entry("java/lang/VirtualThread.interrupt", atStart("beforeInterrupt")),
+          // This executor tracks its threads in a concurrent map, whose fields create no edges.
           Map.entry(JUC + "ThreadPerTaskExecutor.taskComplete", atStart("release")),
           Map.entry(JUC + "ThreadPerTaskExecutor.awaitTermination", atReturn("acquire")),
           Map.entry(AQS + "Synchronizer.getState", atStart("acquire")),
           Map.entry(AQS + "Synchronizer.setState", atStart("release")),
-          Map.entry(AQS + "Synchronizer.compareAndSetState", atStart("both")),
+          Map.entry(AQS + "Synchronizer.compareAndSetState", atStart("acquireAndRelease")),
           Map.entry(AQS + "LongSynchronizer.getState", atStart("acquire")),
           Map.entry(AQS + "LongSynchronizer.setState", atStart("release")),
-          Map.entry(AQS + "LongSynchronizer.compareAndSetState", atStart("both")),
-          Map.entry(LOCK + "Sync.tryLock", ifDone("acquire")),
+          Map.entry(AQS + "LongSynchronizer.compareAndSetState", atStart("acquireAndRelease")),
+          Map.entry(LOCK + "Sync.tryLock", onSuccess("acquire")),
           Map.entry(LOCK + "Sync.tryRelease", atStart("release")),
-          Map.entry(LOCK + "NonfairSync.initialTryLock", ifDone("acquire")),
-          Map.entry(LOCK + "NonfairSync.tryAcquire", ifDone("acquire")),
-          Map.entry(LOCK + "FairSync.initialTryLock", ifDone("acquire")),
-          Map.entry(LOCK + "FairSync.tryAcquire", ifDone("acquire")),
-          // Readers change the state, but there are no edges between them.
-          Map.entry(READ_WRITE_LOCK + ".tryAcquire", ifDone("writerEnters")),
-          Map.entry(READ_WRITE_LOCK + ".tryWriteLock", ifDone("writerEnters")),
-          Map.entry(READ_WRITE_LOCK + ".tryReadLock", ifDone("acquire")),
-          Map.entry(READ_WRITE_LOCK + ".tryAcquireShared", ifDone("acquire")),
+          Map.entry(LOCK + "NonfairSync.initialTryLock", onSuccess("acquire")),
+          Map.entry(LOCK + "NonfairSync.tryAcquire", onSuccess("acquire")),
+          Map.entry(LOCK + "FairSync.initialTryLock", onSuccess("acquire")),
+          Map.entry(LOCK + "FairSync.tryAcquire", onSuccess("acquire")),
+          // Readers modify the lock's state, but must not synchronize with each other.
+          Map.entry(READ_WRITE_LOCK + ".tryAcquire", onSuccess("acquireWriteLock")),
+          Map.entry(READ_WRITE_LOCK + ".tryWriteLock", onSuccess("acquireWriteLock")),
+          Map.entry(READ_WRITE_LOCK + ".tryReadLock", onSuccess("acquire")),
+          Map.entry(READ_WRITE_LOCK + ".tryAcquireShared", onSuccess("acquire")),
           Map.entry(READ_WRITE_LOCK + ".tryRelease", atStart("release")),
-          Map.entry(READ_WRITE_LOCK + ".tryReleaseShared", atStart("readerLeaves")));
+          Map.entry(READ_WRITE_LOCK + ".tryReleaseShared", atStart("releaseReadLock")));
 
-  /** The volatile fields, by class and name. */
-  private static final Set<String> VOLATILE = new HashSet<>();
+  /** Each entry is a class name and a field name. */
+  private static final Set<String> VOLATILE_FIELDS = new HashSet<>();
 
   private ConcurrencyRewriter() {}
 
   /**
-   * Looks up, before all else, which fields are volatile, and checks that the hooked methods exist:
-   * otherwise edges would silently be missing.
+   * Finds the volatile fields, and checks that every hooked method exists so that no edge is
+   * silently lost. Must be called before any rewriting.
    *
-   * @throws IllegalStateException names what is missing
+   * @throws IllegalStateException if a method is missing
    */
   public static void load() {
     Path root = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base/");
@@ -98,9 +99,9 @@ public final class ConcurrencyRewriter {
       for (Path file : files.filter(path -> path.toString().endsWith(".class")).toList()) {
         addVolatileFields(ClassFile.of().parse(file));
       }
-      for (String method : METHODS.keySet()) {
+      for (String method : METHOD_HOOKS.keySet()) {
         if (!method.equals(JOIN)) {
-          check(root, method);
+          requireMethod(root, method);
         }
       }
     } catch (IOException e) {
@@ -112,12 +113,12 @@ public final class ConcurrencyRewriter {
     for (FieldModel field : model.fields()) {
       int flags = field.flags().flagsMask() & (ClassFile.ACC_VOLATILE | ClassFile.ACC_STATIC);
       if (flags == ClassFile.ACC_VOLATILE) {
-        VOLATILE.add(model.thisClass().asInternalName() + "." + field.fieldName());
+        VOLATILE_FIELDS.add(model.thisClass().asInternalName() + "." + field.fieldName());
       }
     }
   }
 
-  private static void check(Path root, String method) throws IOException {
+  private static void requireMethod(Path root, String method) throws IOException {
     String owner = method.substring(0, method.indexOf('.'));
     if (ClassFile.of().parse(root.resolve(owner + ".class")).methods().stream()
         .noneMatch(found -> method.equals(owner + "." + found.methodName()))) {
@@ -125,28 +126,29 @@ public final class ConcurrencyRewriter {
     }
   }
 
-  /** Adds the edges of a method of the JDK, if it has any, after all other rewriting. */
-  static CodeTransform withEdges(CodeTransform usual, String owner, CodeModel code) {
+  /** Appends a JDK method's happens-before hooks, if it needs any, to the base transform. */
+  static CodeTransform withEdges(CodeTransform base, String owner, CodeModel code) {
     MethodModel method = code.parent().orElseThrow();
     String name = method.methodName().stringValue();
-    // Taking or releasing a lock is one edge, however often the method accesses the state.
-    boolean isOfLock = owner.startsWith(LOCK) || owner.equals(READ_WRITE_LOCK);
-    CodeTransform first = isOfLock ? usual.andThen(ConcurrencyRewriter::ignoreState) : usual;
-    CodeTransform ofMethod = METHODS.get(owner + "." + name);
-    if (ofMethod != null) {
-      return first.andThen(ofMethod);
+    // Acquiring or releasing a lock is one edge, however often the method accesses the state.
+    boolean isLock = owner.startsWith(LOCK) || owner.equals(READ_WRITE_LOCK);
+    CodeTransform first = isLock ? base.andThen(ConcurrencyRewriter::ignoreState) : base;
+    CodeTransform methodHook = METHOD_HOOKS.get(owner + "." + name);
+    if (methodHook != null) {
+      return first.andThen(methodHook);
     }
     if (SYNCHRONIZED.contains(owner) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
-      return usual.andThen(atStart("acquire")).andThen(atReturn("release"));
+      return base.andThen(atStart("acquire")).andThen(atReturn("release"));
     }
-    int free = ((CodeAttribute) code).maxLocals();
-    return isOfLock || !hasEdges(owner) || name.startsWith("<")
+    int freeSlot = ((CodeAttribute) code).maxLocals();
+    return isLock || !hasEdges(owner) || name.startsWith("<")
         ? first
-        : usual.andThen((to, part) -> instruction(to, part, free));
+        : base.andThen((to, part) -> rewriteInstruction(to, part, freeSlot));
   }
 
   private static void ignoreState(CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call && STATE.contains(call.name().stringValue())) {
+    if (element instanceof InvokeInstruction call
+        && STATE_ACCESSORS.contains(call.name().stringValue())) {
       HookEmitter.withoutEdges(code, call);
     } else {
       code.with(element);
@@ -154,8 +156,8 @@ public final class ConcurrencyRewriter {
   }
 
   /**
-   * Whether accesses to its volatile fields are edges. Of a synchronizer only those to the state
-   * are: waiting in the queue tells other threads nothing.
+   * Whether a class's volatile accesses create edges. For a synchronizer only its state does,
+   * because waiting in its queue publishes nothing.
    */
   private static boolean hasEdges(String owner) {
     return owner.startsWith(JUC)
@@ -167,7 +169,7 @@ public final class ConcurrencyRewriter {
         && !owner.startsWith(JUC + "ThreadLocalRandom");
   }
 
-  // ---- where in a method; each hook gets the called object
+  // ---- Hook placement; each hook receives the method's receiver
 
   private static CodeTransform atStart(String hook) {
     return new CodeTransform() {
@@ -187,11 +189,8 @@ public final class ConcurrencyRewriter {
     return HookEmitter.beforeReturn(code -> HookEmitter.call(code.aload(0), hook));
   }
 
-  /**
-   * Calls the hook before the method returns, unless the result, false or a negative number, says
-   * that it has failed.
-   */
-  private static CodeTransform ifDone(String hook) {
+  /** Calls the hook on return, unless the result is false or negative. */
+  private static CodeTransform onSuccess(String hook) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction end) {
         Label failed = code.newLabel();
@@ -208,19 +207,20 @@ public final class ConcurrencyRewriter {
     };
   }
 
-  // ---- volatile accesses
+  // ---- Volatile accesses
 
-  private static void instruction(CodeBuilder code, CodeElement element, int free) {
+  private static void rewriteInstruction(CodeBuilder code, CodeElement element, int freeSlot) {
     switch (element) {
       case FieldInstruction field when isVolatile(field) && field.opcode() == Opcode.GETFIELD ->
           HookEmitter.call(code.dup(), "acquire");
       case FieldInstruction field when isVolatile(field) && field.opcode() == Opcode.PUTFIELD -> {
         TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
-        HookEmitter.call(code.storeLocal(kind, free).dup(), "release");
-        code.loadLocal(kind, free);
+        HookEmitter.call(code.storeLocal(kind, freeSlot).dup(), "release");
+        code.loadLocal(kind, freeSlot);
       }
       case InvokeInstruction call when edgeOf(call) != null -> {
-        HookEmitter.Arguments arguments = new HookEmitter.Arguments(code, call.typeSymbol(), free);
+        HookEmitter.Arguments arguments =
+            new HookEmitter.Arguments(code, call.typeSymbol(), freeSlot);
         HookEmitter.call(arguments.load(0), String.valueOf(edgeOf(call)));
         arguments.loadAll();
       }
@@ -230,26 +230,27 @@ public final class ConcurrencyRewriter {
   }
 
   private static boolean isVolatile(FieldInstruction field) {
-    return VOLATILE.contains(field.owner().asInternalName() + "." + field.name().stringValue());
+    return VOLATILE_FIELDS.contains(
+        field.owner().asInternalName() + "." + field.name().stringValue());
   }
 
   private static @Nullable String edgeOf(InvokeInstruction call) {
     String owner = call.owner().asInternalName();
     List<ClassDesc> parameters = call.typeSymbol().parameterList();
-    boolean isOfObject =
+    boolean accessesObject =
         call.opcode() == Opcode.INVOKEVIRTUAL
             && (owner.equals("java/lang/invoke/VarHandle")
                 || owner.equals("jdk/internal/misc/Unsafe"))
             && !parameters.isEmpty()
             && !parameters.getFirst().isPrimitive();
-    return isOfObject ? edgeOfMethod(call.name().stringValue()) : null;
+    return accessesObject ? edgeOfMethod(call.name().stringValue()) : null;
   }
 
   private static @Nullable String edgeOfMethod(String method) {
     if (method.startsWith("compareAnd")
         || method.startsWith("weakCompareAnd")
         || method.startsWith("getAnd")) {
-      return "both";
+      return "acquireAndRelease";
     }
     if (method.startsWith("get")) {
       return "acquire";

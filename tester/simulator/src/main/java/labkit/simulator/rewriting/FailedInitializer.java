@@ -5,7 +5,7 @@ import labkit.UserCode;
 import labkit.events.OneLine;
 
 /**
- * A class under test that could not be initialized before the first run.
+ * A class under test that failed to initialize before the first run.
  *
  * @param thrown what its static initializer threw, or why the JVM rejected the class
  */
@@ -16,7 +16,7 @@ public record FailedInitializer(String className, Throwable thrown) {
     return new FailedInitializer(className, RemoteThrowable.tame(cause == null ? error : cause));
   }
 
-  /** Whether the class comes from a jar that the solution brings along. */
+  /** Whether the class comes from one of the solution's jars. */
   public boolean isInLibrary() {
     return !UserCode.jarOf(className).isEmpty();
   }

@@ -8,55 +8,55 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.util.OptionalInt;
 import labkit.simulator.hooks.AccessSite;
 
-/** Adds an access to a field, with the hooks of the race detector. */
+/** Emits one field access, with its race detection hooks. */
 final class FieldInstrumenter {
 
   private final ClassFiles classes;
   private final CodeBuilder code;
   private final FieldInstruction field;
   private final AccessSite site;
-  private final int free;
+  private final int freeSlot;
   private final TypeKind kind;
   private final boolean isStatic;
 
-  /** Whether reads of plain fields may find old values. */
-  private final boolean findsOldValues;
+  private final boolean allowsStaleReads;
 
-  /**
-   * @param free the first local variable that is free
-   */
   FieldInstrumenter(
-      RewrittenClass type, CodeBuilder code, FieldInstruction field, AccessSite site, int free) {
+      RewrittenClass type,
+      CodeBuilder code,
+      FieldInstruction field,
+      AccessSite site,
+      int freeSlot) {
     this.code = code;
     this.field = field;
     this.site = site;
-    this.free = free;
+    this.freeSlot = freeSlot;
     classes = type.classes();
     kind = TypeKind.from(field.typeSymbol()).asLoadable();
     isStatic = field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
-    findsOldValues = type.goal() == RewritingGoal.RACES_AND_OLD_VALUES;
+    allowsStaleReads = type.instrumentation() == RaceInstrumentation.RACES_AND_STALE_READS;
   }
 
-  static boolean writes(FieldInstruction field) {
+  static boolean isWrite(FieldInstruction field) {
     return field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
   }
 
   void emit() {
-    if (writes(field) && namesItsValue()) {
+    if (isWrite(field) && shouldNameValue()) {
       HookEmitter.call(code.dup(), "nameAfterField", name());
     }
-    OptionalInt flags = classes.flagsIfRacing(field);
+    OptionalInt flags = classes.flagsIfTracked(field);
     boolean isVolatile = (flags.orElse(0) & ClassFile.ACC_VOLATILE) != 0;
     if (flags.isEmpty()) {
       code.with(field);
-    } else if (isVolatile && writes(field)) {
-      writeVolatile();
+    } else if (isVolatile && isWrite(field)) {
+      emitVolatileWrite();
     } else if (isVolatile) {
-      readVolatile();
-    } else if (writes(field)) {
-      write();
+      emitVolatileRead();
+    } else if (isWrite(field)) {
+      emitWrite();
     } else {
-      read();
+      emitRead();
     }
   }
 
@@ -64,68 +64,68 @@ final class FieldInstrumenter {
     return field.owner().asSymbol().displayName().replace('$', '.') + "." + field.name();
   }
 
-  /** Whether the stored object is named after the field: it may have no other name for a report. */
-  private boolean namesItsValue() {
+  /** Whether to name the stored object after this field, so that reports can refer to it. */
+  private boolean shouldNameValue() {
     String type = field.type().stringValue();
     return (type.startsWith("[")
             || type.startsWith("Ljava/util/")
             || type.equals("Ljava/lang/Object;"))
-        && classes.isUsers(field.owner().asInternalName());
+        && classes.isUserClass(field.owner().asInternalName());
   }
 
-  /** Pushes the object of an instance field again, which is on top of the stack. */
-  private CodeBuilder objectAgain() {
+  /** Does nothing for a static field. */
+  private CodeBuilder dupReceiver() {
     return isStatic ? code : code.dup();
   }
 
-  private void read() {
-    VariableFields.get(objectAgain(), field, isStatic);
-    if (findsOldValues) {
-      code.dup().astore(free);
+  private void emitRead() {
+    ShadowFields.emitLoad(dupReceiver(), field, isStatic);
+    if (allowsStaleReads) {
+      code.dup().astore(freeSlot);
     }
     HookEmitter.call(code, "readField", site.register(name()));
     code.with(field);
-    if (findsOldValues) {
+    if (allowsStaleReads) {
       HookEmitter.box(code, kind);
-      HookEmitter.call(code.aload(free), "mayFindOldValue");
+      HookEmitter.call(code.aload(freeSlot), "maybeStaleValue");
       HookEmitter.unbox(code, kind, field.typeSymbol());
     }
   }
 
-  private void write() {
-    int value = free + 1;
-    code.storeLocal(kind, value);
-    VariableFields.get(objectAgain(), field, isStatic);
-    if (findsOldValues) {
-      code.astore(free);
-      objectAgain().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
+  private void emitWrite() {
+    int valueSlot = freeSlot + 1;
+    code.storeLocal(kind, valueSlot);
+    ShadowFields.emitLoad(dupReceiver(), field, isStatic);
+    if (allowsStaleReads) {
+      code.astore(freeSlot);
+      dupReceiver().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
       HookEmitter.box(code, kind);
-      HookEmitter.call(code.aload(free), "keepOldValue");
-      code.aload(free);
+      HookEmitter.call(code.aload(freeSlot), "saveOldValue");
+      code.aload(freeSlot);
     }
     HookEmitter.call(code, "writeField", site.register(name()));
-    code.loadLocal(kind, value).with(field);
+    code.loadLocal(kind, valueSlot).with(field);
   }
 
-  /** The hook comes after the read: before it, another thread could still write. */
-  private void readVolatile() {
+  /** The hook follows the read, or another thread could write in between. */
+  private void emitVolatileRead() {
     if (isStatic) {
-      VariableFields.get(code.with(field), field, true).aconst_null();
+      ShadowFields.emitLoad(code.with(field), field, true).aconst_null();
     } else {
-      code.dup().astore(free).with(field);
-      VariableFields.get(code.aload(free), field, false).aload(free);
+      code.dup().astore(freeSlot).with(field);
+      ShadowFields.emitLoad(code.aload(freeSlot), field, false).aload(freeSlot);
     }
     HookEmitter.call(code, "volatileRead");
   }
 
-  private void writeVolatile() {
-    code.storeLocal(kind, free);
+  private void emitVolatileWrite() {
+    code.storeLocal(kind, freeSlot);
     if (isStatic) {
-      VariableFields.get(code, field, true).aconst_null();
+      ShadowFields.emitLoad(code, field, true).aconst_null();
     } else {
-      VariableFields.get(code.dup().dup(), field, false).swap();
+      ShadowFields.emitLoad(code.dup().dup(), field, false).swap();
     }
     HookEmitter.call(code, "volatileWrite");
-    code.loadLocal(kind, free).with(field);
+    code.loadLocal(kind, freeSlot).with(field);
   }
 }

@@ -34,10 +34,10 @@ import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.hooks.ReferenceHooks;
 
-/** Emits calls of hooks, which it finds by their names. */
+/** Emits calls to hooks, which it looks up by name. */
 final class HookEmitter {
 
-  /** Their public methods are the hooks. No two of these classes have a hook of the same name. */
+  /** Their public methods are the hooks. A hook's name must be unique across these classes. */
   private static final List<Class<?>> CLASSES =
       List.of(
           ArrayHooks.class,
@@ -74,7 +74,7 @@ final class HookEmitter {
     }
   }
 
-  /** By name, and also by name and descriptor. */
+  /** Keyed both by name and by name plus descriptor. */
   private static final Map<String, Hook> HOOKS = new HashMap<>();
 
   static {
@@ -91,12 +91,11 @@ final class HookEmitter {
 
   private HookEmitter() {}
 
-  /** A hook that is not overloaded. */
+  /** Looks up a hook that is not overloaded. */
   static Hook hook(String name) {
     return Objects.requireNonNull(HOOKS.get(name), name);
   }
 
-  /** Whether a hook has this name, whatever its type. */
   static boolean hasHook(String name) {
     return HOOKS.containsKey(name);
   }
@@ -105,17 +104,17 @@ final class HookEmitter {
     return Optional.ofNullable(HOOKS.get(name + type.descriptorString()));
   }
 
-  /** Calls a hook, whose arguments are on the stack. */
+  /** Calls a hook whose arguments are on the stack. */
   static void call(CodeBuilder code, String name) {
     hook(name).call(code);
   }
 
-  /** The same, with a constant as the last argument. */
+  /** Calls a hook with a constant as its last argument. */
   static void call(CodeBuilder code, String name, ConstantDesc last) {
     call(code.loadConstant(last), name);
   }
 
-  /** Adds code before each return of a method. */
+  /** Inserts code before every return instruction. */
   static CodeTransform beforeReturn(Consumer<CodeBuilder> added) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction) {
@@ -125,23 +124,20 @@ final class HookEmitter {
     };
   }
 
-  /** The arguments of a call, moved from the stack into local variables; the receiver stays. */
+  /** Spills a call's arguments from the stack into local variables, leaving the receiver. */
   static final class Arguments {
 
     final List<ClassDesc> types;
     private final CodeBuilder code;
 
-    /** The local variable of each argument, and then the next one that is free. */
+    /** Each argument's slot, followed by the next free slot. */
     private final int[] slots;
 
-    /**
-     * @param free the first local variable that is free
-     */
-    Arguments(CodeBuilder code, MethodTypeDesc type, int free) {
+    Arguments(CodeBuilder code, MethodTypeDesc type, int freeSlot) {
       this.code = code;
       types = type.parameterList();
       slots = new int[types.size() + 1];
-      slots[0] = free;
+      slots[0] = freeSlot;
       for (int i = 0; i < types.size(); i++) {
         slots[i + 1] = slots[i] + kind(i).slotSize();
       }
@@ -154,7 +150,7 @@ final class HookEmitter {
       return TypeKind.from(types.get(i)).asLoadable();
     }
 
-    int free() {
+    int nextFreeSlot() {
       return slots[types.size()];
     }
 
@@ -170,7 +166,7 @@ final class HookEmitter {
     }
   }
 
-  /** Replaces a value on the stack by an object that holds it, if it is none. */
+  /** Boxes the value on top of the stack if it is primitive. */
   static void box(CodeBuilder code, TypeKind kind) {
     if (kind != TypeKind.REFERENCE) {
       ClassDesc box = boxOf(kind);
@@ -178,7 +174,7 @@ final class HookEmitter {
     }
   }
 
-  /** The reverse. A reference is cast to the given type. */
+  /** Undoes {@link #box}. A reference is cast to the given type. */
   static void unbox(CodeBuilder code, TypeKind kind, ClassDesc type) {
     if (kind == TypeKind.REFERENCE) {
       code.checkcast(type);
@@ -199,7 +195,7 @@ final class HookEmitter {
     };
   }
 
-  /** Adds a call that makes no happens-before edges, whether it returns or throws. */
+  /** Emits a call whose synchronization is ignored, whether it returns or throws. */
   static void withoutEdges(CodeBuilder code, InvokeInstruction invocation) {
     Label handler = code.newLabel();
     Label after = code.newLabel();
@@ -207,10 +203,10 @@ final class HookEmitter {
     Label start = code.newBoundLabel();
     code.with(invocation);
     Label end = code.newBoundLabel();
-    call(code, "countEdges");
+    call(code, "stopIgnoringEdges");
     code.goto_(after);
     code.labelBinding(handler);
-    call(code, "countEdges");
+    call(code, "stopIgnoringEdges");
     code.athrow();
     code.labelBinding(after);
     code.exceptionCatchAll(start, end, handler);

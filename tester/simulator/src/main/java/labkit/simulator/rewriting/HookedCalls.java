@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Which calls of the code under test go to a hook instead. */
+/** Decides which calls in the code under test are replaced by hooks or get preemption points. */
 final class HookedCalls {
 
   private static final String CONCURRENT = "java/util/concurrent/";
@@ -43,8 +43,8 @@ final class HookedCalls {
   private static final Set<String> ENVIRONMENT =
       Set.of("getBoolean", "getInteger", "getLong", "getProperty", "getenv");
 
-  /** The hook for each static method that has one, by class, method and descriptor. */
-  private static final Map<String, Hook> STATIC = new HashMap<>();
+  /** A hook replaces the static method with its name and type. Keyed by class, name and type. */
+  private static final Map<String, Hook> STATIC_HOOKS = new HashMap<>();
 
   static {
     for (Class<?> type :
@@ -65,15 +65,15 @@ final class HookedCalls {
           Hook original = Hook.of(method);
           String key = original.name() + original.type().descriptorString();
           HookEmitter.find(original.name(), original.type())
-              .ifPresent(
-                  hook -> STATIC.put(ClassFiles.internalName(original.owner()) + "." + key, hook));
+              .ifPresent(hook ->
+                  STATIC_HOOKS.put(ClassFiles.internalName(original.owner()) + "." + key, hook));
         }
       }
     }
   }
 
-  /** By method and descriptor: these are final in Object, so the class does not matter. */
-  private static final Map<String, String> OF_OBJECT =
+  /** These are final in Object, so the receiver's class does not matter. */
+  private static final Map<String, String> MONITOR_METHODS =
       Map.of(
           "wait()V", "await",
           "wait(J)V", "await",
@@ -84,8 +84,8 @@ final class HookedCalls {
   private HookedCalls() {}
 
   /**
-   * Whether other threads may run before and after a call: it goes to java.util.concurrent, perhaps
-   * through a subclass, or to a handle, which may access a volatile variable.
+   * Whether a call gets preemption points: it targets java.util.concurrent, perhaps through a
+   * subclass, or a handle that may access a volatile variable.
    */
   static boolean isSynchronizer(ClassFiles classes, InvokeInstruction call) {
     String owner = call.owner().asInternalName();
@@ -101,7 +101,7 @@ final class HookedCalls {
     List<String> ancestors = classes.ancestors(call.owner().asSymbol());
     return ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT))
         && !ancestors.contains("java/lang/Throwable")
-        && classes.isUsers(call.owner().asInternalName());
+        && classes.isUserClass(call.owner().asInternalName());
   }
 
   /**
@@ -116,21 +116,21 @@ final class HookedCalls {
             .anyMatch(name -> name.startsWith(CONCURRENT + "atomic/"));
   }
 
-  /** Whether it calls a collection, which may be concurrent, or used without its lock. */
-  static boolean isOfCollection(InvokeInstruction call) {
+  /** Whether the call targets a collection, which may be concurrent or missing its lock. */
+  static boolean isCollectionCall(InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
         && COLLECTIONS.contains(call.owner().asInternalName());
   }
 
-  /** The hook for a call of wait or notify; empty if it is none. */
-  static Optional<Hook> ofObject(InvokeInstruction call) {
+  /** The hook that replaces a call to wait or notify; empty for any other call. */
+  static Optional<Hook> monitorHook(InvokeInstruction call) {
     return call.opcode() == Opcode.INVOKESTATIC
         ? Optional.empty()
-        : ofObject(call.name().stringValue(), call.typeSymbol());
+        : monitorHook(call.name().stringValue(), call.typeSymbol());
   }
 
-  private static Optional<Hook> ofObject(String name, MethodTypeDesc type) {
-    return Optional.ofNullable(OF_OBJECT.get(name + type.descriptorString()))
+  private static Optional<Hook> monitorHook(String name, MethodTypeDesc type) {
+    return Optional.ofNullable(MONITOR_METHODS.get(name + type.descriptorString()))
         .flatMap(hook -> withReceiver(hook, ConstantDescs.CD_Object, type));
   }
 
@@ -138,9 +138,9 @@ final class HookedCalls {
     return HookEmitter.find(hook, type.insertParameterTypes(0, owner));
   }
 
-  /** The hook that replaces a call; empty if the call stays. */
-  static Optional<Hook> hook(ClassFiles classes, InvokeInstruction call) {
-    return hook(
+  /** The hook that replaces a call, if any. */
+  static Optional<Hook> replacement(ClassFiles classes, InvokeInstruction call) {
+    return replacement(
         classes,
         call.owner().asSymbol(),
         call.name().stringValue(),
@@ -148,8 +148,8 @@ final class HookedCalls {
         call.opcode() == Opcode.INVOKESTATIC);
   }
 
-  /** The same for a method reference. References to a record's fields look alike, and stay. */
-  static Optional<Hook> hook(ClassFiles classes, DirectMethodHandleDesc method) {
+  /** The hook that replaces a method reference, if any. Handles to record fields are left alone. */
+  static Optional<Hook> replacement(ClassFiles classes, DirectMethodHandleDesc method) {
     if (!method.lookupDescriptor().startsWith("(")) {
       return Optional.empty();
     }
@@ -161,20 +161,20 @@ final class HookedCalls {
     boolean isStatic =
         method.kind() == DirectMethodHandleDesc.Kind.STATIC
             || method.kind() == DirectMethodHandleDesc.Kind.INTERFACE_STATIC;
-    return hook(classes, method.owner(), name, type, isStatic);
+    return replacement(classes, method.owner(), name, type, isStatic);
   }
 
-  private static Optional<Hook> hook(
+  private static Optional<Hook> replacement(
       ClassFiles classes, ClassDesc owner, String name, MethodTypeDesc type, boolean isStatic) {
     if (isStatic) {
       // A static method can be called through a subclass, such as a solution's own Thread class.
       return classes.ancestors(owner).stream()
-          .map(declaring -> STATIC.get(declaring + "." + name + type.descriptorString()))
+          .map(declaring -> STATIC_HOOKS.get(declaring + "." + name + type.descriptorString()))
           .filter(Objects::nonNull)
           .findFirst();
     }
     if (owner.equals(RUNTIME) || owner.equals(ConstantDescs.CD_Class)) {
-      return withReceiver(name, owner, type).or(() -> ofObject(name, type));
+      return withReceiver(name, owner, type).or(() -> monitorHook(name, type));
     }
     if (name.equals("parallelStream")) {
       return withReceiver(name, COLLECTION, type);
@@ -182,6 +182,6 @@ final class HookedCalls {
     if (name.equals("parallel") && STREAMS.contains(owner.displayName())) {
       return withReceiver(name, type.returnType(), type);
     }
-    return ofObject(name, type);
+    return monitorHook(name, type);
   }
 }

@@ -27,7 +27,7 @@ import labkit.Standalone;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Rewrites the instructions of one method of the code under test. */
+/** Rewrites the instructions of one method in the code under test. */
 final class InstructionRewriter implements CodeTransform {
 
   private static final ClassDesc SECURE_RANDOM = ClassDesc.of("java.security.SecureRandom");
@@ -39,14 +39,12 @@ final class InstructionRewriter implements CodeTransform {
   private final boolean isKit;
   private final boolean yieldsAfter;
 
-  /** The labels that were passed already: a jump to one of them ends an iteration of a loop. */
-  private final Set<Label> passed = new HashSet<>();
+  /** A jump to one of these is a loop's back edge. */
+  private final Set<Label> seenLabels = new HashSet<>();
 
   private int line;
 
-  /**
-   * @param references collects the methods that replace method references in this class
-   */
+  /** The references collect the synthetic methods that replace this class's method references. */
   InstructionRewriter(RewrittenClass type, MethodReferences references) {
     this.references = references;
     classes = type.classes();
@@ -58,32 +56,32 @@ final class InstructionRewriter implements CodeTransform {
   public void accept(CodeBuilder code, CodeElement element) {
     switch (element) {
       case LabelTarget target -> {
-        passed.add(target.label());
+        seenLabels.add(target.label());
         code.with(target);
       }
       case LineNumber number -> {
         line = number.line();
         code.with(number);
       }
-      case BranchInstruction jump when !isKit && passed.contains(jump.target()) -> {
-        HookEmitter.call(code, "backEdge");
+      case BranchInstruction jump when !isKit && seenLabels.contains(jump.target()) -> {
+        HookEmitter.call(code, "onBackEdge");
         code.with(jump);
       }
-      case MonitorInstruction monitor -> monitor(code, monitor);
-      case NewObjectInstruction made -> make(code, made);
-      case InvokeInstruction call -> call(code, call);
-      case InvokeDynamicInstruction lambda -> link(code, lambda);
+      case MonitorInstruction monitor -> rewriteMonitor(code, monitor);
+      case NewObjectInstruction instruction -> rewriteNew(code, instruction);
+      case InvokeInstruction call -> rewriteCall(code, call);
+      case InvokeDynamicInstruction lambda -> rewriteInvokeDynamic(code, lambda);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
-        // Javac repeats a monitorexit that throws. With a hook in its place, this would never end.
+        // javac retries a monitorexit that throws. With a hook in its place, that would never end.
       }
       case FieldInstruction field when isStandardInput(field) -> {
         HookEmitter.call(code, "refuse", "System.in");
         code.with(field);
       }
       case FieldInstruction field when !isKit && classes.isVolatile(field) -> {
-        HookEmitter.call(code, "mayYield");
+        HookEmitter.call(code, "maybeYield");
         code.with(field);
-        mayYieldAfter(code);
+        emitYieldAfter(code);
       }
       default -> code.with(element);
     }
@@ -94,43 +92,45 @@ final class InstructionRewriter implements CodeTransform {
         && field.name().equalsString("in");
   }
 
-  private void monitor(CodeBuilder code, MonitorInstruction monitor) {
+  private void rewriteMonitor(CodeBuilder code, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
     if (enters && !isKit) {
-      HookEmitter.call(code, "mayYield");
+      HookEmitter.call(code, "maybeYield");
     }
     HookEmitter.call(code, enters ? "monitorEnter" : "monitorExit");
     if (!enters) {
-      mayYieldAfter(code);
+      emitYieldAfter(code);
     }
   }
 
-  private void make(CodeBuilder code, NewObjectInstruction made) {
-    ClassDesc type = made.className().asSymbol();
+  private void rewriteNew(CodeBuilder code, NewObjectInstruction instruction) {
+    ClassDesc type = instruction.className().asSymbol();
     refuseIfNeeded(code, type, "<init>");
     if (type.equals(SECURE_RANDOM)) {
       code.new_(SEEDED);
     } else {
-      code.with(made);
+      code.with(instruction);
     }
   }
 
-  private void call(CodeBuilder code, InvokeInstruction call) {
+  private void rewriteCall(CodeBuilder code, InvokeInstruction call) {
     ClassDesc owner = call.owner().asSymbol();
     String name = call.name().stringValue();
-    Optional<Hook> hook = HookedCalls.hook(classes, call);
+    Optional<Hook> hook = HookedCalls.replacement(classes, call);
     if (hook.isPresent()) {
       hook.get().call(code);
     } else if (name.equals("<init>")) {
-      constructor(code, call, owner);
+      rewriteConstructorCall(code, call, owner);
     } else {
       refuseIfNeeded(code, owner, name);
       if (name.equals("hashCode")
           && call.type().equalsString("()I")
           && call.opcode() != Opcode.INVOKESTATIC) {
-        HookEmitter.call(code.dup(), call.opcode() == Opcode.INVOKESPECIAL ? "number" : "mayHash");
+        HookEmitter.call(
+            code.dup(),
+            call.opcode() == Opcode.INVOKESPECIAL ? "beforeIdentityHash" : "beforeHashCode");
       }
-      withYields(code, call);
+      emitWithYields(code, call);
       if (Standalone.isOn()
           && owner.equals(ConstantDescs.CD_Class)
           && name.matches("get(Declared)?(Methods|Constructors)")) {
@@ -139,27 +139,27 @@ final class InstructionRewriter implements CodeTransform {
     }
   }
 
-  private void withYields(CodeBuilder code, InvokeInstruction call) {
+  private void emitWithYields(CodeBuilder code, InvokeInstruction call) {
     if (!isKit && HookedCalls.isSynchronizer(classes, call)) {
-      HookEmitter.call(code, "mayYield");
-      mayYieldAfter(code.with(call));
-    } else if (yieldsAfter && HookedCalls.isOfCollection(call)) {
-      HookEmitter.call(code, "mayYieldUnlocked");
-      HookEmitter.call(code.with(call), "mayYieldUnlocked");
+      HookEmitter.call(code, "maybeYield");
+      emitYieldAfter(code.with(call));
+    } else if (yieldsAfter && HookedCalls.isCollectionCall(call)) {
+      HookEmitter.call(code, "maybeYieldIfUnlocked");
+      HookEmitter.call(code.with(call), "maybeYieldIfUnlocked");
     } else {
       code.with(call);
     }
   }
 
-  /** Other threads may run here, too: what this one does next may be protected by no lock. */
-  private void mayYieldAfter(CodeBuilder code) {
+  /** Whatever the thread does next may not be protected by a lock. */
+  private void emitYieldAfter(CodeBuilder code) {
     if (yieldsAfter) {
-      HookEmitter.call(code, "mayYieldAfter");
+      HookEmitter.call(code, "maybeYieldAfter");
     }
   }
 
-  /** Also sees a subclass's call of super(...); objects made by {@code new} are refused earlier. */
-  private void constructor(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
+  /** Also covers a subclass's super(...) call. A {@code new} has already been checked. */
+  private void rewriteConstructorCall(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
     refuseIfNeeded(code, owner, ConstantDescs.INIT_NAME);
     if (RefusedCalls.readsFile(owner, call.typeSymbol())) {
       HookEmitter.call(code, "refuse", owner.displayName());
@@ -172,18 +172,20 @@ final class InstructionRewriter implements CodeTransform {
   }
 
   private void refuseIfNeeded(CodeBuilder code, ClassDesc owner, String method) {
-    RefusedCalls.name(classes, owner, method)
+    RefusedCalls.refusedName(classes, owner, method)
         .ifPresent(name -> HookEmitter.call(code, "refuse", name));
   }
 
-  /** A lambda or a method reference, which may refer to a method that is hooked or refused. */
-  private void link(CodeBuilder code, InvokeDynamicInstruction lambda) {
+  /** A lambda or method reference may target a method that is hooked or refused. */
+  private void rewriteInvokeDynamic(CodeBuilder code, InvokeDynamicInstruction lambda) {
     ConstantDesc[] arguments = lambda.bootstrapArgs().toArray(ConstantDesc[]::new);
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof DirectMethodHandleDesc method) {
         refuseIfNeeded(code, method.owner(), nameOf(method));
         arguments[i] =
-            HookedCalls.hook(classes, method).<ConstantDesc>map(Hook::asHandle).orElse(method);
+            HookedCalls.replacement(classes, method)
+                .<ConstantDesc>map(Hook::asHandle)
+                .orElse(method);
       }
     }
     DynamicCallSiteDesc site =
@@ -194,10 +196,10 @@ final class InstructionRewriter implements CodeTransform {
     references.write(code, hooked, line, this::yieldingBody);
   }
 
-  /** The JVM would call the method directly, with no place for other threads to run. */
+  /** Wraps a method reference, which the JVM would otherwise call without a preemption point. */
   private Optional<MethodReferences.Body> yieldingBody(DirectMethodHandleDesc method) {
     return !isKit && HookedCalls.mayUpdateAtomic(classes, method)
-        ? Optional.of((code, call, _) -> withYields(code, call))
+        ? Optional.of((code, call, _) -> emitWithYields(code, call))
         : Optional.empty();
   }
 

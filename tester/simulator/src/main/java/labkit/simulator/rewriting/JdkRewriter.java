@@ -18,15 +18,14 @@ import java.util.Set;
 import labkit.Standalone;
 
 /**
- * Rewrites the few classes of the JDK that read a clock, start a thread, draw a random number or
- * hold a monitor while they call the code under test, as printf does. On threads that are not
- * simulated they do what they always do.
+ * Rewrites the few JDK classes that read a clock, start a thread, draw a random number, or call
+ * user code while holding a monitor, as printf does. They behave normally on real threads.
  */
 public final class JdkRewriter {
 
   private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
 
-  private static final String ONLY_STANDALONE =
+  private static final String STANDALONE_ONLY =
       " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
           + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference java/lang/ref/WeakReference";
 
@@ -38,9 +37,9 @@ public final class JdkRewriter {
               + " java/util/GregorianCalendar java/util/Random java/util/SplittableRandom"
               + " java/util/Timer java/util/TimerTask java/util/TimerThread sun/nio/ch/Net"
               + " sun/util/locale/provider/CalendarProviderImpl"
-              + (Standalone.isOn() ? ONLY_STANDALONE : ""));
+              + (Standalone.isOn() ? STANDALONE_ONLY : ""));
 
-  /** Classes that ask their arguments or elements for hash codes. */
+  /** Classes that call hashCode() on their arguments or elements. */
   private static final Set<String> HASHING =
       CollectionMethods.words(
           "java/lang/Enum java/lang/Object java/util/AbstractList"
@@ -51,7 +50,7 @@ public final class JdkRewriter {
               + " java/util/IdentityHashMap$IdentityHashMapEntry java/util/KeyValueHolder"
               + " java/util/Objects java/util/Vector jdk/internal/util/ArraysSupport");
 
-  /** The calls by which the JDK takes the seed of each new generator from a counter. */
+  /** The calls with which the JDK seeds a new generator from a shared counter. */
   private static final Set<String> SEED_COUNTERS =
       Set.of(
           "java/util/concurrent/atomic/AtomicLong.getAndAdd",
@@ -60,11 +59,10 @@ public final class JdkRewriter {
   private static final Set<String> CLOCKS =
       Set.of("java/lang/System.currentTimeMillis", "java/lang/System.nanoTime");
 
-  private static RewritingGoal looksFor = RewritingGoal.NOTHING;
+  private static RaceInstrumentation instrumentation = RaceInstrumentation.NONE;
 
   private JdkRewriter() {}
 
-  /** Whether a class of the JDK is rewritten. */
   public static boolean rewrites(String internalName) {
     return internalName.startsWith("java/util/concurrent/")
         || internalName.startsWith("java/util/ImmutableCollections$")
@@ -75,9 +73,9 @@ public final class JdkRewriter {
         || OTHERS.contains(internalName);
   }
 
-  /** Loads classes that might otherwise be loaded during a rewriting, and so stay unchanged. */
-  public static void load(RewritingGoal wanted) {
-    looksFor = wanted;
+  /** Preloads classes that might otherwise load during a transformation and escape rewriting. */
+  public static void load(RaceInstrumentation level) {
+    instrumentation = level;
     try {
       for (String name : OTHERS) {
         Class.forName(name.replace('/', '.'), false, null);
@@ -95,36 +93,36 @@ public final class JdkRewriter {
         model,
         ClassTransform.transformingMethods((builder, element) -> {
           if (element instanceof CodeModel original) {
-            builder.withCode(code -> body(code, owner, original));
+            builder.withCode(code -> rewriteBody(code, owner, original));
           } else {
             builder.with(element);
           }
         }));
   }
 
-  private static void body(CodeBuilder code, String owner, CodeModel original) {
+  private static void rewriteBody(CodeBuilder code, String owner, CodeModel original) {
     MethodModel method = original.parent().orElseThrow();
     new MethodEntryPatch(code, method).emit(owner);
-    boolean waits =
+    boolean callsWait =
         owner.startsWith("java/util/Timer")
             || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
-    CodeTransform usual = (to, element) -> instruction(to, owner, waits, element);
-    boolean hasEdges = looksFor != RewritingGoal.NOTHING;
+    CodeTransform base = (to, element) -> rewriteInstruction(to, owner, callsWait, element);
+    boolean hasEdges = instrumentation != RaceInstrumentation.NONE;
     code.transform(
-        original, hasEdges ? ConcurrencyRewriter.withEdges(usual, owner, original) : usual);
+        original, hasEdges ? ConcurrencyRewriter.withEdges(base, owner, original) : base);
   }
 
-  private static void instruction(
-      CodeBuilder code, String owner, boolean waits, CodeElement element) {
-    boolean isOfLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
+  private static void rewriteInstruction(
+      CodeBuilder code, String owner, boolean callsWait, CodeElement element) {
+    boolean isJavaLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
-      case MonitorInstruction monitor when !isOfLang -> monitor(code, waits, monitor);
+      case MonitorInstruction monitor when !isJavaLang -> rewriteMonitor(code, callsWait, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // As in InstructionRewriter.
       }
-      case InvokeInstruction call when !isOfLang && HookedCalls.ofObject(call).isPresent() ->
-          HookedCalls.ofObject(call).orElseThrow().call(code);
-      case InvokeInstruction call -> call(code, owner, call);
+      case InvokeInstruction call when !isJavaLang && HookedCalls.monitorHook(call).isPresent() ->
+          HookedCalls.monitorHook(call).orElseThrow().call(code);
+      case InvokeInstruction call -> rewriteCall(code, owner, call);
       case FieldInstruction field when isRead(field, "SALT32L") -> HookEmitter.call(code, "salt");
       case FieldInstruction field when isRead(field, "REVERSE") ->
           HookEmitter.call(code, "isReversed");
@@ -132,7 +130,7 @@ public final class JdkRewriter {
     }
   }
 
-  private static void call(CodeBuilder code, String owner, InvokeInstruction call) {
+  private static void rewriteCall(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
     if (CLOCKS.contains(called) && !rewrites(owner)) { // see CodeUnderTest.needsVirtualClock
       HookEmitter.call(code, "beforeToolReadsClock");
@@ -141,7 +139,7 @@ public final class JdkRewriter {
       HookEmitter.call(code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
     } else if (called.equals("java/lang/Object.hashCode")
         && call.opcode() == Opcode.INVOKEVIRTUAL) {
-      HookEmitter.call(code.dup(), "mayHash");
+      HookEmitter.call(code.dup(), "beforeHashCode");
       code.with(call);
     } else if (called.equals("java/lang/Class.getName") && owner.equals("java/lang/Object")) {
       HookEmitter.call(code, "getName");
@@ -167,14 +165,15 @@ public final class JdkRewriter {
   }
 
   /**
-   * Enters the simulated monitor before the JVM's, so that a simulated thread never waits for the
-   * latter. The JVM's is needed for threads that are not simulated.
+   * Enters the simulated monitor first, so that a simulated thread never blocks on the real one.
+   * Real threads still need the real monitor.
    */
-  private static void monitor(CodeBuilder code, boolean waits, MonitorInstruction monitor) {
+  private static void rewriteMonitor(
+      CodeBuilder code, boolean callsWait, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
-    if (waits) {
-      // The thread calls wait() in this monitor, and must not hold the JVM's meanwhile.
-      HookEmitter.call(code, enters ? "enterInstead" : "exitInstead");
+    if (callsWait) {
+      // The thread must not hold the real monitor while it is in wait().
+      HookEmitter.call(code, enters ? "enterSubstituteMonitor" : "exitSubstituteMonitor");
     } else {
       HookEmitter.call(code.dup(), enters ? "monitorEnter" : "monitorExit");
     }

@@ -17,90 +17,86 @@ import labkit.MethodReferences;
 import labkit.simulator.hooks.KitMethod;
 
 /**
- * Adds to a class what the race detector needs, if races are looked for. The user's classes report
- * their accesses: see {@link UserMethodInstrumenter}. Synchronization inside the kit must make no
- * edges between the threads of a solution: otherwise a log or the simulated network would hide
- * races.
+ * Instruments a class for race detection, if that is on. User classes report their accesses; see
+ * {@link UserMethodInstrumenter}. Kit classes suppress their happens-before edges, because logging
+ * or the simulated network would otherwise hide a solution's races.
  */
 final class RaceInstrumenter {
 
   private static final String JUC = "java/util/concurrent/";
 
-  /** Its synchronization is meant for the solution, so its edges count. */
+  /** Solutions rely on the ApplyChannel for synchronization, so its edges count. */
   private static final String CHANNEL = KitMethod.SEND.owner;
 
-  /** Interfaces behind which there may be a concurrent collection. */
+  /** Interfaces that may be backed by a concurrent collection. */
   private static final Set<String> COLLECTIONS =
       Set.of("java/util/Collection", "java/util/Deque", "java/util/Map", "java/util/Queue");
 
-  /** The methods of these that make no callbacks. */
-  private static final Set<String> SIMPLE =
+  private static final Set<String> CALLBACK_FREE_METHODS =
       Set.of("add", "addLast", "get", "isEmpty", "offer", "poll", "put", "remove", "size");
 
-  /** Whether the class is the kit's, and its synchronization must make no edges. */
+  /** Whether the class's synchronization must not create edges. */
   final boolean ignoresEdges;
 
   private final RewrittenClass type;
-  private final boolean hasVariables;
-  private final boolean hasReports;
+  private final boolean hasShadowFields;
+  private final boolean reportsAccesses;
   private final MethodReferences references;
 
   RaceInstrumenter(RewrittenClass type) {
     this.type = type;
     boolean isChannel = type.name().equals(CHANNEL) || type.name().startsWith(CHANNEL + "$");
-    boolean isChanged = type.goal() != RewritingGoal.NOTHING && !isChannel;
-    ignoresEdges = isChanged && CodeUnderTest.isExemptFromRaces(type.name());
-    hasVariables = isChanged && !ignoresEdges;
-    hasReports = hasVariables && type.detail() != RewrittenClass.Detail.NO_REPORTS;
+    boolean isInstrumented = type.instrumentation() != RaceInstrumentation.NONE && !isChannel;
+    ignoresEdges = isInstrumented && CodeUnderTest.isExemptFromRaces(type.name());
+    hasShadowFields = isInstrumented && !ignoresEdges;
+    reportsAccesses = hasShadowFields && type.detail() != RewrittenClass.Detail.NO_ACCESS_HOOKS;
     references = new MethodReferences(type.model(), "$race$call$");
   }
 
-  /** Adds hooks after all other rewriting, so that they are right before the access. */
-  CodeTransform withHooks(CodeTransform usual, MethodModel method) {
-    if (!ignoresEdges && !hasReports) {
-      return usual;
+  /** The hooks are added last, so that no preemption point separates them from the access. */
+  CodeTransform withHooks(CodeTransform base, MethodModel method) {
+    if (!ignoresEdges && !reportsAccesses) {
+      return base;
     }
-    int free = maxLocals(method) + (makesText(method) ? 1 : 0);
+    int freeSlot = maxLocals(method) + (buildsString(method) ? 1 : 0);
     String name = method.methodName().stringValue();
-    return usual
-        .andThen(CodeTransform.ofStateful(RaceInstrumenter::handlers))
+    return base.andThen(CodeTransform.ofStateful(RaceInstrumenter::reportCatches))
         .andThen(
             ignoresEdges
-                ? this::inKit
+                ? this::suppressKitEdges
                 : CodeTransform.ofStateful(
-                    () -> new UserMethodInstrumenter(type, references, name, free)));
+                    () -> new UserMethodInstrumenter(type, references, name, freeSlot)));
   }
 
-  /** Reports each exception that is caught. */
-  private static CodeTransform handlers() {
+  private static CodeTransform reportCatches() {
     Set<Label> handlers = new HashSet<>();
     return (code, element) -> {
       code.with(element);
       if (element instanceof ExceptionCatch caught) {
         handlers.add(caught.handler());
       } else if (element instanceof LabelTarget target && handlers.contains(target.label())) {
-        HookEmitter.call(code.dup(), "caught");
+        HookEmitter.call(code.dup(), "onCatch");
       }
     };
   }
 
-  /** Adds what the class needs beside its methods. */
+  /** Adds shadow fields and synthetic methods. */
   void atEnd(ClassBuilder builder) {
-    if (hasVariables) {
-      VariableFields.add(builder, type.model());
+    if (hasShadowFields) {
+      ShadowFields.add(builder, type.model());
       references.addMethods(builder);
     }
   }
 
-  // ---- methods that make a text
+  // ---- Methods that build a string
 
   /**
-   * Whether a method makes a text: toString(), or a lambda for a log. Logging may call it, whose
-   * edges do not count; but those of the method itself do.
+   * Whether this is toString() or a lambda that supplies a log message. A logger's edges are
+   * ignored, but those of the methods that it calls must count.
    */
-  private boolean makesText(MethodModel method) {
+  private boolean buildsString(MethodModel method) {
     String name = method.methodName().stringValue();
-    return hasReports
+    return reportsAccesses
         && (name.equals("toString") || name.startsWith("lambda$"))
         && method.methodTypeSymbol().returnType().equals(ConstantDescs.CD_String);
   }
@@ -109,35 +105,35 @@ final class RaceInstrumenter {
     return ((CodeAttribute) method.code().orElseThrow()).maxLocals();
   }
 
-  /** Adds what comes before all else in a method, even before its monitor is entered. */
-  void begin(CodeBuilder code, MethodModel method) {
-    if (makesText(method)) {
-      HookEmitter.call(code, "beginText");
+  /** Must come first in the method, even before its monitor is entered. */
+  void emitPrologue(CodeBuilder code, MethodModel method) {
+    if (buildsString(method)) {
+      HookEmitter.call(code, "enterToString");
       code.istore(maxLocals(method));
     }
   }
 
-  /** Adds what comes last, right before each return. */
-  CodeTransform withEnd(CodeTransform others, MethodModel method) {
-    return makesText(method)
-        ? others.andThen(
+  /** Adds the code that must come last, right before each return. */
+  CodeTransform withEpilogue(CodeTransform base, MethodModel method) {
+    return buildsString(method)
+        ? base.andThen(
             HookEmitter.beforeReturn(
-                code -> HookEmitter.call(code.iload(maxLocals(method)), "endText")))
-        : others;
+                code -> HookEmitter.call(code.iload(maxLocals(method)), "exitToString")))
+        : base;
   }
 
-  // ---- the kit
+  // ---- Kit classes
 
-  private void inKit(CodeBuilder code, CodeElement element) {
+  private void suppressKitEdges(CodeBuilder code, CodeElement element) {
     if (element instanceof InvokeInstruction call
-        && makesNoEdges(call.owner().asInternalName(), call.name().stringValue())) {
+        && shouldIgnoreEdges(call.owner().asInternalName(), call.name().stringValue())) {
       HookEmitter.withoutEdges(code, call);
     } else {
       code.with(element);
     }
   }
 
-  private boolean makesNoEdges(String owner, String method) {
+  private boolean shouldIgnoreEdges(String owner, String method) {
     if (owner.equals("labkit/simulator/hooks/Hooks")) {
       return method.startsWith("monitor");
     }
@@ -149,15 +145,15 @@ final class RaceInstrumenter {
       return true;
     }
     if (COLLECTIONS.contains(owner)) {
-      return SIMPLE.contains(method);
+      return CALLBACK_FREE_METHODS.contains(method);
     }
     return type.name().startsWith("labkit/")
-        ? makesNoEdgesInTester(owner, method)
+        ? shouldIgnoreEdgesInTester(owner, method)
         : owner.startsWith(JUC) || owner.startsWith("com/google/");
   }
 
-  /** Edges count in the classes by which a test passes its clerks to other threads. */
-  private static boolean makesNoEdgesInTester(String owner, String method) {
+  /** Edges still count in the JDK classes with which a test hands its clerks to other threads. */
+  private static boolean shouldIgnoreEdgesInTester(String owner, String method) {
     if (owner.equals("java/lang/Thread")) {
       return !Set.of("start", "join", "sleep", "ofVirtual", "ofPlatform").contains(method);
     }

@@ -12,15 +12,15 @@ import java.util.stream.Stream;
 import labkit.Standalone;
 
 /**
- * The calls of the JDK that are refused in a simulation: they start real threads, wait for the
- * outside world, or return what differs from run to run. A call is refused by name, also through a
- * method reference or a subclass, but not through reflection. {@link MethodEntryPatch} refuses
- * others inside the JDK.
+ * The JDK calls that a simulation refuses, because they start real threads, wait for the outside
+ * world, or return nondeterministic results. They are matched by name, including through method
+ * references and subclasses, but not through reflection. {@link MethodEntryPatch} refuses a few
+ * more inside the JDK.
  */
 final class RefusedCalls {
 
-  /** Each line has a class and its refused methods; all of its methods if it names none. */
-  private static final String THREADS_THAT_WOULD_BE_REAL =
+  /** Each line names a class and its refused methods. A class on its own is refused entirely. */
+  private static final String REAL_THREADS =
       """
       java/util/concurrent/ForkJoinPool
       java/util/concurrent/ForkJoinTask
@@ -37,7 +37,7 @@ final class RefusedCalls {
       sun/misc/Signal
       """;
 
-  private static final String WAITING_FOR_OTHER_PROCESSES =
+  private static final String BLOCKING_IO =
       """
       java/net/Socket
       java/net/ServerSocket
@@ -61,7 +61,7 @@ final class RefusedCalls {
       java/io/PipedWriter
       """;
 
-  private static final String DIFFERENT_IN_EACH_RUN =
+  private static final String NONDETERMINISTIC =
       """
       java/lang/Thread suspend resume stop getAllStackTraces enumerate activeCount
       java/lang/ThreadGroup activeCount activeGroupCount enumerate interrupt list
@@ -73,8 +73,8 @@ final class RefusedCalls {
       java/lang/System load loadLibrary console getProperties
       """;
 
-  /** The content of files may differ; writing them is harmless. */
-  private static final String READING_FILES =
+  /** File contents can differ between runs. Writing files is harmless. */
+  private static final String FILE_READS =
       """
       java/io/File createTempFile deleteOnExit lastModified length exists canRead canWrite \
         canExecute isFile isDirectory isHidden list listFiles listRoots createNewFile \
@@ -116,13 +116,13 @@ final class RefusedCalls {
       java/util/concurrent/ForkJoinPool <init>
       """;
 
-  /** The refused methods by class; {@code <init>} for its constructors; empty: all. */
+  /** The refused methods of each class. An empty set means all of them. */
   private static final Map<String, Set<String>> CALLS =
       Stream.of(
-              THREADS_THAT_WOULD_BE_REAL,
-              WAITING_FOR_OTHER_PROCESSES,
-              DIFFERENT_IN_EACH_RUN,
-              Standalone.isOn() ? REFUSED_STANDALONE : READING_FILES)
+              REAL_THREADS,
+              BLOCKING_IO,
+              NONDETERMINISTIC,
+              Standalone.isOn() ? REFUSED_STANDALONE : FILE_READS)
           .flatMap(String::lines)
           .map(line -> List.of(line.split(" +")))
           .collect(
@@ -131,7 +131,7 @@ final class RefusedCalls {
                   words -> Set.copyOf(words.subList(1, words.size())),
                   (_, later) -> later));
 
-  /** Packages whose classes are all refused. */
+  /** Packages that are refused entirely. */
   private static final List<String> PACKAGES =
       List.of(
           "java/net/http/",
@@ -150,8 +150,8 @@ final class RefusedCalls {
 
   private RefusedCalls() {}
 
-  /** The name under which a call is refused; empty if it is not. Exceptions do nothing. */
-  static Optional<String> name(ClassFiles classes, ClassDesc owner, String method) {
+  /** The name to report if a call is refused. Exception classes are always allowed. */
+  static Optional<String> refusedName(ClassFiles classes, ClassDesc owner, String method) {
     Collection<String> ancestors = classes.ancestors(owner);
     if (ancestors.contains(THROWABLE)) {
       return Optional.empty();

@@ -2,28 +2,29 @@ package labkit.simulator.rewriting;
 
 import java.lang.classfile.ClassModel;
 
-/** A class that is being rewritten, and what is known of others. */
-record RewrittenClass(ClassModel model, ClassFiles classes, RewritingGoal goal, Detail detail) {
+/** The class being rewritten, with the context needed to rewrite it. */
+record RewrittenClass(
+    ClassModel model, ClassFiles classes, RaceInstrumentation instrumentation, Detail detail) {
 
-  /** What is left out of a class whose methods would become too large for the JVM. */
+  /** How many hooks to insert. Later levels are fallbacks for methods that grow too large. */
   enum Detail {
     ALL,
-    /** Threads may yield only before what others may see, not after it. */
+    /** Preemption points only before synchronization, not after it. */
     FEWER_YIELDS,
-    /** The same, and no accesses of the class are reported to the race detector. */
-    NO_REPORTS
+    /** In addition, the class's accesses are hidden from the race detector. */
+    NO_ACCESS_HOOKS
   }
 
   String name() {
     return model.thisClass().asInternalName();
   }
 
-  /** Whether it is the kit's: then threads switch only where they wait. */
+  /** Kit classes are never preempted, so threads switch only where they block. */
   boolean isKit() {
     return CodeUnderTest.isKit(name());
   }
 
-  /** Whether a thread may also yield after what others may see. */
+  /** Whether to add preemption points after synchronization too. */
   boolean yieldsAfter() {
     return detail == Detail.ALL && !isKit();
   }

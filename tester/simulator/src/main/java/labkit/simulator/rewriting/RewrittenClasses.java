@@ -21,51 +21,51 @@ import labkit.AtomicFile;
 import labkit.KitJar;
 
 /**
- * The classes of the JDK and the kit as each simulation needs them, in a file: a JVM that simulates
- * would spend a third of its start on rewriting them. Classes of a solution are not among them.
+ * A disk cache of the rewritten JDK and kit classes. Rewriting them would take a third of a
+ * simulator JVM's startup time. Solution classes are never cached.
  */
 public final class RewrittenClasses {
 
   private static final Path FILE = Path.of("target", "simulated.classes");
-  private static final String CLASS = ".class";
+  private static final String CLASS_SUFFIX = ".class";
 
   private RewrittenClasses() {}
 
-  /** The classes by internal name; none if there is no file that fits this JDK and kit. */
+  /** The cached classes by internal name; empty if the cache is for another JDK or kit. */
   public static Map<String, byte[]> read() {
-    return read(origin());
+    return read(fingerprint());
   }
 
-  static Map<String, byte[]> read(String origin) {
+  static Map<String, byte[]> read(String fingerprint) {
     try (DataInputStream in =
         new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(FILE)))) {
       Map<String, byte[]> classes = new HashMap<>();
-      for (int left = in.readUTF().equals(origin) ? in.readInt() : 0; left > 0; left--) {
+      for (int left = in.readUTF().equals(fingerprint) ? in.readInt() : 0; left > 0; left--) {
         classes.put(in.readUTF(), in.readNBytes(in.readInt()));
       }
       return classes;
-    } catch (IOException _) { // there is none
+    } catch (IOException _) { // no cache yet
       return Map.of();
     }
   }
 
   /**
-   * The JDK and the kit. A newer kit can have an older time, as an archive keeps the times of its
-   * files.
+   * Identifies the JDK and kit. Compared for equality, since a newer kit can have an older
+   * timestamp when it comes from an archive.
    */
-  private static String origin() {
+  private static String fingerprint() {
     File kit = KitJar.path().toFile();
     return "%s in %s, kit of %d bytes and time %d"
         .formatted(
             Runtime.version(), System.getProperty("java.home"), kit.length(), kit.lastModified());
   }
 
-  /** Whether there is a file that fits. */
+  /** Whether the cache exists and is up to date. */
   public static boolean areKept() {
     return !read().isEmpty();
   }
 
-  /** Writes the file if there is none that fits, which takes some seconds of processor time. */
+  /** Rebuilds the cache if it is missing or stale, which takes a few seconds of CPU time. */
   public static void keep() throws IOException {
     if (areKept()) {
       return;
@@ -77,7 +77,7 @@ public final class RewrittenClasses {
   }
 
   private static void write(Map<String, byte[]> classes, DataOutputStream out) throws IOException {
-    out.writeUTF(origin());
+    out.writeUTF(fingerprint());
     out.writeInt(classes.size());
     for (Map.Entry<String, byte[]> type : classes.entrySet()) {
       out.writeUTF(type.getKey());
@@ -88,10 +88,10 @@ public final class RewrittenClasses {
 
   private static void addJdk(Map<String, byte[]> classes) throws IOException {
     Path base = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("modules", "java.base");
-    for (String folder : List.of("java", "jdk", "sun")) {
-      try (Stream<Path> files = Files.walk(base.resolve(folder))) {
-        for (Path file : files.filter(file -> file.toString().endsWith(CLASS)).toList()) {
-          String name = base.relativize(file).toString().replace(CLASS, "");
+    for (String directory : List.of("java", "jdk", "sun")) {
+      try (Stream<Path> files = Files.walk(base.resolve(directory))) {
+        for (Path file : files.filter(file -> file.toString().endsWith(CLASS_SUFFIX)).toList()) {
+          String name = base.relativize(file).toString().replace(CLASS_SUFFIX, "");
           if (JdkRewriter.rewrites(name)) {
             classes.put(name, JdkRewriter.rewrite(Files.readAllBytes(file)));
           }
@@ -104,11 +104,11 @@ public final class RewrittenClasses {
     ClassLoader loader = RewrittenClasses.class.getClassLoader();
     try (JarFile jar = new JarFile(KitJar.path().toFile())) {
       for (JarEntry file : jar.stream().toList()) {
-        String name = file.getName().replace(CLASS, "");
-        if (file.getName().endsWith(CLASS) && CodeUnderTest.contains(loader, name)) {
+        String name = file.getName().replace(CLASS_SUFFIX, "");
+        if (file.getName().endsWith(CLASS_SUFFIX) && CodeUnderTest.contains(loader, name)) {
           try (InputStream in = jar.getInputStream(file)) {
             classes.put(
-                name, ClassRewriter.rewrite(in.readAllBytes(), loader, RewritingGoal.NOTHING));
+                name, ClassRewriter.rewrite(in.readAllBytes(), loader, RaceInstrumentation.NONE));
           }
         }
       }

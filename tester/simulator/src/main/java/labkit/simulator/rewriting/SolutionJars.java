@@ -13,41 +13,37 @@ import java.util.stream.Stream;
 import labkit.KitJar;
 
 /**
- * Which jars come with a solution: they are simulated like the solution itself.
+ * Decides which jars belong to the solution, and are therefore simulated along with it.
  *
- * <p>On the class path of a run, the kit's libraries come before the kit, and all other jars are
- * the solution's. In a handout, an editor may have them in another order, but the kit names its
- * libraries. In the kit's own repository, an editor has the kit as classes, and jars of its own;
- * then the solution's jars are those that pom.xml names besides the kit's, which a file beside the
- * kit lists.
+ * <p>Normally the kit's libraries precede kit.jar on the class path, and every other jar is the
+ * solution's. In a handout an editor may reorder them, so the kit also lists its libraries. In the
+ * kit's own repository, an editor uses class directories instead of kit.jar and adds jars of its
+ * own; there, the solution's jars are those listed in {@code solution.jars}, which comes from
+ * pom.xml.
  */
 final class SolutionJars {
 
   static final String KIT_JAR = "kit.jar";
   private static final String LIST = "solution.jars";
 
-  /** The kit's jars if it is a jar itself, else the solution's. */
-  private final Set<Path> named;
+  /** The kit's jars if kit.jar is on the class path, otherwise the solution's. */
+  private final Set<Path> listedJars;
 
   private final boolean hasKit;
 
-  /**
-   * @param classPath as the JVM has it
-   * @param kit where the kit's jar is
-   */
   SolutionJars(String classPath, Path kit) {
     List<Path> entries = paths(classPath.lines());
-    int place = entries.stream().map(Path::getFileName).toList().indexOf(Path.of(KIT_JAR));
-    hasKit = place >= 0;
-    named = Set.copyOf(hasKit ? kits(entries.subList(0, place + 1)) : listed(kit));
+    int kitIndex = entries.stream().map(Path::getFileName).toList().indexOf(Path.of(KIT_JAR));
+    hasKit = kitIndex >= 0;
+    listedJars = Set.copyOf(hasKit ? kitJars(entries.subList(0, kitIndex + 1)) : listed(kit));
   }
 
-  private static Set<Path> kits(List<Path> before) {
-    Set<Path> kits = new HashSet<>(before);
+  private static Set<Path> kitJars(List<Path> before) {
+    Set<Path> jars = new HashSet<>(before);
     if (KitJar.isInHandout()) {
-      KitJar.classPath().forEach(jar -> kits.add(real(jar)));
+      KitJar.classPath().forEach(jar -> jars.add(real(jar)));
     }
-    return kits;
+    return jars;
   }
 
   private static List<Path> listed(Path kit) {
@@ -67,15 +63,14 @@ final class SolutionJars {
         .toList();
   }
 
-  /** Whether a jar is the solution's. */
-  boolean contain(Path jar) {
-    return hasKit != named.contains(real(jar));
+  boolean contains(Path jar) {
+    return hasKit != listedJars.contains(real(jar));
   }
 
   private static Path real(Path path) {
     try {
       return path.toRealPath();
-    } catch (IOException _) { // it is not there
+    } catch (IOException _) { // the file does not exist
       return path.toAbsolutePath().normalize();
     }
   }

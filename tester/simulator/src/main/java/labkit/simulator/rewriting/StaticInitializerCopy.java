@@ -25,8 +25,8 @@ import java.util.stream.Collectors;
 import labkit.simulator.hooks.InitializerHooks;
 
 /**
- * Adds to a class a copy of its static initializer, which {@link StaticState} or {@link
- * InitializerHooks} can call again. The copy first sets all static fields to zero, as the JVM does.
+ * Gives a class a copy of its static initializer, which {@link StaticState} or {@link
+ * InitializerHooks} can rerun. Like the JVM, the copy first clears all static fields.
  */
 final class StaticInitializerCopy {
 
@@ -40,7 +40,7 @@ final class StaticInitializerCopy {
   private final ClassModel model;
   private final ClassDesc self;
 
-  /** The static fields that cannot be assigned again. */
+  /** The static fields that cannot be reassigned. */
   private final Set<String> constants;
 
   /** The class's ID in {@link InitializerHooks}; empty if {@link StaticState} resets it. */
@@ -59,7 +59,7 @@ final class StaticInitializerCopy {
             .filter(this::isConstant)
             .map(field -> field.fieldName().stringValue())
             .collect(Collectors.toSet());
-    hasStaticState = hasInitializer() || model.fields().stream().anyMatch(this::isVariable);
+    hasStaticState = hasInitializer() || model.fields().stream().anyMatch(this::isAssignable);
   }
 
   private boolean hasInitializer() {
@@ -67,7 +67,7 @@ final class StaticInitializerCopy {
         .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
   }
 
-  /** The constants of an enum are known to the JVM, and an interface's fields must be final. */
+  /** The JVM caches enum constants, and an interface's fields must be final. */
   boolean isConstant(FieldModel field) {
     return model.flags().has(AccessFlag.INTERFACE)
         || field.flags().has(AccessFlag.ENUM)
@@ -78,15 +78,15 @@ final class StaticInitializerCopy {
   void rewrite(ClassBuilder builder, CodeModel original, Supplier<CodeTransform> instructions) {
     add(
         builder,
-        code -> code.transform(original, instructions.get().andThen(this::renewing)),
-        code -> code.transform(original, instructions.get().andThen(registering())));
+        code -> code.transform(original, instructions.get().andThen(this::resetConstants)),
+        code -> code.transform(original, instructions.get().andThen(reportCompletion())));
   }
 
-  /** A class whose static fields have no initial values has no initializer yet. */
+  /** A class whose static fields all start at zero has no initializer of its own. */
   void addIfMissing(ClassBuilder builder) {
     if (hasStaticState && !hasInitializer()) {
       Consumer<CodeBuilder> empty = CodeBuilder::return_;
-      add(builder, empty, code -> code.transforming(registering(), empty));
+      add(builder, empty, code -> code.transforming(reportCompletion(), empty));
     }
   }
 
@@ -97,7 +97,7 @@ final class StaticInitializerCopy {
         ConstantDescs.MTD_void,
         ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
         code -> {
-          setToZero(code);
+          clearFields(code);
           initializeSuperclasses(code);
           copy.accept(code);
         });
@@ -126,15 +126,15 @@ final class StaticInitializerCopy {
     }
   }
 
-  private boolean isVariable(FieldModel field) {
+  private boolean isAssignable(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
         && !isConstant(field)
         && field.findAttribute(Attributes.constantValue()).isEmpty();
   }
 
-  private void setToZero(CodeBuilder code) {
+  private void clearFields(CodeBuilder code) {
     for (FieldModel field : model.fields()) {
-      if (isVariable(field)) {
+      if (isAssignable(field)) {
         switch (TypeKind.from(field.fieldTypeSymbol()).asLoadable()) {
           case LONG -> code.lconst_0();
           case FLOAT -> code.fconst_0();
@@ -147,15 +147,15 @@ final class StaticInitializerCopy {
     }
   }
 
-  private CodeTransform registering() {
+  private CodeTransform reportCompletion() {
     return HookEmitter.beforeReturn(code ->
         lazyId.ifPresentOrElse(
             id -> HookEmitter.call(code, "exitInitializer", id),
-            () -> HookEmitter.call(code, "initialized", self)));
+            () -> HookEmitter.call(code, "onInitialized", self)));
   }
 
-  /** Where the initializer assigns a constant, the copy resets the object that is there. */
-  private void renewing(CodeBuilder code, CodeElement element) {
+  /** Where the initializer assigns a constant, the copy resets the existing object instead. */
+  private void resetConstants(CodeBuilder code, CodeElement element) {
     if (!(element instanceof FieldInstruction field
         && field.opcode() == Opcode.PUTSTATIC
         && field.owner().asSymbol().equals(self)

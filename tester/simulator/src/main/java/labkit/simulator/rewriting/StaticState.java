@@ -22,20 +22,19 @@ import labkit.simulator.hooks.InitializerHooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The static state of the code under test, which must not leak from run to run.
+ * Resets the static state of the code under test, so that it cannot leak between runs.
  *
- * <p>All classes that can be reached from the tests are initialized once, in a run that does
- * nothing else. Each real run begins by running the same initializers again, in the order in which
- * they had ended. The classes stay loaded, and their compiled code stays, too.
+ * <p>A preparatory run initializes every class reachable from the tests. Each real run then starts
+ * by repeating those initializers, in the order they finished. The classes stay loaded and keep
+ * their JIT-compiled code.
  *
- * <p>The constants of an enum and the fields of an interface cannot be assigned again, so the
- * objects to which they refer are reset field by field. This does not reset what an interface's
- * constant holds in an immutable collection or a record, nor objects to which an enum's constructor
- * has passed {@code this}.
+ * <p>Enum constants and interface fields cannot be reassigned, so their objects are reset field by
+ * field. This misses mutable objects inside an interface constant's immutable collection or record,
+ * and objects to which an enum constructor has passed {@code this}.
  */
 public final class StaticState {
 
-  /** The packages of the JDK that build/sim.args opens. */
+  /** The JDK packages that build/sim.args opens to reflection. */
   private static final Set<String> OPENED =
       Set.of(
           "java.util",
@@ -43,7 +42,7 @@ public final class StaticState {
           "java.util.concurrent.atomic",
           "java.util.concurrent.locks");
 
-  /** The classes that simulations of this JVM have initialized, in this order. */
+  /** Every class that a simulation in this JVM has initialized, in order. */
   private static final List<Class<?>> INITIALIZED = new ArrayList<>();
 
   private static final List<FailedInitializer> FAILED = new ArrayList<>();
@@ -52,9 +51,7 @@ public final class StaticState {
   private final List<String> roots;
   private final List<MethodHandle> initializers = new ArrayList<>();
 
-  /**
-   * @param roots the names of the classes with which a run begins
-   */
+  /** The roots are the names of the classes in which a run starts. */
   public StaticState(ClassLoader loader, List<String> roots) {
     this.loader = loader;
     this.roots = List.copyOf(roots);
@@ -62,11 +59,12 @@ public final class StaticState {
 
   /** Initializes the classes for the first time. */
   public void initialize() throws ClassNotFoundException {
-    Hooks.initializedEarly().forEach(this::resetInEachRun);
+    Hooks.initializedEarly().forEach(this::registerInitializer);
     Set<String> reachable = reachable();
-    for (Class<?> type : INITIALIZED) { // for other roots, which share classes with these
+    for (Class<?> type :
+        INITIALIZED) { // initialized for earlier roots that share classes with these
       if (reachable.contains(type.getName())) {
-        resetInEachRun(type);
+        registerInitializer(type);
       }
     }
     for (String name : reachable) {
@@ -86,18 +84,18 @@ public final class StaticState {
         && error.getCause() instanceof ExceptionInInitializerError;
   }
 
-  /** The classes that could not be initialized. The JVM never tries a second time. */
+  /** The classes that failed to initialize. The JVM never retries them. */
   public static List<FailedInitializer> failedInitializers() {
     return List.copyOf(FAILED);
   }
 
-  /** A static initializer has ended for the first time. */
-  public void initialized(Class<?> type) {
+  /** Called when a class's original static initializer has finished. */
+  public void onInitialized(Class<?> type) {
     INITIALIZED.add(type);
-    resetInEachRun(type);
+    registerInitializer(type);
   }
 
-  private void resetInEachRun(Class<?> type) {
+  private void registerInitializer(Class<?> type) {
     try {
       Method initializer = type.getDeclaredMethod(InitializerHooks.RESET);
       initializer.setAccessible(true);
@@ -107,14 +105,16 @@ public final class StaticState {
     }
   }
 
-  /** Runs all initializers again. */
+  /** Reruns every initializer. */
   public void reset() throws Throwable {
     for (MethodHandle initializer : List.copyOf(initializers)) {
       initializer.invokeExact();
     }
   }
 
-  /** Resets an object by copying all fields or elements of a new one. */
+  /**
+   * Overwrites an object's fields or elements with those of a fresh one. Called by rewritten code.
+   */
   @SuppressWarnings("ReferenceEquality")
   public static void renew(@Nullable Object fresh, @Nullable Object old) {
     if (fresh == null || old == null || fresh == old || fresh.getClass() != old.getClass()) {
@@ -134,7 +134,9 @@ public final class StaticState {
     }
   }
 
-  /** Not the JDK's values, which may be shared, nor records, which the JVM protects. */
+  /**
+   * False for JDK value types, whose instances may be shared, and for records, which are read-only.
+   */
   private static boolean isMutable(@Nullable Class<?> type) {
     return type != null
         && type != Object.class
@@ -157,7 +159,7 @@ public final class StaticState {
     }
   }
 
-  /** The roots and the classes under test that they refer to, directly or not. */
+  /** The roots and every class under test that they refer to, transitively. */
   private Set<String> reachable() {
     Set<String> found = new LinkedHashSet<>(roots);
     Deque<String> toRead = new ArrayDeque<>(roots);

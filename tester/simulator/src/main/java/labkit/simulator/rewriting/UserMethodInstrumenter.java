@@ -22,7 +22,7 @@ import java.util.Optional;
 import labkit.MethodReferences;
 import labkit.simulator.hooks.AccessSite;
 
-/** Adds the hooks of the race detector to one method of the user's code. */
+/** Adds race detection hooks to one method of a user class. */
 final class UserMethodInstrumenter implements CodeTransform {
 
   private static final ClassDesc CONCATENATION =
@@ -30,26 +30,23 @@ final class UserMethodInstrumenter implements CodeTransform {
 
   private final RewrittenClass type;
   private final MethodReferences references;
-  private final int free;
+  private final int freeSlot;
   private final boolean isInitializer;
   private AccessSite site;
 
   /**
-   * In a constructor: whether super(...) or this(...) is still to be called, and how many other
-   * objects of these classes are being made.
+   * True in a constructor until it calls super(...) or this(...). Until then, {@link
+   * #pendingAllocations} counts the new objects whose constructor calls look just like that call.
    */
   private boolean isUnderConstruction;
 
-  private int unfinished;
+  private int pendingAllocations;
 
-  /**
-   * @param free the first local variable that is free
-   */
   UserMethodInstrumenter(
-      RewrittenClass type, MethodReferences references, String method, int free) {
+      RewrittenClass type, MethodReferences references, String method, int freeSlot) {
     this.type = type;
     this.references = references;
-    this.free = free;
+    this.freeSlot = freeSlot;
     String file =
         type.model()
             .findAttribute(Attributes.sourceFile())
@@ -63,58 +60,59 @@ final class UserMethodInstrumenter implements CodeTransform {
   @Override
   public void atStart(CodeBuilder code) {
     if (isInitializer) {
-      HookEmitter.call(code, "initializerBegins");
+      HookEmitter.call(code, "onInitializerStart");
     }
   }
 
   @Override
   public void accept(CodeBuilder code, CodeElement element) {
     switch (element) {
-      case InvokeInstruction call -> call(code, call);
+      case InvokeInstruction call -> emitCall(code, call);
       case InvokeDynamicInstruction link
           when !link.bootstrapMethod().owner().equals(CONCATENATION) ->
           references.write(code, link, site.line(), this::withHooks);
-      case FieldInstruction field when !(isUnderConstruction && FieldInstrumenter.writes(field)) ->
-          // Under construction, no other thread can see the object yet, nor any method.
-          new FieldInstrumenter(type, code, field, site, free).emit();
+      case FieldInstruction field when !(isUnderConstruction && FieldInstrumenter.isWrite(field)) ->
+          // Before super(...), no other thread can see the object, and no hook may receive it.
+          new FieldInstrumenter(type, code, field, site, freeSlot).emit();
       default -> {
-        before(code, element);
+        emitBefore(code, element);
         code.with(element);
       }
     }
   }
 
-  /** Adds what comes before an element that stays as it is. */
-  private void before(CodeBuilder code, CodeElement element) {
+  /** Emits the hooks that precede an otherwise unchanged instruction. */
+  private void emitBefore(CodeBuilder code, CodeElement element) {
     switch (element) {
       case LineNumber line -> site = site.atLine(line.line());
-      case NewObjectInstruction made when isConstructed(made.className()) -> unfinished++;
-      case ReturnInstruction _ when isInitializer -> HookEmitter.call(code, "initializerEnds");
+      case NewObjectInstruction allocation when mayBeSuperOrThis(allocation.className()) ->
+          pendingAllocations++;
+      case ReturnInstruction _ when isInitializer -> HookEmitter.call(code, "onInitializerEnd");
       case InvokeDynamicInstruction concatenation ->
-          CallInstrumenter.reportTextArguments(code, concatenation.typeSymbol(), site, free);
+          CallInstrumenter.emitToStringHooks(code, concatenation.typeSymbol(), site, freeSlot);
       case ArrayLoadInstruction _ ->
           HookEmitter.call(code.dup2(), "readArrayElement", site.register(""));
       case ArrayStoreInstruction store -> {
         TypeKind kind = store.typeKind().asLoadable();
-        code.storeLocal(kind, free);
+        code.storeLocal(kind, freeSlot);
         HookEmitter.call(code.dup2(), "writeArrayElement", site.register(""));
-        code.loadLocal(kind, free);
+        code.loadLocal(kind, freeSlot);
       }
       default -> {}
     }
   }
 
-  private void call(CodeBuilder code, InvokeInstruction call) {
-    if (call.name().equalsString(ConstantDescs.INIT_NAME) && isConstructed(call.owner())) {
-      isUnderConstruction = unfinished > 0;
-      unfinished = Math.max(0, unfinished - 1);
+  private void emitCall(CodeBuilder code, InvokeInstruction call) {
+    if (call.name().equalsString(ConstantDescs.INIT_NAME) && mayBeSuperOrThis(call.owner())) {
+      isUnderConstruction = pendingAllocations > 0;
+      pendingAllocations = Math.max(0, pendingAllocations - 1);
     }
-    new CallInstrumenter(code, call, site, free)
+    new CallInstrumenter(code, call, site, freeSlot)
         .emit(type.classes().ancestors(call.owner().asSymbol()));
   }
 
-  /** Whether super(...) or this(...) is still to be called, and may be a constructor of a class. */
-  private boolean isConstructed(ClassEntry other) {
+  /** Whether a constructor call on this class could be the pending super(...) or this(...). */
+  private boolean mayBeSuperOrThis(ClassEntry other) {
     return isUnderConstruction
         && (other.equals(type.model().thisClass())
             || type.model().superclass().filter(other::equals).isPresent());
@@ -128,9 +126,9 @@ final class UserMethodInstrumenter implements CodeTransform {
     return switch (method.kind()) {
       case VIRTUAL, INTERFACE_VIRTUAL, STATIC, INTERFACE_STATIC -> {
         List<String> owners = type.classes().ancestors(method.owner());
-        yield owners.stream().anyMatch(CallInstrumenter::isOfInterest)
-            ? Optional.of(
-                (code, call, first) -> new CallInstrumenter(code, call, here, first).emit(owners))
+        yield owners.stream().anyMatch(CallInstrumenter::mayNeedHooks)
+            ? Optional.of((code, call, firstFreeSlot) ->
+                new CallInstrumenter(code, call, here, firstFreeSlot).emit(owners))
             : Optional.empty();
       }
       default -> Optional.empty();

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The detector says of made-up runs what the definition of a race says. */
+/** Checks the detector against the definition of a data race, on synthetic runs. */
 class RaceDetectorTest {
 
   private static final int RUNS = 3_000;
@@ -25,9 +25,9 @@ class RaceDetectorTest {
   private static final int VARIABLES = 4;
   private static final int SYNCS = 3;
   private static final int LENGTH = 20;
-  private static final int STEPS_OF_ARRAY = 12;
+  private static final int ARRAY_STEPS = 12;
 
-  /** A run with so many threads that the places of the dead are given anew again and again. */
+  /** Enough threads that clock slots are reused many times. */
   private static final int LONG_RUN = 20_000;
 
   private static final int MAX_CONCURRENT = 20;
@@ -36,15 +36,15 @@ class RaceDetectorTest {
   private final List<Integer> alive = new ArrayList<>();
   private final Map<Integer, VariableState> variables = new HashMap<>();
   private final Map<Integer, SyncObject> syncs = new HashMap<>();
-  private final Traces traces = new Traces();
+  private final RaceOracle oracle = new RaceOracle();
 
   RaceDetectorTest() {
-    RaceDetector.begin(List.of());
+    RaceDetector.beginRun(List.of());
   }
 
   @AfterEach
-  void nothingRuns() {
-    RaceDetector.resumed(null);
+  void clearRunningThread() {
+    RaceDetector.setRunning(null);
   }
 
   private static int site(int variable) {
@@ -55,51 +55,51 @@ class RaceDetectorTest {
     return isWrite ? Access.Kind.WRITE : Access.Kind.READ;
   }
 
-  private static ThreadState started(@Nullable ThreadState parent, int number) {
-    return requireNonNull(RaceDetector.started(parent, new HeldLocks(new TestActor(number))));
+  private static ThreadState newThread(@Nullable ThreadState parent, int number) {
+    return requireNonNull(RaceDetector.onThreadStart(parent, new HeldLocks(new TestActor(number))));
   }
 
   private int start(int parent) {
-    ThreadState by = parent < 0 ? null : threads.get(parent);
+    ThreadState parentState = parent < 0 ? null : threads.get(parent);
     int number = threads.size();
-    threads.add(started(by, number));
+    threads.add(newThread(parentState, number));
     if (parent >= 0) {
-      traces.fork(parent, number);
+      oracle.fork(parent, number);
     }
     alive.add(number);
     return number;
   }
 
   private void end(int thread) {
-    RaceDetector.ended(threads.get(thread));
-    alive.remove(Integer.valueOf(thread)); // not what stands at this index
+    RaceDetector.onThreadEnd(threads.get(thread));
+    alive.remove(Integer.valueOf(thread)); // by value, not by index
   }
 
   private void join(int thread, int ended) {
-    RaceDetector.resumed(threads.get(thread));
-    RaceDetector.joined(threads.get(ended));
-    traces.joined(thread, ended);
+    RaceDetector.setRunning(threads.get(thread));
+    RaceDetector.onJoin(threads.get(ended));
+    oracle.joined(thread, ended);
   }
 
   private void access(int thread, int variable, boolean isWrite) {
     ThreadState state = threads.get(thread);
-    RaceDetector.resumed(state);
+    RaceDetector.setRunning(state);
     VariableState used = variables.computeIfAbsent(variable, _ -> new VariableState());
     used.access(kind(isWrite), state, site(variable), null, -1);
-    traces.access(thread, variable, isWrite);
+    oracle.access(thread, variable, isWrite);
   }
 
   private void acquire(int thread, int sync) {
     threads.get(thread).acquire(syncs.computeIfAbsent(sync, _ -> new SyncObject()));
-    traces.acquire(thread, sync);
+    oracle.acquire(thread, sync);
   }
 
   private void release(int thread, int sync) {
     threads.get(thread).release(syncs.computeIfAbsent(sync, _ -> new SyncObject()));
-    traces.release(thread, sync);
+    oracle.release(thread, sync);
   }
 
-  private Set<Integer> found() {
+  private Set<Integer> racyVariables() {
     return RaceDetector.races().stream()
         .map(race -> Integer.parseInt(race.variable().substring(1)))
         .collect(Collectors.toSet());
@@ -128,7 +128,7 @@ class RaceDetectorTest {
   }
 
   @Test
-  void findsTheVariablesThatRaceAndNoOthers() {
+  void findsExactlyTheRacyVariables() {
     int racy = 0;
     for (int seed = 0; seed < RUNS; seed++) {
       RaceDetectorTest run = new RaceDetectorTest();
@@ -138,31 +138,31 @@ class RaceDetectorTest {
       for (int i = 0; i < STEPS; i++) {
         run.step(random);
       }
-      assertThat(run.found()).as("seed %d", seed).isEqualTo(run.traces.racy());
-      racy += run.found().size();
+      assertThat(run.racyVariables()).as("seed %d", seed).isEqualTo(run.oracle.racy());
+      racy += run.racyVariables().size();
     }
     assertThat(racy).isBetween(RUNS, VARIABLES * RUNS - RUNS / 2);
   }
 
-  /** The elements of an array that are kept as one race where they would if each were alone. */
+  /** Sharing one variable among an array's elements must neither hide nor add races. */
   @Test
-  void elementsRaceAsIfEachWereByItself() {
+  void treatsArrayElementsAsSeparateVariables() {
     int racy = 0;
     for (int seed = 0; seed < RUNS; seed++) {
       RaceDetectorTest run = new RaceDetectorTest();
       Random random = new Random(seed);
       IndexedElements elements = new IndexedElements();
       List.of(-1, 0, 0).forEach(run::start);
-      for (int i = 0; i < STEPS_OF_ARRAY; i++) {
+      for (int i = 0; i < ARRAY_STEPS; i++) {
         int thread = random.nextInt(run.threads.size());
         run.acquire(thread, 0);
         run.accessElements(thread, elements, random);
-        if (random.nextInt(STEPS_OF_ARRAY) > 0) { // else what it has done is not told
+        if (random.nextInt(ARRAY_STEPS) > 0) { // otherwise its accesses stay unpublished
           run.release(thread, 0);
         }
       }
       boolean isFound = !RaceDetector.races().isEmpty();
-      assertThat(isFound).as("seed %d", seed).isEqualTo(!run.traces.racy().isEmpty());
+      assertThat(isFound).as("seed %d", seed).isEqualTo(!run.oracle.racy().isEmpty());
       racy += isFound ? 1 : 0;
     }
     assertThat(racy).isBetween(RUNS / 5, RUNS * 4 / 5);
@@ -170,49 +170,49 @@ class RaceDetectorTest {
 
   private void accessElements(int thread, IndexedElements elements, Random random) {
     ThreadState state = threads.get(thread);
-    RaceDetector.resumed(state);
+    RaceDetector.setRunning(state);
     boolean isWrite = random.nextBoolean();
     if (random.nextBoolean()) {
-      elements.all(kind(isWrite), state, site(0), null);
-      IntStream.range(0, LENGTH).forEach(index -> traces.access(thread, index, isWrite));
+      elements.accessAll(kind(isWrite), state, site(0), null);
+      IntStream.range(0, LENGTH).forEach(index -> oracle.access(thread, index, isWrite));
     } else {
       int index = random.nextInt(LENGTH);
       elements.element(index).access(kind(isWrite), state, site(0), null, index);
-      traces.access(thread, index, isWrite);
+      oracle.access(thread, index, isWrite);
     }
   }
 
-  /** Each variable has a lock of its own: nothing races, whoever takes the place of whom. */
+  /** Each variable has its own lock, so nothing races. */
   @Test
-  void makesNothingUpWhenPlacesAreGivenAnew() {
+  void reportsNoFalseRaceWhenSlotsAreReused() {
     Random random = new Random(1);
     List<ThreadState> threads = new ArrayList<>();
-    threads.add(started(null, 0));
+    threads.add(newThread(null, 0));
     for (int i = 1; i < LONG_RUN; i++) {
       ThreadState parent = threads.get(random.nextInt(threads.size()));
-      threads.add(started(parent, i));
+      threads.add(newThread(parent, i));
       for (int uses = 0; uses < 3; uses++) {
-        usesAVariable(threads.get(random.nextInt(threads.size())), random);
+        accessUnderLock(threads.get(random.nextInt(threads.size())), random);
       }
       if (threads.size() > MAX_CONCURRENT) {
-        RaceDetector.ended(threads.remove(random.nextInt(threads.size())));
+        RaceDetector.onThreadEnd(threads.remove(random.nextInt(threads.size())));
       }
     }
-    assertThat(found()).isEmpty();
+    assertThat(racyVariables()).isEmpty();
   }
 
-  private void usesAVariable(ThreadState thread, Random random) {
+  private void accessUnderLock(ThreadState thread, Random random) {
     int variable = random.nextInt(VARIABLES);
     VariableState used = variables.computeIfAbsent(variable, _ -> new VariableState());
     SyncObject lock = syncs.computeIfAbsent(variable, _ -> new SyncObject());
-    RaceDetector.resumed(thread);
+    RaceDetector.setRunning(thread);
     thread.acquire(lock);
     used.access(kind(random.nextBoolean()), thread, site(variable), null, -1);
     thread.release(lock);
   }
 
   @Test
-  void tellsBothAccesses() {
+  void reportsBothAccesses() {
     start(-1);
     start(0);
     access(0, 7, true);
@@ -222,7 +222,7 @@ class RaceDetectorTest {
     assertThat(race.second().access().kind()).isEqualTo(Access.Kind.READ);
     assertThat(race.first().access().context().actor().number()).isZero();
     assertThat(race.second().access().context().actor().number()).isOne();
-    assertThat(race.pair().what()).isEqualTo("v7");
+    assertThat(race.pair().field()).isEqualTo("v7");
   }
 
   @Test
@@ -232,54 +232,57 @@ class RaceDetectorTest {
     access(1, 1, false);
     release(0, 0);
     acquire(3, 0);
-    access(3, 1, true); // knows the first reader only
-    assertThat(found()).containsExactly(1);
+    access(3, 1, true); // ordered after the first reader only
+    assertThat(racyVariables()).containsExactly(1);
     assertThat(RaceDetector.races().getFirst().first().access().context().actor().number()).isOne();
   }
 
   @Test
-  void aHandlerKnowsOnlyItsServer() {
+  void ordersAHandlerOnlyAfterItsServersConstruction() {
     start(-1);
     access(0, 1, true);
-    RaceDetector.resumed(threads.get(0));
-    SyncObject published = RaceDetector.published();
+    RaceDetector.setRunning(threads.get(0));
+    SyncObject published = RaceDetector.publish();
     access(0, 2, true);
     int handler = start(0);
-    RaceDetector.resumed(threads.get(handler));
-    RaceDetector.serves(published);
+    RaceDetector.setRunning(threads.get(handler));
+    RaceDetector.onHandlerStart(published);
     access(handler, 1, true);
-    assertThat(found()).isEmpty();
+    assertThat(racyVariables()).isEmpty();
     access(handler, 2, true);
-    assertThat(found()).containsExactly(2);
+    assertThat(racyVariables()).containsExactly(2);
   }
 
-  /** A test's thread that has not started the server calls it: the kit has handed it over. */
+  /** A test thread calls a server that another thread constructed. */
   @Test
-  void whoJoinsAServerKnowsItAndWhatItKnewBefore() {
+  void keepsACallersOwnHistoryWhenItEntersAServer() {
     start(-1);
     int caller = start(0);
     access(0, 1, true);
-    RaceDetector.resumed(threads.get(0));
-    SyncObject published = RaceDetector.published();
+    RaceDetector.setRunning(threads.get(0));
+    SyncObject published = RaceDetector.publish();
     access(caller, 3, true);
-    RaceDetector.resumed(threads.get(caller));
-    RaceDetector.joins(published);
+    RaceDetector.setRunning(threads.get(caller));
+    RaceDetector.acquirePublished(published);
     access(caller, 1, true);
     access(caller, 3, true);
-    assertThat(found()).isEmpty();
+    assertThat(racyVariables()).isEmpty();
     access(0, 2, true);
     access(caller, 2, true);
-    assertThat(found()).containsExactly(2);
+    assertThat(racyVariables()).containsExactly(2);
   }
 
   @ParameterizedTest
   @ValueSource(ints = {25, 26, 27})
-  void knowsTheseReleasesOfTheJdk(int release) {
-    assertThat(RaceDetector.whyNot(release)).isEmpty();
+  void supportsTheseJdkReleases(int release) {
+    assertThat(RaceDetector.whyUnsupported(release)).isEmpty();
   }
 
   @Test
-  void saysWhichReleaseToInstallAndHowToChooseIt() {
-    assertThat(RaceDetector.whyNot(28)).get().asString().contains("JDK 28", "JDK 25", "JAVA_HOME=");
+  void explainsHowToSwitchToASupportedJdk() {
+    assertThat(RaceDetector.whyUnsupported(28))
+        .get()
+        .asString()
+        .contains("JDK 28", "JDK 25", "JAVA_HOME=");
   }
 }

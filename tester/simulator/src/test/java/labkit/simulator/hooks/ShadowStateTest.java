@@ -14,8 +14,8 @@ class ShadowStateTest {
     List<Integer> kept = new ArrayList<>(List.of(2));
     ShadowState first = new ShadowState(dropped.iterator());
     ShadowState second = new ShadowState(kept.iterator());
-    first.isViewOf(dropped);
-    second.isViewOf(kept);
+    first.setViewOf(dropped);
+    second.setViewOf(kept);
     dropped = null;
     System.gc();
 

@@ -2,7 +2,7 @@ package labkit.simulator.hooks;
 
 import java.util.OptionalInt;
 
-/** A made-up thread. */
+/** A fake thread. */
 public record TestActor(int number, OptionalInt server) implements Actor {
 
   TestActor(int number) {

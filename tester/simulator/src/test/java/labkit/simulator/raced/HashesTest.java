@@ -10,21 +10,23 @@ import labkit.simulator.Simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** To look for races changes nothing: a seed gives the same run. */
+/** Race detection must not change a seed's run. */
 @Tag("long")
 @Tag("raced")
 class HashesTest {
 
   private static final int SEEDS = 3;
 
-  /** Before each line: the programs print, too. */
-  private static final String LINE = "hash: ";
+  /** Marks our lines, since the programs print too. */
+  private static final String PREFIX = "hash: ";
 
   @Test
-  void areTheSameIfNobodyLooks() throws IOException, InterruptedException {
+  void areTheSameWithoutRaceDetection() throws IOException, InterruptedException {
     assertThat(Simulation.whyNoRaces()).isEmpty();
     List<String> printed =
-        Samples.printedInOtherJvm(HashesTest.class).filter(line -> line.startsWith(LINE)).toList();
+        Samples.outputInAnotherJvm(HashesTest.class)
+            .filter(line -> line.startsWith(PREFIX))
+            .toList();
     assertThat(printed.getFirst()).contains("started without -Dsimulator.races=true");
     assertThat(printed.subList(1, printed.size()))
         .hasSizeGreaterThan(400)
@@ -32,7 +34,7 @@ class HashesTest {
   }
 
   public static void main(String[] arguments) {
-    System.out.println(LINE + Simulation.whyNoRaces().orElse("races are looked for"));
+    System.out.println(PREFIX + Simulation.whyNoRaces().orElse("races are looked for"));
     hashes().forEach(System.out::println);
   }
 
@@ -42,7 +44,7 @@ class HashesTest {
     for (List<Class<?>> classes : List.of(Programs.RACY, Programs.ORDERED)) {
       for (Programs.Program program : Programs.of(classes)) {
         for (int seed = 1; seed <= SEEDS; seed++) {
-          lines.add(LINE + program + " " + seed + " " + program.run(seed).hash());
+          lines.add(PREFIX + program + " " + seed + " " + program.run(seed).hash());
         }
       }
     }

@@ -7,7 +7,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What other threads of the process do with locks meanwhile is not taken for the simulation's. */
+/** Lock operations on real threads must not be attributed to the simulation. */
 @Tag("long")
 @Tag("raced")
 class OtherThreadsTest {
@@ -16,8 +16,8 @@ class OtherThreadsTest {
 
   private volatile boolean isOver;
 
-  @SuppressWarnings("LockNotBeforeTry") // nothing stands between
-  private void lockAgainAndAgain() {
+  @SuppressWarnings("LockNotBeforeTry") // nothing in between can throw
+  private void lockRepeatedly() {
     ReentrantLock lock = new ReentrantLock();
     ReentrantReadWriteLock other = new ReentrantReadWriteLock();
     while (!isOver) {
@@ -29,8 +29,8 @@ class OtherThreadsTest {
   }
 
   @Test
-  void makesNothingUp() throws InterruptedException {
-    Thread busy = Thread.ofPlatform().daemon().start(this::lockAgainAndAgain);
+  void reportsNoFalseRace() throws InterruptedException {
+    Thread busy = Thread.ofPlatform().daemon().start(this::lockRepeatedly);
     try {
       for (int seed = 1; seed <= SEEDS; seed++) {
         for (Programs.Program program : Programs.of(Programs.ORDERED.subList(0, 1))) {

@@ -22,7 +22,7 @@ import simulated.races.RacyEdges;
 import simulated.races.RacyFields;
 import simulated.races.RacyObjects;
 
-/** The small programs of package simulated.races, ready to be run in this JVM. */
+/** Finds and runs the small programs in {@code simulated.races}. */
 final class Programs {
 
   static final List<Class<?>> RACY =
@@ -40,13 +40,13 @@ final class Programs {
   }
 
   /**
-   * A program.
+   * One program.
    *
-   * @param row its name in the table that the method returns; empty if the method is the program
+   * @param row its key in the map that the method returns; empty if the method is the program
    */
   record Program(Method method, String row) {
 
-    /** Runs it; it must not fail. */
+    /** Runs the program, and asserts that it does not fail. */
     Simulation.Outcome run(long seed) {
       Simulation.Outcome outcome =
           Simulation.run(
@@ -69,7 +69,7 @@ final class Programs {
 
   private Programs() {}
 
-  /** All of these classes, in a fixed order. */
+  /** The programs in these classes, in a fixed order. */
   static List<Program> of(List<Class<?>> classes) {
     return classes.stream()
         .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
@@ -85,7 +85,7 @@ final class Programs {
         : Stream.of("");
   }
 
-  /** Calls a method on a new object; returns its table, if it has one. */
+  /** Calls a method on a new instance, and returns its map of programs, if any. */
   private static Map<?, ?> call(Method method) {
     try {
       Object result = method.invoke(method.getDeclaringClass().getConstructor().newInstance());

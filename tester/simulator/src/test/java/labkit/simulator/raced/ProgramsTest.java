@@ -11,13 +11,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Styles;
 
-/** What has a race is found with each seed, and what only looks so is never taken for one. */
+/** Every seed must find the race in a racy program, and none in a correctly synchronized one. */
 @Tag("long")
 @Tag("raced")
 class ProgramsTest {
 
   private static final int SEEDS = 20;
-  private static final int SEEDS_OF_A_STYLE = 5;
+  private static final int SEEDS_PER_STYLE = 5;
 
   @ParameterizedTest
   @MethodSource
@@ -46,7 +46,7 @@ class ProgramsTest {
   @ParameterizedTest
   @MethodSource
   void styles(String style) {
-    for (int seed = 1; seed <= SEEDS_OF_A_STYLE; seed++) {
+    for (int seed = 1; seed <= SEEDS_PER_STYLE; seed++) {
       Simulation.Outcome outcome =
           Simulation.run(seed, SimulationOptions.DEFAULT, () -> Styles.run(style));
       assertThat(outcome.races()).as("seed %d", seed).isEmpty();
@@ -54,7 +54,7 @@ class ProgramsTest {
   }
 
   static List<String> styles() {
-    Programs.of(List.of()); // prepares
+    Programs.of(List.of()); // triggers Simulation.prepare
     return Styles.names();
   }
 }

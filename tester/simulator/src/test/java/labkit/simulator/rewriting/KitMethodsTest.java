@@ -16,52 +16,57 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A method by which the simulation knows what a program does cannot be lost without a word. */
+/** The simulator must notice when a method that it hooks by name has changed. */
 class KitMethodsTest {
 
-  private static final ClassLoader HERE = KitMethodsTest.class.getClassLoader();
+  private static final ClassLoader LOADER = KitMethodsTest.class.getClassLoader();
 
   @Test
-  void allAreThere() {
-    assertThatCode(() -> ClassRewriter.checkKitMethods(HERE)).doesNotThrowAnyException();
+  void acceptsTheRealKit() {
+    assertThatCode(() -> ClassRewriter.checkKitMethods(LOADER)).doesNotThrowAnyException();
   }
 
   @ParameterizedTest
   @EnumSource
-  void oneThatWasRenamedIsMissed(KitMethod known) {
-    assertMissed(known, changed(known, ClassTransform.dropping(part -> is(known, part))));
+  void rejectsARenamedMethod(KitMethod kitMethod) {
+    assertReportedMissing(
+        kitMethod, changed(kitMethod, ClassTransform.dropping(part -> matches(kitMethod, part))));
   }
 
   @Test
-  void oneOfThatNameWithOtherArgumentsIsNotTheSame() {
-    KitMethod known = KitMethod.APPEND;
+  void rejectsAChangedSignature() {
+    KitMethod kitMethod = KitMethod.APPEND;
     ClassTransform adding =
         ClassTransform.endHandler(type ->
-            type.withMethod(known.method, ConstantDescs.MTD_void, ClassFile.ACC_PUBLIC, _ -> {}));
-    assertMissed(
-        known, changed(known, ClassTransform.dropping(part -> is(known, part)).andThen(adding)));
+            type.withMethod(
+                kitMethod.method, ConstantDescs.MTD_void, ClassFile.ACC_PUBLIC, _ -> {}));
+    assertReportedMissing(
+        kitMethod,
+        changed(
+            kitMethod, ClassTransform.dropping(part -> matches(kitMethod, part)).andThen(adding)));
   }
 
   @Test
-  void aClassThatIsGoneIsMissed() {
-    assertMissed(KitMethod.HANDLE, null);
+  void rejectsAMissingClass() {
+    assertReportedMissing(KitMethod.HANDLE, null);
   }
 
-  private static boolean is(KitMethod known, ClassElement part) {
-    return part instanceof MethodModel method && method.methodName().equalsString(known.method);
+  private static boolean matches(KitMethod kitMethod, ClassElement part) {
+    return part instanceof MethodModel method && method.methodName().equalsString(kitMethod.method);
   }
 
-  private static byte[] changed(KitMethod known, ClassTransform change) {
-    return ClassFile.of().transformClass(ClassFiles.parse(HERE, known.owner).orElseThrow(), change);
+  private static byte[] changed(KitMethod kitMethod, ClassTransform change) {
+    return ClassFile.of()
+        .transformClass(ClassFiles.parse(LOADER, kitMethod.owner).orElseThrow(), change);
   }
 
-  /** Checks a kit in which the method's class has other bytes; null: it has no such class. */
-  private static void assertMissed(KitMethod known, byte @Nullable [] bytes) {
+  /** Replaces the method's class with the given bytes, or removes it if they are null. */
+  private static void assertReportedMissing(KitMethod kitMethod, byte @Nullable [] bytes) {
     ClassLoader changed =
-        new ClassLoader(HERE) {
+        new ClassLoader(LOADER) {
           @Override
           public @Nullable InputStream getResourceAsStream(String name) {
-            if (!name.equals(known.owner + ".class")) {
+            if (!name.equals(kitMethod.owner + ".class")) {
               return super.getResourceAsStream(name);
             }
             return bytes == null ? null : new ByteArrayInputStream(bytes);
@@ -69,6 +74,6 @@ class KitMethodsTest {
         };
     assertThatThrownBy(() -> ClassRewriter.checkKitMethods(changed))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining(known.owner + "." + known.method + "(");
+        .hasMessageContaining(kitMethod.owner + "." + kitMethod.method + "(");
   }
 }

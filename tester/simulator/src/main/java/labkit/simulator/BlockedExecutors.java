@@ -13,51 +13,49 @@ import labkit.events.Event;
 import labkit.simulator.hooks.JdkInternals;
 
 /**
- * Executors whose threads all wait in a task while other tasks wait for them: such as an event loop
- * that makes an RPC, or that waits for what only it can do.
- *
- * <p>Finds only the JDK's pools with platform threads.
+ * Finds executors whose threads are all blocked while tasks are queued, such as an event loop that
+ * makes an RPC or waits for one of its own tasks. Covers only JDK pools of platform threads.
  */
-final class BusyExecutors {
+final class BlockedExecutors {
 
-  /** Shorter waits are usual. */
-  private static final long LONG_NANOS = 300_000_000;
+  /** Shorter waits are normal. */
+  private static final long MIN_BLOCKED_NANOS = 300_000_000;
 
   private static final int MAX_SHOWN = 3;
   private static final int MAX_PLACES = 3;
 
-  private BusyExecutors() {}
+  private BlockedExecutors() {}
 
-  static List<Event.Warned> in(Scheduler scheduler) {
+  static List<Event.Warned> find(Scheduler scheduler) {
     Map<ThreadPoolExecutor, List<SimulatedThread>> waiting = new LinkedHashMap<>();
     for (SimulatedThread thread : scheduler.threads.alive().toList()) {
-      if (thread.host != null && isWaiting(thread, scheduler.timers.nowNanos())) {
-        JdkInternals.executorOf(thread.known())
+      if (thread.host != null && isBlockedInTask(thread, scheduler.timers.nowNanos())) {
+        JdkInternals.executorOf(thread.visibleThread())
             .ifPresent(pool -> waiting.computeIfAbsent(pool, _ -> new ArrayList<>()).add(thread));
       }
     }
     return waiting.entrySet().stream()
-        .filter(found -> found.getValue().size() == found.getKey().getPoolSize())
-        .flatMap(found -> finding(found.getValue(), dueTasks(found.getKey())))
+        .filter(entry -> entry.getValue().size() == entry.getKey().getPoolSize())
+        .flatMap(entry -> warning(entry.getValue(), countDueTasks(entry.getKey())))
         .limit(MAX_SHOWN)
         .toList();
   }
 
-  private static boolean isWaiting(SimulatedThread thread, long nowNanos) {
-    return !thread.known().isVirtual()
+  private static boolean isBlockedInTask(SimulatedThread thread, long nowNanos) {
+    return !thread.visibleThread().isVirtual()
         && thread.isWaitingForResult()
-        && nowNanos - thread.stoppedNanos() > LONG_NANOS
+        && nowNanos - thread.stoppedNanos() > MIN_BLOCKED_NANOS
         && UserCode.innermostIn(thread.stackTrace()).isPresent();
   }
 
-  private static long dueTasks(ThreadPoolExecutor executor) {
+  private static long countDueTasks(ThreadPoolExecutor executor) {
     return executor.getQueue().stream()
-        .filter(
-            task -> !(task instanceof Delayed later) || later.getDelay(TimeUnit.NANOSECONDS) < 0)
+        .filter(task ->
+            !(task instanceof Delayed delayed) || delayed.getDelay(TimeUnit.NANOSECONDS) < 0)
         .count();
   }
 
-  private static Stream<Event.Warned> finding(List<SimulatedThread> threads, long tasks) {
+  private static Stream<Event.Warned> warning(List<SimulatedThread> threads, long tasks) {
     SimulatedThread first = threads.getFirst();
     if (tasks == 0) {
       return Stream.empty();
@@ -65,8 +63,8 @@ final class BusyExecutors {
     List<String> places = UserCode.innermostIn(first.stackTrace(), MAX_PLACES);
     String callers = String.join(", ", places.subList(1, places.size()));
     String at = places.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
-    String others = tasks == 1 ? "1 task is" : tasks + " tasks are";
-    String text = " is blocked at %s, while %s queued on its executor".formatted(at, others);
+    String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";
+    String text = " is blocked at %s, while %s queued on its executor".formatted(at, queued);
     return Stream.of(
         FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.inSentence(), text));
   }

@@ -7,20 +7,20 @@ import labkit.simulator.hooks.HappensBeforeHooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The monitors of the code under test. They replace the JVM's, which change hands at moments that
- * no seed controls. Only monitors in use are stored.
+ * Implements {@code synchronized}, {@code wait} and {@code notify} for the code under test, because
+ * the JVM hands over its own monitors nondeterministically. Only monitors in use are stored.
  *
- * <p>Threading: the running thread of the simulation.
+ * <p>Threading: used only by the running simulated thread.
  */
-@SuppressWarnings("ReferenceEquality") // a monitor belongs to one object, whatever equals() says
-final class SimulatedLocks {
+@SuppressWarnings("ReferenceEquality") // monitors go by identity
+final class SimulatedMonitors {
 
-  /** The monitor of one object while someone holds it or waits for it. */
+  /** An object's monitor, which exists only while a thread holds it or waits for it. */
   static final class Monitor {
 
     final Object object;
     @Nullable SimulatedThread owner;
-    int entries;
+    int holdCount;
     final List<SimulatedThread> entering = new ArrayList<>(2);
     final List<Waiter> waiting = new ArrayList<>(2);
 
@@ -44,12 +44,11 @@ final class SimulatedLocks {
     }
   }
 
-  // A list, not an identity map: there are few, and all have the same identity hash
-  // (build/sim.args).
+  // Not an identity map: there are few monitors, and identity hashes all collide (build/sim.args).
   private final List<Monitor> inUse = new ArrayList<>();
   private final Scheduler scheduler;
 
-  SimulatedLocks(Scheduler scheduler) {
+  SimulatedMonitors(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
 
@@ -64,37 +63,35 @@ final class SimulatedLocks {
   }
 
   void exit(Object object) {
-    Monitor monitor = ownedByMe(object);
-    monitor.entries--;
-    if (monitor.entries == 0) {
+    Monitor monitor = requireOwned(object);
+    monitor.holdCount--;
+    if (monitor.holdCount == 0) {
       release(monitor);
     }
   }
 
-  boolean isHeldByMe(Object object) {
+  boolean isHeldByCurrentThread(Object object) {
     Monitor monitor = find(object);
     return monitor != null && monitor.owner == scheduler.running();
   }
 
-  /**
-   * @param nanos zero: forever
-   */
+  /** Implements {@link Object#wait}. A timeout of zero means forever. */
   void await(Object object, long nanos) throws InterruptedException {
-    Monitor monitor = ownedByMe(object);
+    Monitor monitor = requireOwned(object);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
     SimulatedThread me = scheduler.running();
     Waiter waiter = new Waiter(me);
     monitor.waiting.add(waiter);
-    int entries = monitor.entries;
+    int holdCount = monitor.holdCount;
     release(monitor);
     boolean interrupted = park(waiter, nanos);
     monitor.waiting.remove(waiter);
     if (!inUse.contains(monitor)) {
       inUse.add(monitor);
     }
-    acquire(monitor, me, entries);
+    acquire(monitor, me, holdCount);
     if (interrupted && !waiter.notified) {
       throw new InterruptedException();
     }
@@ -120,9 +117,9 @@ final class SimulatedLocks {
     return Thread.interrupted();
   }
 
-  /** Wakes one of the waiting threads, which the seed chooses: Java promises no order. */
+  /** Wakes the waiter that the seed chooses, since Java guarantees no order. */
   void signal(Object object) {
-    List<Waiter> candidates = candidates(object);
+    List<Waiter> candidates = unnotifiedWaiters(object);
     int count = candidates.size();
     if (count > 0) {
       wake(candidates.get(Simulation.choose(ChoiceKind.WAKE, 0, random -> random.nextInt(count))));
@@ -130,11 +127,11 @@ final class SimulatedLocks {
   }
 
   void signalAll(Object object) {
-    candidates(object).forEach(SimulatedLocks::wake);
+    unnotifiedWaiters(object).forEach(SimulatedMonitors::wake);
   }
 
-  private List<Waiter> candidates(Object object) {
-    return ownedByMe(object).waiting.stream().filter(waiter -> !waiter.notified).toList();
+  private List<Waiter> unnotifiedWaiters(Object object) {
+    return requireOwned(object).waiting.stream().filter(waiter -> !waiter.notified).toList();
   }
 
   private static void wake(Waiter waiter) {
@@ -142,7 +139,7 @@ final class SimulatedLocks {
     LockSupport.unpark(waiter.thread.thread());
   }
 
-  private void acquire(Monitor monitor, SimulatedThread me, int entries) {
+  private void acquire(Monitor monitor, SimulatedThread me, int holdCount) {
     if (monitor.owner != null && monitor.owner != me) {
       boolean interrupted = false;
       monitor.entering.add(me);
@@ -157,22 +154,22 @@ final class SimulatedLocks {
     }
     if (monitor.owner == null) {
       monitor.owner = me;
-      me.held.add(monitor.object);
+      me.heldLocks.add(monitor.object);
       HappensBeforeHooks.acquire(monitor.object);
     }
-    monitor.entries += entries;
+    monitor.holdCount += holdCount;
   }
 
-  /** Wakes all threads that want the monitor: the schedule decides which one gets it. */
+  /** Wakes every thread that is trying to enter, and lets the schedule decide which one wins. */
   private void release(Monitor monitor) {
     SimulatedThread owner = monitor.owner;
     monitor.owner = null;
-    monitor.entries = 0;
+    monitor.holdCount = 0;
     if (owner != null) {
-      owner.held.remove(monitor.object);
+      owner.heldLocks.remove(monitor.object);
       HappensBeforeHooks.release(monitor.object);
     }
-    // No lambda: to link one, the JVM enters monitors.
+    // Not a lambda, because linking one enters monitors.
     for (SimulatedThread thread : monitor.entering) {
       LockSupport.unpark(thread.thread());
     }
@@ -181,7 +178,7 @@ final class SimulatedLocks {
     }
   }
 
-  private Monitor ownedByMe(Object object) {
+  private Monitor requireOwned(Object object) {
     Monitor monitor = find(object);
     if (monitor == null || monitor.owner != scheduler.running()) {
       throw new IllegalMonitorStateException("current thread is not owner");

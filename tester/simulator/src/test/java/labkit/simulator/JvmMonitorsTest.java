@@ -19,9 +19,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 import simulated.LockInInitializer;
 import simulated.PrintSamples;
 
-/** A monitor that the JVM hands on when it likes does not change a run. */
+/** The timing of real JVM monitors must not change a run. */
 @Tag("simulated")
-class LibraryLocksTest {
+class JvmMonitorsTest {
 
   private static final int LINES = 60;
   private static final long HELD_NANOS = 20_000;
@@ -40,10 +40,10 @@ class LibraryLocksTest {
     assertThat(printed.lines()).containsExactlyInAnyOrderElementsOf(lines);
   }
 
-  @SuppressWarnings("JdkObsolete") // one whose monitor is not rewritten
+  @SuppressWarnings("JdkObsolete") // needs a class whose monitor is not rewritten
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3, 4, 5, 6, 7})
-  void anotherSimulatedThreadOwnsIt(long seed) {
+  void repeatsWhenASimulatedThreadOwnsTheMonitor(long seed) {
     StringBuffer buffer = new StringBuffer();
 
     run(seed, buffer::append);
@@ -51,17 +51,17 @@ class LibraryLocksTest {
     assertHasAllLines(buffer.toString());
   }
 
-  // As a thread that passes on what tests print does: one run in some hundreds was another one.
+  // A real thread that forwards test output contends for the stream in the same way.
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void aRealThreadOwnsIt(long seed) throws InterruptedException {
+  void repeatsWhenARealThreadOwnsTheMonitor(long seed) throws InterruptedException {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(printed, false, StandardCharsets.UTF_8);
-    long alone = run(seed, line -> stream.printf("%s", line));
+    long undisturbed = run(seed, line -> stream.printf("%s", line));
     printed.reset();
-    Thread real = Thread.ofPlatform().daemon().start(() -> takeAgainAndAgain(stream));
+    Thread real = Thread.ofPlatform().daemon().start(() -> lockRepeatedly(stream));
     try {
-      assertThat(run(seed, line -> stream.printf("%s", line))).isEqualTo(alone);
+      assertThat(run(seed, line -> stream.printf("%s", line))).isEqualTo(undisturbed);
       assertHasAllLines(printed.toString(StandardCharsets.UTF_8));
     } finally {
       real.interrupt();
@@ -69,9 +69,9 @@ class LibraryLocksTest {
     }
   }
 
-  // Where the JVM links a call, or loads a class, the JDK takes locks that other threads take, too.
+  // While linking a call or loading a class, the JDK takes locks that real threads also use.
   @Test
-  void aRealThreadHasALockThatAStaticInitializerWants() throws InterruptedException {
+  void letsAStaticInitializerWaitForARealThread() throws InterruptedException {
     ReentrantLock lock = new ReentrantLock();
     CountDownLatch taken = new CountDownLatch(1);
     Thread real =
@@ -80,7 +80,7 @@ class LibraryLocksTest {
               lock.lock();
               try {
                 taken.countDown();
-                for (int look = 0; look < 1_000 && !lock.hasQueuedThreads(); look++) {
+                for (int i = 0; i < 1_000 && !lock.hasQueuedThreads(); i++) {
                   LockSupport.parkNanos(1_000_000);
                 }
               } finally {
@@ -95,7 +95,7 @@ class LibraryLocksTest {
     real.join();
   }
 
-  private static void takeAgainAndAgain(Object monitor) {
+  private static void lockRepeatedly(Object monitor) {
     while (!Thread.currentThread().isInterrupted()) {
       synchronized (monitor) {
         LockSupport.parkNanos(HELD_NANOS);

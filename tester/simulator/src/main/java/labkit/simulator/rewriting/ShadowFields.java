@@ -13,28 +13,27 @@ import java.lang.constant.MethodTypeDesc;
 import labkit.simulator.hooks.VariableState;
 
 /**
- * Adds a {@link VariableState} beside each field that can race. It is stored in a field of its own,
- * and a getter creates it on first use.
+ * Gives each field that can race a shadow field, which holds its {@link VariableState}, and a
+ * getter that creates the state on first use.
  */
-final class VariableFields {
+final class ShadowFields {
 
   private static final String PREFIX = "$race$";
   private static final ClassDesc VARIABLE = VariableState.class.describeConstable().orElseThrow();
-  private static final MethodTypeDesc OF_CLASS = MethodTypeDesc.of(VARIABLE);
-  private static final MethodTypeDesc OF_OBJECT =
+  private static final MethodTypeDesc STATIC_GETTER = MethodTypeDesc.of(VARIABLE);
+  private static final MethodTypeDesc INSTANCE_GETTER =
       MethodTypeDesc.of(VARIABLE, ConstantDescs.CD_Object);
 
-  private VariableFields() {}
+  private ShadowFields() {}
 
-  /** Pushes the variable of a field. For an instance field, it replaces the object on the stack. */
-  static CodeBuilder get(CodeBuilder code, FieldInstruction field, boolean isStatic) {
+  /** Pushes a field's state. For an instance field, this consumes the receiver on the stack. */
+  static CodeBuilder emitLoad(CodeBuilder code, FieldInstruction field, boolean isStatic) {
     return code.invokestatic(
         field.owner().asSymbol(),
         PREFIX + field.name().stringValue(),
-        isStatic ? OF_CLASS : OF_OBJECT);
+        isStatic ? STATIC_GETTER : INSTANCE_GETTER);
   }
 
-  /** Adds the variables to a class. */
   static void add(ClassBuilder builder, ClassModel model) {
     ClassDesc self = model.thisClass().asSymbol();
     int getter = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
@@ -46,37 +45,39 @@ final class VariableFields {
         builder.withField(
             name, VARIABLE, ClassFile.ACC_SYNTHETIC | ClassFile.ACC_TRANSIENT | isStatic);
         if (isStatic == 0) {
-          builder.withMethodBody(name, OF_OBJECT, getter, code -> ofObject(code, self, name));
+          builder.withMethodBody(
+              name, INSTANCE_GETTER, getter, code -> emitInstanceGetter(code, self, name));
         } else {
-          builder.withMethodBody(name, OF_CLASS, getter, code -> ofClass(code, self, name));
+          builder.withMethodBody(
+              name, STATIC_GETTER, getter, code -> emitStaticGetter(code, self, name));
         }
       }
     }
   }
 
-  /** {@code if (variable == null) variable = new VariableState(); return variable;} */
-  private static void ofClass(CodeBuilder code, ClassDesc self, String name) {
-    Label isThere = code.newLabel();
-    code.getstatic(self, name, VARIABLE).ifnonnull(isThere);
-    make(code).putstatic(self, name, VARIABLE);
-    code.labelBinding(isThere);
+  /** Emits {@code if (state == null) state = new VariableState(); return state;}. */
+  private static void emitStaticGetter(CodeBuilder code, ClassDesc self, String name) {
+    Label exists = code.newLabel();
+    code.getstatic(self, name, VARIABLE).ifnonnull(exists);
+    emitNew(code).putstatic(self, name, VARIABLE);
+    code.labelBinding(exists);
     code.getstatic(self, name, VARIABLE).areturn();
   }
 
-  /** The same for an instance field, but {@code null} if the object is null. */
-  private static void ofObject(CodeBuilder code, ClassDesc self, String name) {
-    Label isObject = code.newLabel();
-    Label isThere = code.newLabel();
-    code.aload(0).ifnonnull(isObject).aconst_null().areturn();
-    code.labelBinding(isObject);
-    code.aload(0).checkcast(self).getfield(self, name, VARIABLE).ifnonnull(isThere);
+  /** Like the static getter, but returns null for a null receiver. */
+  private static void emitInstanceGetter(CodeBuilder code, ClassDesc self, String name) {
+    Label notNull = code.newLabel();
+    Label exists = code.newLabel();
+    code.aload(0).ifnonnull(notNull).aconst_null().areturn();
+    code.labelBinding(notNull);
+    code.aload(0).checkcast(self).getfield(self, name, VARIABLE).ifnonnull(exists);
     code.aload(0).checkcast(self);
-    make(code).putfield(self, name, VARIABLE);
-    code.labelBinding(isThere);
+    emitNew(code).putfield(self, name, VARIABLE);
+    code.labelBinding(exists);
     code.aload(0).checkcast(self).getfield(self, name, VARIABLE).areturn();
   }
 
-  private static CodeBuilder make(CodeBuilder code) {
+  private static CodeBuilder emitNew(CodeBuilder code) {
     return code.new_(VARIABLE)
         .dup()
         .invokespecial(VARIABLE, ConstantDescs.INIT_NAME, ConstantDescs.MTD_void);

@@ -9,11 +9,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.HostSamples;
 
-/** Who looks at a run from outside sees it stand still, and does not change it. */
+/** An outside observer sees a frozen simulation, and does not change the run. */
 @Tag("simulated")
-class HaltTest {
+class HaltGateTest {
 
-  private static final int LOOKS = 10;
+  private static final int INSPECTIONS = 10;
   private static final long PAUSE_NANOS = 5_000_000;
 
   static {
@@ -28,31 +28,31 @@ class HaltTest {
   }
 
   @Test
-  void noThreadStartsWhileSomebodyListsThem() throws InterruptedException {
-    long alone = run();
-    List<Boolean> looks = new ArrayList<>();
-    Thread outside =
+  void startsNoThreadWhileHalted() throws InterruptedException {
+    long undisturbed = run();
+    List<Boolean> results = new ArrayList<>();
+    Thread observer =
         Thread.ofPlatform()
             .start(() -> {
-              for (int look = 0; look < LOOKS; look++) {
+              for (int i = 0; i < INSPECTIONS; i++) {
                 LockSupport.parkNanos(PAUSE_NANOS);
-                looks.add(Simulation.whileHalted(HaltTest::standsStill));
+                results.add(Simulation.whileHalted(HaltGateTest::areThreadsUnchanged));
               }
             });
 
-    assertThat(run()).isEqualTo(alone);
-    outside.join();
-    assertThat(looks).hasSize(LOOKS).containsOnly(true);
+    assertThat(run()).isEqualTo(undisturbed);
+    observer.join();
+    assertThat(results).hasSize(INSPECTIONS).containsOnly(true);
   }
 
-  private static boolean standsStill() {
+  private static boolean areThreadsUnchanged() {
     List<Thread> threads = Simulation.threads().toList();
     LockSupport.parkNanos(PAUSE_NANOS);
     return Simulation.threads().toList().equals(threads);
   }
 
   @Test
-  void betweenTwoRunsThereAreNoThreads() {
+  void listsNoThreadsBetweenRuns() {
     assertThat(Simulation.whileHalted(() -> Simulation.threads().toList())).isEmpty();
   }
 }
