@@ -18,6 +18,11 @@
       <scope>compile</scope>
     </dependency>
     <dependency>
+      <groupId>org.junit.platform</groupId>
+      <artifactId>junit-platform-engine</artifactId>
+      <scope>compile</scope>
+    </dependency>
+    <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-runner</artifactId>
       <version>${project.version}</version>
