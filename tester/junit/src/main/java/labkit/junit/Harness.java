@@ -8,7 +8,9 @@ import labkit.simulator.SimulationOptions;
 /** Supervises one run of a test inside the simulation, and describes how it failed. */
 interface Harness {
 
-  SimulationOptions options();
+  default SimulationOptions options() {
+    return SimulationOptions.DEFAULT;
+  }
 
   /**
    * Wraps a test so that it also fails on an uncaught exception, a data race or a timeout.

@@ -2,22 +2,24 @@ package labkit.junit;
 
 import java.io.Serializable;
 import java.util.List;
-import java.util.Map;
+import java.util.Properties;
 
 /**
  * One test method for the simulator's JVM to run.
  *
  * @param classes the test class, preceded by its enclosing classes if it is {@code @Nested}
+ * @param isInherited whether one of those nested classes is inherited from a superclass
  * @param properties the system properties of JUnit's JVM
  */
 record Job(
     List<String> classes,
     String method,
+    boolean isInherited,
     long firstSeed,
     int seeds,
     boolean races,
     int limitSeconds,
-    Map<String, String> properties)
+    Properties properties)
     implements Serializable {
 
   /** The test's name as Surefire's {@code -Dtest} takes it. */
@@ -27,10 +29,10 @@ record Job(
 
   String replayCommand(long seed) {
     // Surefire can select an inherited nested class only through the class that inherits it.
-    boolean isInherited = !classes.getLast().startsWith(classes.getFirst());
     String selector = isInherited ? withoutPackage(classes.getFirst()) : name();
-    return "mvn test -Dtest='%s' -Dsim.seed=%d%s"
-        .formatted(selector, seed, races ? " -Dsim.races=true" : "");
+    // An override has to be repeated even if it turns race detection off.
+    String racesFlag = races || properties.containsKey("sim.races") ? " -Dsim.races=" + races : "";
+    return "mvn test -Dtest='%s' -Dsim.seed=%d%s".formatted(selector, seed, racesFlag);
   }
 
   private static String withoutPackage(String className) {

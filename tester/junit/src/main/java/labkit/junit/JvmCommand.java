@@ -12,20 +12,17 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.Standalone;
 import labkit.simulator.Simulation;
-import org.jspecify.annotations.Nullable;
 
 /** The command line of the simulator's JVM, which spares the user's build an agent and flags. */
 record JvmCommand(List<String> options, String classPath) {
 
-  private static final Path FOLDER = Path.of("target", "simulated-test");
+  private static final Path DIRECTORY = Path.of("target", "simulated-test");
 
   /** The artifact embeds these in a handout's layout, which keeps them off the class path. */
   private static final List<String> ENGINE_FILES =
@@ -44,13 +41,19 @@ record JvmCommand(List<String> options, String classPath) {
           "-D.*|-[de]a(:.*)?|-X(mx|ss).*|--enable-preview|--add-(opens|exports)=java\\..*"
               + "|--add-modules=jdk\\..*|-XX:\\+EnableDynamicAgentLoading");
 
+  /** These environment variables would bring the dropped options back. */
+  private static final List<String> OPTION_VARIABLES =
+      List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
+
   private static final String DEBUG_AGENT =
       "-agentlib:jdwp=transport=dt_socket,server=y,timeout=600000,address=127.0.0.1:";
 
-  private static @Nullable Path kitJar;
+  private static final List<String> OWN_OPTIONS =
+      ManagementFactory.getRuntimeMXBean().getInputArguments();
 
   static JvmCommand of(Job job, Class<?> testClass, Optional<Long> debugPort) throws IOException {
-    Path kit = kitJar();
+    Path ownJar = locationOf(JvmCommand.class); // in a handout, this is kit.jar already
+    Path kit = ownJar.endsWith("kit.jar") ? ownJar : unpackEngine().resolve("lib/kit.jar");
     List<String> options = new ArrayList<>(List.of("-javaagent:" + kit));
     for (String file : List.of("jvm.args", "sim.args")) {
       Files.readAllLines(kit.resolveSibling("../build/" + file)).stream()
@@ -58,11 +61,11 @@ record JvmCommand(List<String> options, String classPath) {
           .forEach(options::add);
     }
     options.addAll(STANDALONE_OPTIONS);
-    jvmArguments().stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
+    OWN_OPTIONS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES + "=" + job.races());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
-    Set<String> classPath = classPath(testClass);
+    List<String> classPath = classPath(testClass);
     // Mockito would otherwise attach this agent from inside a simulation, by starting a process.
     classPath.stream()
         .filter(entry -> new File(entry).getName().matches("byte-buddy-agent.*\\.jar"))
@@ -78,25 +81,20 @@ record JvmCommand(List<String> options, String classPath) {
     command.add("labkit.junit.SimulatorMain"); // by name: this JVM cannot load the simulator
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().put("CLASSPATH", classPath);
-    builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    builder.environment().keySet().removeAll(OPTION_VARIABLES);
+    if (options.stream().anyMatch(option -> option.startsWith(DEBUG_AGENT))) {
+      System.out.println("The simulator is waiting for you to attach a debugger to this port:");
+    }
     return builder.start();
   }
 
-  boolean waitsForDebugger() {
-    return options.stream().anyMatch(option -> option.startsWith(DEBUG_AGENT));
-  }
-
   static boolean isDebugged() {
-    return jvmArguments().stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
-  }
-
-  private static List<String> jvmArguments() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments();
+    return OWN_OPTIONS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
   }
 
   /** Everything that the test class can see. Modules run on the class path. */
-  private static Set<String> classPath(Class<?> testClass) {
-    Set<String> entries = new LinkedHashSet<>(List.of(locationOf(testClass).toString()));
+  private static List<String> classPath(Class<?> testClass) {
+    List<String> entries = new ArrayList<>(List.of(locationOf(testClass).toString()));
     for (ClassLoader loader = testClass.getClassLoader();
         loader != null;
         loader = loader.getParent()) {
@@ -107,11 +105,10 @@ record JvmCommand(List<String> options, String classPath) {
     for (String property : List.of("jdk.module.path", "java.class.path")) {
       entries.addAll(List.of(System.getProperty(property, "").split(File.pathSeparator)));
     }
-    jvmArguments().stream()
+    OWN_OPTIONS.stream()
         .filter(argument -> argument.startsWith("--patch-module="))
         .forEach(argument -> entries.add(argument.split("=", 3)[2]));
-    entries.remove("");
-    return entries;
+    return entries.stream().filter(entry -> !entry.isEmpty()).distinct().toList();
   }
 
   private static Path locationOf(Class<?> type) {
@@ -122,28 +119,19 @@ record JvmCommand(List<String> options, String classPath) {
     return Path.of(URI.create(url.toString().replace(" ", "%20")));
   }
 
-  /** In a handout, this class is in the kit's jar already. */
-  private static synchronized Path kitJar() throws IOException {
-    if (kitJar == null) {
-      Path own = locationOf(JvmCommand.class);
-      kitJar = own.endsWith("kit.jar") ? own : unpackEngine().resolve("lib/kit.jar");
-    }
-    return kitJar;
-  }
-
   /** Leaves unchanged files alone, because another of Surefire's forks may be using them. */
-  private static Path unpackEngine() throws IOException {
+  private static synchronized Path unpackEngine() throws IOException {
     for (String name : ENGINE_FILES) {
-      Path file = FOLDER.resolve(name);
+      Path file = DIRECTORY.resolve(name);
       try (InputStream in = JvmCommand.class.getResourceAsStream("engine/" + name)) {
         byte[] bytes = Objects.requireNonNull(in, "build the kit with Maven first").readAllBytes();
         if (!Files.exists(file) || !Arrays.equals(bytes, Files.readAllBytes(file))) {
-          Path folder = Files.createDirectories(file.getParent());
-          Path written = Files.write(folder.resolve(ProcessHandle.current().pid() + ".tmp"), bytes);
+          Path parent = Files.createDirectories(file.getParent());
+          Path written = Files.write(parent.resolve(ProcessHandle.current().pid() + ".tmp"), bytes);
           Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
         }
       }
     }
-    return FOLDER.toAbsolutePath();
+    return DIRECTORY.toAbsolutePath();
   }
 }

@@ -22,37 +22,32 @@ final class JvmState {
   private static final String JDK_DOMAINS = "JMImplementation|(java|jdk|com\\.sun)\\..*";
   private static final OutputStream STDOUT = new FileOutputStream(FileDescriptor.out);
 
-  private static volatile boolean showsOutput;
+  private static volatile OutputStream destination = STDOUT;
 
   /** Outlives the runs, because the JDK's loggers hold on to the first stream they see. */
   private static final OutputStream TEST_OUTPUT =
       new OutputStream() {
         @Override
         public void write(int value) throws IOException {
-          write(new byte[] {(byte) value}, 0, 1);
+          destination.write(value);
         }
 
         @Override
         public void write(byte[] bytes, int offset, int length) throws IOException {
-          if (showsOutput) {
-            STDOUT.write(bytes, offset, length);
-          }
+          destination.write(bytes, offset, length);
         }
       };
 
   private JvmState() {}
-
-  static void showOutput(boolean shows) {
-    showsOutput = shows;
-  }
 
   /** Prints a line that is shown even while the test's own output is discarded. */
   static void println(String line) {
     new PrintStream(STDOUT, true, UTF_8).println(line);
   }
 
-  /** Prepares for a run. */
-  static void reset() {
+  /** Prepares for a run, whose output is discarded unless it is shown. */
+  static void reset(boolean isOutputShown) {
+    destination = isOutputShown ? STDOUT : OutputStream.nullOutputStream();
     // A new stream, since a thread abandoned by the previous run may still hold the old one's lock.
     System.setOut(new PrintStream(TEST_OUTPUT, true, UTF_8));
     System.setErr(System.out);

@@ -26,14 +26,9 @@ import labkit.timeline.RunSummary;
 /**
  * For a project with the lab harness: the test can open a cluster, and a failure has a timeline.
  */
-final class LabHarness implements Harness {
+record LabHarness(Class<?> testClass, String method) implements Harness {
 
-  private final Class<?> testClass;
-  private final String method;
-
-  LabHarness(Class<?> testClass, String method) {
-    this.testClass = testClass;
-    this.method = method;
+  LabHarness {
     EventLog.watchWith(() ->
         new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.MAY_PAUSE, _ -> {}));
   }

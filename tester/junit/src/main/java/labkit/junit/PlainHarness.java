@@ -8,21 +8,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import labkit.UserCode;
-import labkit.simulator.RaceReport;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
-import labkit.simulator.SimulationOptions;
 
 /** For a project without the lab harness. It uses no library, so none can clash with the user's. */
 final class PlainHarness implements Harness {
 
   private static final int MAX_THREADS_SHOWN = 8;
   private static final int MAX_RACES_SHOWN = 3;
-
-  @Override
-  public SimulationOptions options() {
-    return SimulationOptions.DEFAULT;
-  }
 
   @Override
   public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
@@ -39,10 +32,15 @@ final class PlainHarness implements Harness {
       } catch (TimeoutException _) {
         failure = Optional.of(timeout(thread, limit));
       }
-      Optional<Throwable> races = dataRaces();
-      if (races.isPresent()) { // the likely cause of any other failure
-        failure.ifPresent(races.get()::addSuppressed);
-        throw races.get();
+      List<String> races =
+          Simulation.races().stream()
+              .limit(MAX_RACES_SHOWN)
+              .flatMap(race -> race.lines().stream())
+              .toList();
+      if (!races.isEmpty()) { // the likely cause of any other failure
+        Throwable report = failure(races, new StackTraceElement[0]);
+        failure.ifPresent(report::addSuppressed);
+        throw report;
       }
       if (failure.isPresent()) {
         throw failure.get();
@@ -60,12 +58,9 @@ final class PlainHarness implements Harness {
   }
 
   private static Throwable timeout(Thread test, Duration limit) {
-    List<String> lines = new ArrayList<>();
-    lines.add(
-        "the test did not finish in %d s of virtual time (limitSeconds)%s"
-            .formatted(
-                limit.toSeconds(),
-                Simulation.standstill().map(why -> "; " + why.what().text()).orElse("")));
+    String cause = Simulation.standstill().map(why -> "; " + why.what().text()).orElse("");
+    String title = "the test did not finish in %d s of virtual time (limitSeconds)%s";
+    List<String> lines = new ArrayList<>(List.of(title.formatted(limit.toSeconds(), cause)));
     Simulation.threads()
         .flatMap(thread ->
             UserCode.innermostIn(thread.getStackTrace())
@@ -78,18 +73,6 @@ final class PlainHarness implements Harness {
 
   private static String nameOf(Thread thread) {
     return thread.getName().isEmpty() ? "an unnamed thread" : thread.getName();
-  }
-
-  private static Optional<Throwable> dataRaces() {
-    List<String> lines =
-        Simulation.races().stream()
-            .limit(MAX_RACES_SHOWN)
-            .map(RaceReport::lines)
-            .flatMap(List::stream)
-            .toList();
-    return lines.isEmpty()
-        ? Optional.empty()
-        : Optional.of(failure(lines, new StackTraceElement[0]));
   }
 
   private static Throwable failure(List<String> lines, StackTraceElement[] stack) {

@@ -25,7 +25,7 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** Calls that the simulator refused. The code under test may have swallowed the exception. */
+  /** Calls that were refused in seeds that passed, because the code swallowed the exception. */
   private final Set<String> refusals = new LinkedHashSet<>();
 
   private volatile long currentSeed;
@@ -77,16 +77,8 @@ final class SeedSweep {
 
   private Body prepare(long seed, Duration timeLimit, boolean isReported) {
     currentSeed = seed;
-    JvmState.reset();
-    JvmState.showOutput(isReported);
-    Body supervised = harness.supervise(test::run, seed, timeLimit, isReported);
-    return () -> {
-      try {
-        supervised.run();
-      } finally {
-        refusals.addAll(Simulation.refusals());
-      }
-    };
+    JvmState.reset(isReported);
+    return harness.supervise(test::run, seed, timeLimit, isReported);
   }
 
   private static Optional<Throwable> failureOf(Outcome outcome) {
@@ -96,6 +88,7 @@ final class SeedSweep {
   }
 
   private void count(Outcome outcome) {
+    refusals.addAll(outcome.refusals());
     combinedHash = 31 * combinedHash + outcome.hash();
     if (outcome.failure() == null) {
       passed++;
@@ -131,7 +124,9 @@ final class SeedSweep {
     }
     List<String> lines = new ArrayList<>(harness.describe(failure, job.replayCommand(seed)));
     String report = String.join("\n", lines);
-    refusals.stream().filter(it -> !report.contains(it)).forEach(it -> lines.add("note: " + it));
+    again.refusals().stream()
+        .filter(it -> !report.contains(it))
+        .forEach(it -> lines.add("note: " + it));
     if (failureOf(again).isEmpty()) {
       lines.add("note: the seed passed when rerun; look for state outside the simulation");
     } else if (again.races().isEmpty() && !JvmCommand.isDebugged()) {
@@ -157,10 +152,8 @@ final class SeedSweep {
   }
 
   private Verdict failed(List<String> lines, Throwable failure, boolean isJvmReusable) {
-    String message =
-        "seed %d: %s\nreplay: %s"
-            .formatted(
-                currentSeed, String.join("\n", lines).strip(), job.replayCommand(currentSeed));
-    return Verdict.failed(message, failure, isJvmReusable);
+    String report = "seed " + currentSeed + ": " + String.join("\n", lines).strip();
+    String replay = "replay: " + job.replayCommand(currentSeed);
+    return Verdict.failed(report + "\n" + replay, failure, isJvmReusable);
   }
 }

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Documented
 @Test
 @Tag("simulated-test")
-@ExtendWith(SimulationExtension.class)
+@ExtendWith({UnsupportedFeatures.class, SimulationExtension.class})
 public @interface SimulatedTest {
 
   /** How many seeds to try, starting at 1. The property {@code sim.seeds} overrides this. */

@@ -1,15 +1,16 @@
 package labkit.junit;
 
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotation;
+
 import java.lang.reflect.Method;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
+import java.util.function.Predicate;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
-import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs a test in the simulator's JVM instead of this one. */
 final class SimulationExtension implements InvocationInterceptor {
@@ -29,7 +30,6 @@ final class SimulationExtension implements InvocationInterceptor {
         test.getRequiredTestInstances().getAllInstances().stream()
             .<Class<?>>map(Object::getClass)
             .toList();
-    UnsupportedFeatures.check(classes, test);
     Job job = job(classes, test);
     Throwable thrown =
         SimulatorJvm.run(JvmCommand.of(job, classes.getLast(), debugPort(job, test)), job).thrown();
@@ -54,32 +54,23 @@ final class SimulationExtension implements InvocationInterceptor {
     invocation.skip();
   }
 
-  @Override
-  public void interceptTestTemplateMethod(
-      Invocation<Void> invocation,
-      ReflectiveInvocationContext<Method> call,
-      ExtensionContext test) {
-    throw new ExtensionConfigurationException(
-        "@SimulatedTest cannot be combined with @ParameterizedTest or @RepeatedTest");
-  }
-
   private static Job job(List<Class<?>> classes, ExtensionContext test) {
     Method method = test.getRequiredTestMethod();
-    SimulatedTest settings =
-        AnnotationSupport.findAnnotation(method, SimulatedTest.class).orElseThrow();
+    SimulatedTest settings = findAnnotation(method, SimulatedTest.class).orElseThrow();
     if (settings.seeds() < 1 || settings.limitSeconds() < 1 || settings.seed() < 0) {
       throw new ExtensionConfigurationException(
           "@SimulatedTest: seeds, seed and limitSeconds must be positive");
     }
-    Optional<Long> seeds = number(test, "sim.seeds", Integer.MAX_VALUE);
-    long seed =
-        number(test, "sim.seed", Long.MAX_VALUE).orElse(seeds.isPresent() ? 0 : settings.seed());
-    Map<String, String> properties = new HashMap<>();
+    Optional<Long> seeds = number(test, "sim.seeds", Integer.MAX_VALUE, "a positive number");
+    long defaultSeed = seeds.isPresent() ? 0 : settings.seed();
+    long seed = number(test, "sim.seed", Long.MAX_VALUE, "a positive number").orElse(defaultSeed);
+    Properties properties = new Properties(); // strings only, so that it can be serialized
     System.getProperties().forEach((key, value) -> properties.put("" + key, "" + value));
-    properties.keySet().removeIf(key -> key.matches(FIXED_PROPERTIES));
+    properties.keySet().removeIf(key -> key.toString().matches(FIXED_PROPERTIES));
     return new Job(
         classes.stream().map(Class::getName).toList(),
         method.getName(),
+        classes.stream().skip(1).anyMatch(type -> !classes.contains(type.getEnclosingClass())),
         Math.max(1, seed),
         seed > 0 ? 1 : seeds.map(Long::intValue).orElse(settings.seeds()),
         flag(test, "sim.races").orElse(settings.races()),
@@ -89,7 +80,7 @@ final class SimulationExtension implements InvocationInterceptor {
 
   /** The editor's debugger is attached to this JVM, where no breakpoint in the test is reached. */
   private static Optional<Long> debugPort(Job job, ExtensionContext test) {
-    Optional<Long> port = number(test, "sim.debug", MAX_PORT);
+    Optional<Long> port = number(test, "sim.debug", MAX_PORT, "a port");
     if (port.isPresent() || !JvmCommand.isDebugged()) {
       return port;
     }
@@ -100,28 +91,24 @@ final class SimulationExtension implements InvocationInterceptor {
     return Optional.of(0L); // any free port
   }
 
-  private static Optional<Long> number(ExtensionContext test, String key, long max) {
-    return test.getConfigurationParameter(key)
-        .map(text -> {
-          long value = text.strip().matches("[0-9]{1,18}") ? Long.parseLong(text.strip()) : 0;
-          if (value < 1 || value > max) {
-            throw invalid(key, text, key.equals("sim.debug") ? "a port" : "a positive number");
-          }
-          return value;
-        });
+  private static Optional<Long> number(ExtensionContext test, String key, long max, String what) {
+    Predicate<String> isValid =
+        text -> text.matches("0*[1-9][0-9]{0,17}") && Long.parseLong(text) <= max;
+    return property(test, key, isValid, what).map(Long::valueOf);
   }
 
+  /** As in Maven, a property without a value is true. */
   private static Optional<Boolean> flag(ExtensionContext test, String key) {
-    return test.getConfigurationParameter(key)
-        .map(text -> {
-          if (!text.matches("(?i)true|false|")) {
-            throw invalid(key, text, "true or false");
-          }
-          return !text.equalsIgnoreCase("false");
-        });
+    return property(test, key, text -> text.matches("(?i)true|false|"), "true or false")
+        .map(text -> !text.equalsIgnoreCase("false"));
   }
 
-  private static RuntimeException invalid(String key, String text, String expected) {
-    return new ExtensionConfigurationException("%s=%s: expected %s".formatted(key, text, expected));
+  private static Optional<String> property(
+      ExtensionContext test, String key, Predicate<String> isValid, String expected) {
+    Optional<String> value = test.getConfigurationParameter(key).map(String::strip);
+    if (value.isPresent() && !isValid.test(value.get())) {
+      throw new ExtensionConfigurationException(key + "=" + value.get() + ": expected " + expected);
+    }
+    return value;
   }
 }

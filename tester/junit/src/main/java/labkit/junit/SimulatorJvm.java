@@ -6,16 +6,14 @@ import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
-import java.io.UncheckedIOException;
 import java.util.Base64;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Queue;
-import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JVM that runs one job at a time, and is kept for later tests. It exits when its standard input
@@ -28,28 +26,17 @@ final class SimulatorJvm {
   private final Process process;
   private final ObjectOutputStream jobs;
 
-  /**
-   * Its output, then an empty element. Unlike the pipe, a queue lets {@code @Timeout} interrupt.
-   */
-  private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
-
   private SimulatorJvm(JvmCommand command) throws IOException {
     process = command.start();
     jobs = new ObjectOutputStream(process.getOutputStream());
-    Thread.ofPlatform().daemon().name("simulator-output").start(this::readOutput);
     Runtime.getRuntime().addShutdownHook(new Thread(this::stop));
   }
 
   static Verdict run(JvmCommand command, Job job) throws Exception {
     Queue<SimulatorJvm> idle = IDLE.computeIfAbsent(command, _ -> new ConcurrentLinkedQueue<>());
     idle.removeIf(jvm -> !jvm.process.isAlive());
-    SimulatorJvm jvm = idle.poll();
-    if (jvm == null) {
-      if (command.waitsForDebugger()) {
-        System.out.println("The simulator is waiting for you to attach a debugger to this port:");
-      }
-      jvm = new SimulatorJvm(command);
-    }
+    SimulatorJvm reused = idle.poll();
+    SimulatorJvm jvm = reused == null ? new SimulatorJvm(command) : reused;
     boolean isReusable = false;
     try {
       Verdict verdict = jvm.execute(job);
@@ -72,8 +59,8 @@ final class SimulatorJvm {
       // The JVM failed to start, and its output says why.
     }
     String last = "";
-    for (Optional<String> line = lines.take(); line.isPresent(); line = lines.take()) {
-      String[] parts = line.get().split(Verdict.MARKER, 2);
+    for (String line = readLine(); line != null; line = readLine()) {
+      String[] parts = line.split(Verdict.MARKER, 2);
       if (parts.length == 1 || !parts[0].isEmpty()) {
         last = parts[0];
         System.out.println(last);
@@ -87,25 +74,16 @@ final class SimulatorJvm {
         "the simulator's JVM exited with status " + process.waitFor() + ": " + last);
   }
 
-  private void readOutput() {
-    try {
-      process.inputReader(UTF_8).lines().map(Optional::of).forEach(lines::add);
-    } catch (UncheckedIOException _) {
-      // Stopping the process has closed the pipe.
-    } finally {
-      lines.add(Optional.empty());
-    }
+  /** Reads on another thread, because {@code @Timeout} cannot interrupt a read from a pipe. */
+  private @Nullable String readLine() throws Exception {
+    FutureTask<@Nullable String> line = new FutureTask<>(process.inputReader(UTF_8)::readLine);
+    Thread.startVirtualThread(line);
+    return line.get();
   }
 
   /** Gives the JVM a moment to exit normally, so that it deletes its temporary files. */
   private void stop() {
-    try {
-      process.destroy();
-      process.waitFor(2, TimeUnit.SECONDS);
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } finally {
-      process.destroyForcibly();
-    }
+    process.destroy();
+    process.onExit().completeOnTimeout(process, 2, TimeUnit.SECONDS).join().destroyForcibly();
   }
 }

@@ -8,6 +8,7 @@ import java.io.ObjectOutputStream;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Base64;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -30,8 +31,8 @@ final class SimulatorMain {
     System.setIn(InputStream.nullInputStream());
     Thread.ofPlatform().daemon().name("job-reader").start(() -> readJobs(in, jobs));
     Properties startup = (Properties) System.getProperties().clone();
-    Watchdog.start(HANG_TIMEOUT, SimulatorMain::onHang);
     Simulation.prepare();
+    Watchdog.start(HANG_TIMEOUT, where -> send(Objects.requireNonNull(sweep).hangVerdict(where)));
     while (true) {
       Job job = jobs.take();
       Properties properties = (Properties) startup.clone();
@@ -43,9 +44,8 @@ final class SimulatorMain {
 
   private static Verdict run(Job job) {
     try {
-      SeedSweep started = new SeedSweep(job);
-      sweep = started;
-      return started.run();
+      sweep = new SeedSweep(job);
+      return sweep.run();
     } catch (Throwable e) {
       return Verdict.failed("cannot simulate " + job.name() + ": " + e, e, false);
     }
@@ -60,11 +60,6 @@ final class SimulatorMain {
     } catch (IOException | ClassNotFoundException _) {
       System.exit(0);
     }
-  }
-
-  private static void onHang(Throwable where) {
-    SeedSweep hung = sweep;
-    send(hung == null ? Verdict.failed(where.toString(), where, false) : hung.hangVerdict(where));
   }
 
   private static void send(Verdict verdict) {

@@ -9,17 +9,16 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.simulator.Simulation.Body;
 import labkit.simulator.hooks.InitializerHooks;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.platform.commons.support.ReflectionSupport;
-import org.opentest4j.TestAbortedException;
+import org.junit.platform.engine.support.hierarchical.OpenTest4JAwareThrowableCollector;
+import org.junit.platform.engine.support.hierarchical.ThrowableCollector;
 
 /** Runs a test method and its lifecycle methods in the order JUnit would for that test alone. */
 final class TestLifecycle {
@@ -45,6 +44,10 @@ final class TestLifecycle {
   private final List<Level> levels;
   private final Method test;
 
+  // The state of the current run. Threads from earlier runs never resume, so they cannot touch it.
+  private final List<Object> instances = new ArrayList<>();
+  private ThrowableCollector failures = new OpenTest4JAwareThrowableCollector();
+
   /** The classes are ordered from outermost to innermost. */
   TestLifecycle(List<Class<?>> classes, String method) {
     levels = classes.stream().map(Level::of).toList();
@@ -52,80 +55,59 @@ final class TestLifecycle {
   }
 
   void run() throws Throwable {
-    new Execution().run();
+    instances.clear();
+    failures = new OpenTest4JAwareThrowableCollector();
+    enter(0);
+    failures.assertEmpty();
   }
 
-  /** The test instances and failures of one run. */
-  private final class Execution {
-    private final List<Object> instances = new ArrayList<>();
-    private final List<Throwable> failures = new ArrayList<>();
+  private void enter(int depth) {
+    Level level = levels.get(depth);
+    failures.execute(() -> InitializerHooks.forName(level.type.getName()));
+    setUp(level.beforeAll, depth);
+    if (failures.isEmpty() && depth + 1 < levels.size()) {
+      enter(depth + 1);
+    } else if (failures.isEmpty()) {
+      runTest(depth);
+    }
+    tearDown(level.afterAll, depth);
+  }
 
-    void run() throws Throwable {
-      enter(0);
-      // As in JUnit, a failure during cleanup takes precedence over a failed assumption.
-      failures.sort(Comparator.comparing(TestAbortedException.class::isInstance));
-      if (!failures.isEmpty()) {
-        Throwable first = failures.getFirst();
-        failures.stream().filter(other -> !other.equals(first)).forEach(first::addSuppressed);
-        throw first;
+  private void runTest(int innermost) {
+    failures.execute(() -> instance(innermost));
+    if (failures.isEmpty()) {
+      for (int depth = 0; depth <= innermost; depth++) {
+        setUp(levels.get(depth).beforeEach, depth);
+      }
+      setUp(List.of(test), innermost);
+      for (int depth = innermost; depth >= 0; depth--) {
+        tearDown(levels.get(depth).afterEach, depth);
       }
     }
+  }
 
-    private void enter(int depth) {
-      Level level = levels.get(depth);
-      attempt(() -> InitializerHooks.forName(level.type.getName()));
-      setUp(level.beforeAll, depth);
-      if (failures.isEmpty() && depth + 1 < levels.size()) {
-        enter(depth + 1);
-      } else if (failures.isEmpty()) {
-        runTest(depth);
-      }
-      tearDown(level.afterAll, depth);
-    }
+  /** Stops at the first failure. */
+  private void setUp(List<Method> methods, int depth) {
+    methods.stream().takeWhile(_ -> failures.isEmpty()).forEach(it -> invoke(it, depth));
+  }
 
-    private void runTest(int innermost) {
-      attempt(() -> instance(innermost));
-      if (failures.isEmpty()) {
-        for (int depth = 0; depth <= innermost; depth++) {
-          setUp(levels.get(depth).beforeEach, depth);
-        }
-        setUp(List.of(test), innermost);
-        for (int depth = innermost; depth >= 0; depth--) {
-          tearDown(levels.get(depth).afterEach, depth);
-        }
-      }
-    }
+  /** Runs every method, whatever has failed. */
+  private void tearDown(List<Method> methods, int depth) {
+    methods.forEach(method -> invoke(method, depth));
+  }
 
-    /** Stops at the first failure. */
-    private void setUp(List<Method> methods, int depth) {
-      methods.stream().takeWhile(_ -> failures.isEmpty()).forEach(it -> invoke(it, depth));
-    }
+  private void invoke(Method method, int depth) {
+    boolean isStatic = Modifier.isStatic(method.getModifiers());
+    failures.execute(
+        () -> ReflectionSupport.invokeMethod(method, isStatic ? null : instance(depth)));
+  }
 
-    /** Runs every method, whatever has failed. */
-    private void tearDown(List<Method> methods, int depth) {
-      methods.forEach(method -> invoke(method, depth));
+  private Object instance(int depth) throws Throwable {
+    if (instances.size() <= depth) {
+      Object[] enclosing = depth == 0 ? new Object[0] : new Object[] {instance(depth - 1)};
+      instances.add(construct(levels.get(depth).type, enclosing));
     }
-
-    private void invoke(Method method, int depth) {
-      boolean isStatic = Modifier.isStatic(method.getModifiers());
-      attempt(() -> ReflectionSupport.invokeMethod(method, isStatic ? null : instance(depth)));
-    }
-
-    private Object instance(int depth) throws Throwable {
-      if (instances.size() <= depth) {
-        Object[] enclosing = depth == 0 ? new Object[0] : new Object[] {instance(depth - 1)};
-        instances.add(construct(levels.get(depth).type, enclosing));
-      }
-      return instances.get(depth);
-    }
-
-    private void attempt(Body step) {
-      try {
-        step.run();
-      } catch (Throwable thrown) {
-        failures.add(thrown);
-      }
-    }
+    return instances.get(depth);
   }
 
   /** Not {@code ReflectionSupport.newInstance}, which misses an inherited nested class. */

@@ -1,109 +1,119 @@
 package labkit.junit;
 
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.AnnotationSupport.findRepeatableAnnotations;
+import static org.junit.platform.commons.support.AnnotationSupport.isAnnotated;
 import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
 
+import java.lang.annotation.Annotation;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Executable;
-import java.util.Arrays;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
 import java.util.List;
 import java.util.ServiceLoader;
-import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.TestFactory;
+import org.junit.jupiter.api.TestTemplate;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExecutionCondition;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.Extension;
 import org.junit.jupiter.api.extension.ExtensionConfigurationException;
 import org.junit.jupiter.api.extension.ExtensionContext;
-import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.ReflectionSupport;
 
 /** Refuses a test that needs JUnit's engine while it runs, since the simulator's JVM has none. */
-final class UnsupportedFeatures {
+final class UnsupportedFeatures implements BeforeEachCallback {
 
   private static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
 
-  private static final Set<String> OWN_EXTENSIONS =
-      Set.of(SimulationExtension.class.getName(), "labkit.cluster.LabTest$Extension");
-
   /** Extension points that only decide whether a test runs, or observe its result. */
-  private static final Set<String> HARMLESS_CALLBACKS =
-      Set.of("Extension", "ExecutionCondition", "TestWatcher", "PreInterruptCallback");
+  private static final List<Class<?>> HARMLESS_CALLBACKS =
+      List.of(
+          Extension.class,
+          ExecutionCondition.class,
+          TestWatcher.class,
+          // Loaded dynamically, because it does not exist before JUnit 5.12.
+          ReflectionSupport.tryToLoadClass("org.junit.jupiter.api.extension.PreInterruptCallback")
+              .toOptional()
+              .orElse(Extension.class));
 
-  /** By name, because not every JUnit release has all of them. */
-  private static final Set<String> FIELD_ANNOTATIONS =
-      Set.of("AutoClose", "RegisterExtension", "TempDir");
-
-  private UnsupportedFeatures() {}
-
-  static void check(List<Class<?>> classes, ExtensionContext test) {
-    Stream<String> problems =
-        Stream.of(
-                parameters(test.getRequiredTestMethod(), 0),
-                extensions(test.getRequiredTestMethod()),
-                classes.stream().flatMap(type -> inClass(type, classes.indexOf(type) > 0)),
-                autodetected(test))
-            .flatMap(stream -> stream);
-    problems
-        .findFirst()
-        .ifPresent(problem -> {
-          throw new ExtensionConfigurationException(
-              "@SimulatedTest does not support " + problem + "; do that setup in the test instead");
-        });
+  @Override
+  public void beforeEach(ExtensionContext test) {
+    Method method = test.getRequiredTestMethod();
+    if (isAnnotated(method, TestTemplate.class) || isAnnotated(method, TestFactory.class)) {
+      throw new ExtensionConfigurationException(
+          "@SimulatedTest does not support @ParameterizedTest, @RepeatedTest or @TestFactory");
+    }
+    checkParameters(method, 0);
+    checkExtensions(method);
+    List<Object> instances = test.getRequiredTestInstances().getAllInstances();
+    for (int depth = 0; depth < instances.size(); depth++) {
+      checkClass(instances.get(depth).getClass(), depth > 0);
+    }
+    if (test.getConfigurationParameter(AUTODETECTION, Boolean::valueOf).orElse(false)) {
+      ServiceLoader.load(Extension.class).stream().forEach(found -> checkExtension(found.type()));
+    }
   }
 
-  private static Stream<String> inClass(Class<?> type, boolean isNested) {
-    Stream<String> fields =
-        ReflectionSupport.findFields(type, _ -> true, TOP_DOWN).stream()
-            .flatMap(field ->
-                Stream.concat(
-                    extensions(field),
-                    Arrays.stream(field.getAnnotations())
-                        .map(annotation -> annotation.annotationType().getSimpleName())
-                        .filter(FIELD_ANNOTATIONS::contains)
-                        .map(name -> "@" + name + " on the field " + field.getName())));
-    Stream<String> constructors =
-        Arrays.stream(type.getDeclaredConstructors())
-            .filter(constructor -> !constructor.isSynthetic())
-            .flatMap(constructor -> parameters(constructor, isNested ? 1 : 0));
-    Stream<String> lifecycleMethods =
-        Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)
-            .flatMap(kind -> AnnotationSupport.findAnnotatedMethods(type, kind, TOP_DOWN).stream())
-            .flatMap(method -> parameters(method, 0));
-    return Stream.of(extensions(type), fields, constructors, lifecycleMethods)
-        .flatMap(stream -> stream);
+  private static void checkClass(Class<?> type, boolean isNested) {
+    checkExtensions(type);
+    ReflectionSupport.findFields(type, _ -> true, TOP_DOWN).forEach(field -> checkField(field));
+    Stream.of(type.getDeclaredConstructors())
+        .filter(constructor -> !constructor.isSynthetic())
+        .forEach(constructor -> checkParameters(constructor, isNested ? 1 : 0));
+    Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)
+        .flatMap(annotation -> findAnnotatedMethods(type, annotation, TOP_DOWN).stream())
+        .forEach(method -> checkParameters(method, 0));
   }
 
-  private static Stream<String> parameters(Executable executable, int implicit) {
-    return executable.getParameterCount() > implicit
-        ? Stream.of("the parameters of " + executable.getName() + "()")
-        : Stream.empty();
+  /**
+   * JUnit's own field annotations, such as {@code @TempDir}, all ask its engine to do some work.
+   */
+  private static void checkField(Field field) {
+    checkExtensions(field);
+    for (Annotation annotation : field.getAnnotations()) {
+      Class<?> type = annotation.annotationType();
+      if (type.getPackageName().startsWith("org.junit.jupiter.") && type != ExtendWith.class) {
+        throw unsupported("@" + type.getSimpleName() + " on the field " + field.getName());
+      }
+    }
   }
 
-  private static Stream<String> extensions(AnnotatedElement element) {
-    return unsupported(
-        AnnotationSupport.findRepeatableAnnotations(element, ExtendWith.class).stream()
-            .flatMap(annotation -> Arrays.stream(annotation.value())));
+  private static void checkParameters(Executable executable, int implicit) {
+    if (executable.getParameterCount() > implicit) {
+      throw unsupported("the parameters of " + executable.getName() + "()");
+    }
   }
 
-  private static Stream<String> autodetected(ExtensionContext test) {
-    return test.getConfigurationParameter(AUTODETECTION).filter(Boolean::parseBoolean).isPresent()
-        ? unsupported(ServiceLoader.load(Extension.class).stream().map(it -> it.type()))
-        : Stream.empty();
+  private static void checkExtensions(AnnotatedElement element) {
+    findRepeatableAnnotations(element, ExtendWith.class).stream()
+        .flatMap(annotation -> Stream.of(annotation.value()))
+        .forEach(UnsupportedFeatures::checkExtension);
   }
 
-  private static Stream<String> unsupported(Stream<Class<? extends Extension>> extensions) {
-    return extensions
-        .filter(type -> !OWN_EXTENSIONS.contains(type.getName()) && takesPartInTest(type))
-        .map(type -> "the extension " + type.getName());
+  /** The kit's own extensions, such as {@code @LabTest}'s, know about {@code @SimulatedTest}. */
+  private static void checkExtension(Class<?> type) {
+    if (!type.getPackageName().startsWith("labkit.") && takesPartInTest(type)) {
+      throw unsupported("the extension " + type.getName());
+    }
   }
 
   private static boolean takesPartInTest(Class<?> type) {
     return type.getPackageName().equals(Extension.class.getPackageName())
-        ? !HARMLESS_CALLBACKS.contains(type.getSimpleName())
+        ? !HARMLESS_CALLBACKS.contains(type)
         : Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
             .anyMatch(UnsupportedFeatures::takesPartInTest);
+  }
+
+  private static RuntimeException unsupported(String feature) {
+    return new ExtensionConfigurationException(
+        "@SimulatedTest does not support " + feature + "; do that setup in the test instead");
   }
 }

@@ -22,12 +22,9 @@ record Verdict(@Nullable Throwable thrown, boolean isJvmReusable) implements Ser
   /** Stands in for an exception whose class may not be serializable. */
   private static final class Copy extends Exception {
 
-    Copy(Throwable original, int causesLeft) {
-      super(original.toString(), copyCause(original, causesLeft));
-      setStackTrace(framesOf(original));
-      Arrays.stream(original.getSuppressed())
-          .limit(causesLeft)
-          .forEach(suppressed -> addSuppressed(new Copy(suppressed, 0)));
+    Copy(Throwable original, int depth) {
+      super(original.toString());
+      copyDetails(original, this, depth);
     }
 
     @Override
@@ -39,20 +36,20 @@ record Verdict(@Nullable Throwable thrown, boolean isJvmReusable) implements Ser
 
   /** An ordinary assertion failure with this message, and the stack and causes of the original. */
   static Verdict failed(String message, Throwable original, boolean isJvmReusable) {
-    AssertionError failure = new AssertionError(message, copyCause(original, MAX_CAUSES));
-    failure.setStackTrace(framesOf(original));
-    Arrays.stream(original.getSuppressed()).forEach(it -> failure.addSuppressed(new Copy(it, 1)));
+    AssertionError failure = new AssertionError(message);
+    copyDetails(original, failure, MAX_CAUSES);
     return new Verdict(failure, isJvmReusable);
   }
 
-  private static @Nullable Copy copyCause(Throwable thrown, int causesLeft) {
-    Throwable cause = thrown.getCause();
-    return cause == null || causesLeft == 0 ? null : new Copy(cause, causesLeft - 1);
-  }
-
-  private static StackTraceElement[] framesOf(Throwable thrown) {
-    return Arrays.stream(thrown.getStackTrace())
-        .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.platform.commons."))
-        .toArray(StackTraceElement[]::new);
+  /** Copies the stack without JUnit's frames, and other exceptions down to a limited depth. */
+  private static void copyDetails(Throwable from, Throwable to, int depth) {
+    to.setStackTrace(
+        Arrays.stream(from.getStackTrace())
+            .takeWhile(frame -> !frame.getClassName().startsWith("org.junit.platform.commons."))
+            .toArray(StackTraceElement[]::new));
+    if (depth > 0) {
+      to.initCause(from.getCause() == null ? null : new Copy(from.getCause(), depth - 1));
+      Arrays.stream(from.getSuppressed()).forEach(it -> to.addSuppressed(new Copy(it, depth / 2)));
+    }
   }
 }

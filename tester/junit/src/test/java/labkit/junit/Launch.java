@@ -29,7 +29,7 @@ record Launch(List<TestExecutionResult> results, String output) {
         new TestExecutionListener() {
           @Override
           public void executionFinished(TestIdentifier test, TestExecutionResult result) {
-            if (test.isTest()) {
+            if (test.isTest() || result.getThrowable().isPresent()) {
               results.add(result);
             }
           }

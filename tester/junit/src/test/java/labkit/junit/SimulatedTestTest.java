@@ -62,6 +62,21 @@ class SimulatedTestTest {
   }
 
   @Test
+  void replaysAnInheritedNestedTestThroughItsSubclass() {
+    assertThat(failureOf(Launch.of("Failing$Heir"))).hasMessageContaining("-Dtest='Failing$Heir' ");
+  }
+
+  @Test
+  void theReplayCommandRepeatsAnOverrideOfRaces() {
+    System.setProperty("sim.races", "false");
+    try {
+      assertThat(failureOf(Launch.of("Failing#exits"))).hasMessageEndingWith(" -Dsim.races=false");
+    } finally {
+      System.clearProperty("sim.races");
+    }
+  }
+
+  @Test
   void runsWhatLibrariesDoAndRepeatsItExactly() {
     Launch first = Launch.of("LibraryStyles");
     assertThat(first.thrown()).isEmpty();
@@ -127,12 +142,16 @@ class SimulatedTestTest {
     "SetupParameter, setUp()",
     "TestParameter, named()",
     "Repeated, @RepeatedTest",
+    "Factory, @TestFactory",
     "NoSeeds, must be positive"
   })
   void refusesWhatItCannotSimulate(String sample, String expected) {
-    assertThat(failureOf(Launch.of("Refused$" + sample)))
-        .isInstanceOf(ExtensionConfigurationException.class)
-        .hasMessageContaining(expected);
+    Launch launch = Launch.of("Refused$" + sample);
+    assertThat(launch.thrown())
+        .isNotEmpty()
+        .hasSameSizeAs(launch.results())
+        .hasOnlyElementsOfType(ExtensionConfigurationException.class)
+        .allSatisfy(thrown -> assertThat(thrown).hasMessageContaining(expected));
   }
 
   @Test

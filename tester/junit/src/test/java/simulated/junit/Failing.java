@@ -84,6 +84,19 @@ public class Failing {
   @Timeout(1)
   void endlessSweep() {}
 
+  /** Its name starts with its subclass's, so the names alone do not show what is inherited. */
+  abstract static class HeirBase {
+    @Nested
+    class Inner {
+      @SimulatedTest(seed = 1)
+      void fails() {
+        assertEquals(1, 2);
+      }
+    }
+  }
+
+  static class Heir extends HeirBase {}
+
   @Nested
   class Cleanup {
     @AfterEach

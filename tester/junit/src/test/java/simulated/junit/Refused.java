@@ -3,7 +3,9 @@ package simulated.junit;
 import java.nio.file.Path;
 import labkit.junit.SimulatedTest;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.DynamicTest;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.TestInfo;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -46,6 +48,14 @@ public final class Refused {
     @SimulatedTest
     @RepeatedTest(1)
     void repeated() {}
+  }
+
+  static class Factory {
+    @SimulatedTest
+    @TestFactory
+    DynamicTest generated() {
+      return DynamicTest.dynamicTest("unsimulated", () -> {});
+    }
   }
 
   static class NoSeeds {

@@ -17,7 +17,6 @@ import labkit.Standalone;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.RaceDetector;
-import labkit.simulator.hooks.ReferenceHooks;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.CodeUnderTest;
 import labkit.simulator.rewriting.ConcurrencyRewriter;
@@ -73,7 +72,6 @@ public final class Agent {
   private static void warmUp() {
     Stream.of(ConcurrentHashMap.class, SimulatedMonitors.class).forEach(Agent::loadNested);
     HappensBeforeHooks.acquire(new Object()); // called on every monitor entry
-    ReferenceHooks.retainReferent(null); // called for every new weak reference
     if (INSTRUMENTATION != RaceInstrumentation.NONE) {
       RaceDetector.load(Agent.class.getClassLoader());
     }

@@ -21,7 +21,6 @@ import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
-import labkit.simulator.hooks.ReferenceHooks;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
@@ -51,6 +50,7 @@ public final class Simulation {
    * @param parameters what the seed drew for the whole run
    * @param choices the adverse choices, if they were recorded
    * @param races the data races found, if race detection is on
+   * @param refusals the unsupported calls made, even if their exceptions were swallowed
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -60,7 +60,8 @@ public final class Simulation {
       Optional<String> difference,
       ScheduleParameters parameters,
       List<AdverseChoice> choices,
-      List<DataRace> races) {}
+      List<DataRace> races,
+      Set<String> refusals) {}
 
   /** The system property that enables race detection at JVM startup. */
   public static final String RACES = "simulator.races";
@@ -176,7 +177,6 @@ public final class Simulation {
     current = scheduler;
     IdentityHashes.beginRun(seed);
     InitializerHooks.beginRun();
-    ReferenceHooks.releaseReferents();
     Hooks.handler = new SimulationHookHandler(scheduler, state, options.preemption());
     HALT.begin();
     try {
@@ -201,7 +201,8 @@ public final class Simulation {
         log.difference(),
         scheduler.parameters,
         scheduler.choices.recorded(),
-        RaceDetector.races());
+        RaceDetector.races(),
+        scheduler.findings.refusals());
   }
 
   private static void runCapturingFailure(AtomicReference<@Nullable Throwable> failure, Body body) {

@@ -1,5 +1,7 @@
 package labkit.simulator;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
@@ -36,6 +38,7 @@ final class SimulationHookHandler extends HookHandler {
   private final SimulatedThreads threads;
   private final StaticState statics;
   private final SimulationOptions.Turns preemption;
+  private final List<@Nullable Object> referents = new ArrayList<>();
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread pendingPlatformThread;
   private long lastToolReadMs;
@@ -285,6 +288,11 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void onKitMethod(KitMethod method, Object argument) {
     scheduler.running().calls.onEnter(method, argument);
+  }
+
+  @Override
+  public void retainReferent(@Nullable Object referent) {
+    referents.add(referent);
   }
 
   @Override

@@ -133,6 +133,9 @@ public abstract class HookHandler {
    */
   public void onKitMethod(KitMethod method, Object argument) {}
 
+  /** In standalone mode, keeps a new weak, soft or phantom reference from being cleared. */
+  public void retainReferent(@Nullable Object referent) {}
+
   /** A class's static initializer has finished. */
   public void onInitialized(Class<?> type) {}
 

@@ -240,7 +240,11 @@ public final class Hooks {
     return stream;
   }
 
-  // ---- Cleaners and class initialization
+  // ---- Garbage collection and class initialization
+
+  public static void retainReferent(@Nullable Object referent) {
+    active().retainReferent(referent);
+  }
 
   /**
    * Replaces Cleaner.register, so that the action runs only on request. Null outside a simulation.

@@ -55,8 +55,9 @@ public final class InitializerHooks {
     INITIALIZING.clear();
   }
 
-  /** The number by which rewritten code refers to a simulated class. */
-  public static synchronized int idOf(String className) {
+  /** The ID by which rewritten code refers to a simulated class. */
+  public static synchronized int idOf(String internalName) {
+    String className = internalName.replace('/', '.');
     Entry entry = BY_NAME.get(className);
     if (entry == null) {
       entry = new Entry(className, BY_NAME.size());
@@ -90,9 +91,8 @@ public final class InitializerHooks {
   public static Class<?> forName(String name, boolean initialize, @Nullable ClassLoader loader)
       throws ClassNotFoundException {
     Class<?> type = Class.forName(name, initialize, loader);
-    Entry entry =
-        ClassLoader.getSystemClassLoader().equals(type.getClassLoader()) ? find(name) : null;
-    if (initialize && entry != null) {
+    Entry entry = initialize ? find(name) : null;
+    if (entry != null && ClassLoader.getSystemClassLoader().equals(type.getClassLoader())) {
       useClass(entry.id);
     }
     return type;

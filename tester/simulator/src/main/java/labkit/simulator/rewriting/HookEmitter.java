@@ -32,7 +32,6 @@ import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.RandomHooks;
-import labkit.simulator.hooks.ReferenceHooks;
 
 /** Emits calls to hooks, which it looks up by name. */
 final class HookEmitter {
@@ -50,8 +49,7 @@ final class HookEmitter {
           InitializerHooks.class,
           MapHooks.class,
           MessageHooks.class,
-          RandomHooks.class,
-          ReferenceHooks.class);
+          RandomHooks.class);
 
   /** A static method that rewritten code calls. */
   record Hook(ClassDesc owner, String name, MethodTypeDesc type) {

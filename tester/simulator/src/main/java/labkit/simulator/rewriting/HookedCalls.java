@@ -166,6 +166,9 @@ final class HookedCalls {
 
   private static Optional<Hook> replacement(
       ClassFiles classes, ClassDesc owner, String name, MethodTypeDesc type, boolean isStatic) {
+    if (isStatic && owner.equals(ConstantDescs.CD_Class) && classes.areResetLazily()) {
+      return HookEmitter.find(name, type); // Class.forName must rerun the static initializer
+    }
     if (isStatic) {
       // A static method can be called through a subclass, such as a solution's own Thread class.
       return classes.ancestors(owner).stream()

@@ -51,7 +51,7 @@ final class StaticInitializerCopy {
     model = type.model();
     lazyId =
         type.classes().areResetLazily()
-            ? OptionalInt.of(InitializerGuards.idOf(type.name()))
+            ? OptionalInt.of(InitializerHooks.idOf(type.name()))
             : OptionalInt.empty();
     self = model.thisClass().asSymbol();
     constants =
@@ -122,7 +122,7 @@ final class StaticInitializerCopy {
     if (lazyId.isPresent()) {
       type.classes().ancestors(self).reversed().stream()
           .filter(name -> !name.equals(type.name()) && type.classes().isSimulated(name))
-          .forEach(name -> HookEmitter.call(code, "useClass", InitializerGuards.idOf(name)));
+          .forEach(name -> HookEmitter.call(code, "useClass", InitializerHooks.idOf(name)));
     }
   }
 
