@@ -6,8 +6,8 @@ package labkit.command;
  */
 public final class Start {
 
-  private static final int USAGE = 2;
-  private static final int RELEASE = 25;
+  private static final int EXIT_USAGE = 2;
+  private static final int REQUIRED_RELEASE = 25;
 
   private Start() {}
 
@@ -15,14 +15,14 @@ public final class Start {
   public static void main(String[] arguments) throws Exception {
     String version = System.getProperty("java.specification.version", "");
     String release = version.startsWith("1.") ? version.substring(2) : version;
-    if (Integer.parseInt(release) < RELEASE) {
+    if (Integer.parseInt(release) < REQUIRED_RELEASE) {
       System.err.println(
           "You are running Java "
               + release
               + ", but the labs need JDK "
-              + RELEASE
+              + REQUIRED_RELEASE
               + ". Install it (for example, from adoptium.net) and run ./lab, which will find it.");
-      System.exit(USAGE);
+      System.exit(EXIT_USAGE);
     }
     Class.forName("labkit.command.LabCommand")
         .getMethod("main", String[].class)

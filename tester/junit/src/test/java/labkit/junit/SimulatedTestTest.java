@@ -98,7 +98,7 @@ class SimulatedTestTest {
   }
 
   @Test
-  void isAbortedOnlyIfEverySeedFailsAnAssumption() {
+  void abortsOnlyIfEverySeedFailsAnAssumption() {
     assertThat(failureOf(Launch.of("Lifecycle$Conditions#neverApplies")))
         .isInstanceOf(TestAbortedException.class)
         .hasMessageContaining("no database");

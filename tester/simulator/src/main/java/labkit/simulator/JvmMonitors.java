@@ -66,7 +66,7 @@ final class JvmMonitors {
     }
     do {
       thread.run();
-    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && canContinue(thread));
+    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && tryContinue(thread));
     for (Contention contention : contended) {
       chooseSuccessor(contention).ifPresent(onRunnable);
     }
@@ -84,7 +84,7 @@ final class JvmMonitors {
   /**
    * Waits for the monitor unless a simulated thread owns it. Returns whether this thread is next.
    */
-  private boolean canContinue(SimulatedThread thread) {
+  private boolean tryContinue(SimulatedThread thread) {
     Contention contention = contentionFor(JdkInternals.blockedOn(thread.thread()).orElse(thread));
     contention.blocked.add(thread);
     Optional<SimulatedThread> next = chooseSuccessor(contention);

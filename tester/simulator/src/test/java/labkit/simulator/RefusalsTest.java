@@ -26,7 +26,7 @@ class RefusalsTest {
 
   @ParameterizedTest
   @MethodSource("simulated.Refusals#all")
-  void isRefusedByNameAndLine(Refusal refusal) {
+  void refusesEachCallByNameAndLine(Refusal refusal) {
     Outcome outcome = Samples.outcome(1, () -> refusal.body().call());
     Throwable failure = Objects.requireNonNull(outcome.failure(), "it was not refused");
     assertThat(failure).isInstanceOf(NotSimulatedException.class);

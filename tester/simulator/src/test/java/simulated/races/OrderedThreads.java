@@ -43,7 +43,7 @@ public final class OrderedThreads {
     box.value++;
   }
 
-  public void isAlive() throws Exception {
+  public void pollingIsAlive() throws Exception {
     inTurn(task -> {
       Thread thread = Thread.ofPlatform().start(task);
       while (thread.isAlive()) {
@@ -92,7 +92,7 @@ public final class OrderedThreads {
     inPool(pool, task -> pool.submit(task).get(5, TimeUnit.SECONDS));
   }
 
-  public void isDone() throws Exception {
+  public void pollingIsDone() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(1);
     inPool(
         pool,

@@ -44,7 +44,7 @@ final class InstructionRewriter implements CodeTransform {
 
   private int line;
 
-  /** The references collect the synthetic methods that replace this class's method references. */
+  /** {@code references} collects the synthetic methods that replace method references. */
   InstructionRewriter(RewrittenClass type, MethodReferences references) {
     this.references = references;
     classes = type.classes();

@@ -21,7 +21,7 @@ class HashesTest {
   private static final String PREFIX = "hash: ";
 
   @Test
-  void areTheSameWithoutRaceDetection() throws IOException, InterruptedException {
+  void raceDetectionChangesNoHash() throws IOException, InterruptedException {
     assertThat(Simulation.whyNoRaces()).isEmpty();
     List<String> printed =
         Samples.outputInAnotherJvm(HashesTest.class)
