@@ -49,10 +49,10 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   }
 
   /**
-   * An edge of the graph.
+   * An edge of the graph, from a waiting thread to the one that holds the lock or owes the reply.
+   * That second thread is null if it is unknown.
    *
    * @param blocker an object that distinguishes this wait from the thread's later ones, if any
-   * @param by the thread that holds the lock or owes the reply; null if unknown
    */
   public record Wait<T extends Node>(
       T waiting, What what, @Nullable Object blocker, @Nullable T by) {
