@@ -1,5 +1,6 @@
 package labkit.report;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -13,7 +14,7 @@ import org.apache.commons.lang3.StringUtils;
 /** Writes a run's timeline, text log, Perfetto trace and playground script. */
 public final class RunFiles {
 
-  public static final Path FOLDER = Path.of("target", "timeline");
+  public static final Path FOLDER = ProjectLayout.CURRENT.target().resolve("timeline");
   private static final int MAX_NAME_LENGTH = 80;
 
   private RunFiles() {}

@@ -1,5 +1,6 @@
 package labkit.script;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -24,7 +25,7 @@ import org.apache.commons.lang3.Strings;
 public record ScriptFile(String name, String text) {
 
   /** Holds the bundled scripts, in one subfolder per lab package. */
-  private static final Path FOLDER = Path.of("scripts");
+  private static final Path FOLDER = ProjectLayout.CURRENT.scripts();
 
   public static final String ENDING = ".play";
 

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.ProjectLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -38,7 +39,7 @@ final class CalibrateCommand implements Callable<Integer> {
   @Mixin private RunOptions options = new RunOptions();
 
   @Option(names = "--out", description = "The folder for the skeleton's runs.", hidden = true)
-  private Path out = Path.of("target", "grader", "calibration");
+  private Path out = ProjectLayout.CURRENT.target().resolve("grader").resolve("calibration");
 
   @Override
   public Integer call() throws Exception {

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,7 +77,7 @@ final class CheckCommand implements Callable<Integer> {
     plan.ifPresent(value ->
         all.replaceAll(
             (_, read) -> read.map(submission -> kit.addGivenPackages(submission, value.given()))));
-    Path home = Files.createDirectories(Path.of("target", "grader"));
+    Path home = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
     try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
       for (Map.Entry<String, Optional<Submission>> each : all.entrySet()) {

@@ -1,5 +1,6 @@
 package labkit.cluster;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -144,7 +145,7 @@ public final class ClientHistory {
     if (run.settings().traces() != Traces.KEPT) {
       return "the full history: run the replay command to save it"; // a sweep would fill the disk
     }
-    Path file = Path.of("target", "history", run + "-" + run.seed() + ".jsonl");
+    Path file = ProjectLayout.CURRENT.target().resolve("history").resolve(run + "-" + run.seed() + ".jsonl");
     try {
       HistoryFile.write(file, recorder.operations());
       return "the full history: make check HISTORY=" + file;

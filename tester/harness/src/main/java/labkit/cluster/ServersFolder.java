@@ -2,6 +2,7 @@ package labkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import labkit.ProjectLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -45,7 +46,7 @@ public final class ServersFolder implements SharedFolder {
     files =
         Simulation.isRunning()
             ? new FilesInMemory()
-            : FilesOnDisk.empty(Path.of("target", "files", run.toString()));
+            : FilesOnDisk.empty(ProjectLayout.CURRENT.target().resolve("files").resolve(run.toString()));
   }
 
   /** The names of all files, sorted. */

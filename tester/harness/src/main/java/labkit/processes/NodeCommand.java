@@ -1,5 +1,6 @@
 package labkit.processes;
 
+import labkit.ProjectLayout;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -65,7 +66,7 @@ public final class NodeCommand {
   /** The library that {@code codec} uses; see {@link #ordered}. */
   private static final String CODEC_LIBRARY = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
-  private static final Path CACHE = Path.of("target", "node.aot");
+  private static final Path CACHE = ProjectLayout.CURRENT.target().resolve("node.aot");
 
   private NodeCommand() {}
 

@@ -6,6 +6,7 @@ import com.sun.source.util.JavacTask;
 import com.sun.source.util.SourcePositions;
 import com.sun.source.util.TreeScanner;
 import com.sun.source.util.Trees;
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.file.Files;
@@ -29,7 +30,7 @@ import javax.tools.ToolProvider;
  */
 final class UnimplementedParts {
 
-  private static final Path SKELETON = Path.of("src", "skeleton", "java");
+  private static final Path SKELETON = ProjectLayout.CURRENT.skeletons();
 
   /** The skeleton's placeholder comment. A method belongs to the first part that it names. */
   private static final Pattern YOUR_CODE = Pattern.compile("Your code here \\((\\d[A-Z])");

@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ import labkit.solution.TaskCalls;
  */
 public final class KitClasses {
 
-  private static final Path HOME = Path.of("target", "grader");
+  private static final Path HOME = ProjectLayout.CURRENT.target().resolve("grader");
   private static final String TEST_SOURCES = "test-sources";
 
   private final String hash;

@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
 
   static KitHash ofThisKit() throws IOException {
     List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
-    files.addAll(List.of(Path.of("build", "sim.args"), Path.of("build", "jvm.args")));
+    files.addAll(List.of(ProjectLayout.CURRENT.buildFile("sim.args"), ProjectLayout.CURRENT.buildFile("jvm.args")));
     List<Path> libraries =
         KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))

@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import labkit.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -88,7 +89,7 @@ public final class SubmissionPreparation {
   }
 
   private static String stamp(List<Lab> labs) throws IOException {
-    ShortHash hash = new ShortHash().add(Files.readAllBytes(Path.of("build", "allowed")));
+    ShortHash hash = new ShortHash().add(Files.readAllBytes(ProjectLayout.CURRENT.buildFile("allowed")));
     labs.stream().map(Lab::name).sorted().forEach(hash::add);
     return hash.toString();
   }
