@@ -42,7 +42,7 @@ public final class Catalog {
     List<PatchedSolution> mutants = read(files, known);
     for (PatchedSolution mutant : mutants) {
       if (mutant.detector().test().isEmpty()) {
-        throw new IllegalArgumentException(mutant + " has no line test:, warning: or race:");
+        throw new IllegalArgumentException(mutant + " needs a test:, warning: or race: line");
       }
     }
     return mutants;

@@ -55,7 +55,7 @@ final class CatalogFile {
         } else if (all.size() > known.size()) {
           all.add(applyEntry(entry, all.removeLast(), all));
         } else {
-          throw new IllegalArgumentException("a [title] must come first");
+          throw new IllegalArgumentException("expected a [title] before the first key");
         }
       } catch (IllegalArgumentException e) {
         throw new IllegalArgumentException(entry.location + ": " + e.getMessage(), e);
@@ -93,10 +93,10 @@ final class CatalogFile {
   private static PatchedSolution newSolution(Entry entry, List<PatchedSolution> others) {
     Matcher title = TITLE.matcher(entry.value);
     if (!title.matches()) {
-      throw new IllegalArgumentException("neither a [title] nor a key with a value");
+      throw new IllegalArgumentException("expected a [title] or a key: value pair");
     }
     if (others.stream().anyMatch(other -> other.title().equals(title.group(1)))) {
-      throw new IllegalArgumentException("there is another solution " + title.group(1));
+      throw new IllegalArgumentException("duplicate title: " + title.group(1));
     }
     String description = entry.text.stream().map(String::strip).collect(Collectors.joining(" "));
     return new PatchedSolution(
@@ -106,7 +106,7 @@ final class CatalogFile {
   private static PatchedSolution applyEntry(
       Entry entry, PatchedSolution solution, List<PatchedSolution> others) {
     if (!entry.key.equals("file") && !entry.text.isEmpty()) {
-      throw new IllegalArgumentException("the lines below it belong to no file:");
+      throw new IllegalArgumentException("a patch must follow a file: line");
     }
     return switch (entry.key) {
       case "in" -> solution.onTopOf(PatchedSolution.named(entry.value, others));
@@ -124,21 +124,21 @@ final class CatalogFile {
       }
       case "file" -> {
         if (!Files.exists(solution.base().root().resolve(entry.value))) {
-          throw new IllegalArgumentException("there is no file " + entry.value);
+          throw new IllegalArgumentException("no such file: " + entry.value);
         }
         yield solution.with(
             new Patch(entry.value, entry.textWithout("+"), entry.textWithout("-"), entry.location));
       }
       default ->
           throw new IllegalArgumentException(
-              "the key is none of in, test, warning, race, names, near, misleads, file");
+              "unknown key; expected one of in, test, warning, race, names, near, misleads, file");
     };
   }
 
   private static Detector parseDetector(Symptom symptom, String value, List<LabelRule> labelRules) {
     Matcher words = TEST.matcher(value);
     if (!words.matches()) {
-      throw new IllegalArgumentException("expected LAB TEST, and perhaps SEED=NUMBER");
+      throw new IllegalArgumentException("expected LAB TEST [SEED=NUMBER]");
     }
     int seed = words.group(3) == null ? 1 : Integer.parseInt(words.group(3));
     return new Detector(

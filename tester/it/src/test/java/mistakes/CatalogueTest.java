@@ -95,15 +95,15 @@ class CatalogueTest {
 
   @ParameterizedTest
   @CsvSource({
-    "[no-vote], no-vote, 3, neither a [title] nor a key with a value",
-    "[no-vote], [monitors], 3, there is another solution monitors",
-    "in: monitors, in: monitor, 6, there is no solution monitor",
-    "test: raft1, test: raft, 8, there is no lab raft",
-    "TestReElection3A SEED=3, TestReElection3A 3, 8, 'expected LAB TEST, and perhaps SEED=NUMBER'",
-    "names:, name:, 7, 'the key is none of in, test, warning, race, names, near, misleads, file'",
-    "raft/Raft.java, raft/Rafft.java, 10, there is no file raft/Rafft.java",
-    "file: raft/Raft.java, '', 9, the lines below it belong to no file:",
-    "'  persist();', '+ persist();', 13, this change of raft/Raft.java only adds: where?",
+    "[no-vote], no-vote, 3, expected a [title] or a key: value pair",
+    "[no-vote], [monitors], 3, duplicate title: monitors",
+    "in: monitors, in: monitor, 6, unknown solution: monitor",
+    "test: raft1, test: raft, 8, unknown lab: raft",
+    "TestReElection3A SEED=3, TestReElection3A 3, 8, 'expected LAB TEST [SEED=NUMBER]'",
+    "names:, name:, 7, 'unknown key; expected one of in, test, warning, race, names, near, misleads, file'",
+    "raft/Raft.java, raft/Rafft.java, 10, no such file: raft/Rafft.java",
+    "file: raft/Raft.java, '', 9, a patch must follow a file: line",
+    "'  persist();', '+ persist();', 13, the patch for raft/Raft.java needs a context line",
   })
   void reportsAnInvalidLineWithItsNumber(String valid, String invalid, int line, String message) {
     assertThat(SAMPLE_FILE).contains(valid);
@@ -125,7 +125,7 @@ class CatalogueTest {
     Patch patch = new Patch("raft/X.java", "a b", "c", "votes.txt:7");
     assertThat(patch.applyTo("x a\n  b y")).isEqualTo("x c y");
     assertThatThrownBy(() -> patch.applyTo("a b a b"))
-        .hasMessage("votes.txt:7: raft/X.java must have this text exactly once:\na b");
+        .hasMessage("votes.txt:7: raft/X.java must contain this text exactly once:\na b");
   }
 
   @Test

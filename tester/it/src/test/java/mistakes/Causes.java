@@ -17,7 +17,7 @@ import mistakes.MutantSearch.Detection;
 final class Causes {
 
   private static final String HEADER =
-      "| mistake | first line | it | choices | left | CPU s |\n"
+      "| mutant | first line | label | faults | after minimization | CPU s |\n"
           + "| --- | --- | --- | ---: | ---: | ---: |";
 
   private static final Pattern TOTAL_CHOICES = Pattern.compile("(?<= of )[0-9,]+(?= events)");
@@ -41,7 +41,7 @@ final class Causes {
     List<MutantSearch> failed =
         searches.stream().filter(search -> search.detection().isPresent()).toList();
     System.out.printf(
-        "%nof %d failures %d take five choices or fewer; %s%n",
+        "%n%d failures, %d minimized to five faults or fewer; labels: %s%n",
         failed.size(),
         failed.stream()
             .filter(search -> findInMinimization(search.detection(), FEW_CHOICES).isPresent())
@@ -73,7 +73,7 @@ final class Causes {
                     findInMinimization(search.detection(), TOTAL_CHOICES).orElse(""),
                     findInMinimization(search.detection(), REMAINING_CHOICES).orElse(""),
                     MutantSearch.seconds(search.cpu())))
-        .orElseGet(() -> "| `%s` | nothing failed | | | | |".formatted(search.mutant()));
+        .orElseGet(() -> "| `%s` | not caught | | | | |".formatted(search.mutant()));
   }
 
   /** The first match in the summary line of the minimization. */

@@ -53,7 +53,7 @@ final class MarksTable {
     String underpenalized = titles(all, MarksTable::isUnderpenalized);
     String wronglyPenalized = titles(all, MarksTable::isWronglyPenalized);
     System.out.printf(
-        "%n%d solutions; mistakes above 90 %% of their part: %s; right solutions below 100 %%: %s%n",
+        "%n%d solutions; mutants above 90%% of their part: %s; correct solutions below 100%%: %s%n",
         all.size(), underpenalized, wronglyPenalized);
     return underpenalized.equals(NONE) && wronglyPenalized.equals(NONE) ? 0 : 1;
   }

@@ -134,7 +134,7 @@ record MutantSearch(
     return detection
         .flatMap(found -> mutant.detector().labelOf(found.firstLine))
         .map(label -> label.name().toLowerCase(Locale.ROOT))
-        .orElse("not judged");
+        .orElse("unlabeled");
   }
 
   static String seconds(Duration duration) {

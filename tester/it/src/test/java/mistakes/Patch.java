@@ -17,7 +17,7 @@ public record Patch(String file, String before, String after, String location) {
 
   public Patch {
     if (before.isBlank()) {
-      throw new IllegalArgumentException("this change of " + file + " only adds: where?");
+      throw new IllegalArgumentException("the patch for " + file + " needs a context line");
     }
   }
 
@@ -40,7 +40,8 @@ public record Patch(String file, String before, String after, String location) {
   String applyTo(String source) {
     if (!appliesTo(source)) {
       throw new IllegalArgumentException(
-          "%s: %s must have this text exactly once:\n%s".formatted(location, file, before.strip()));
+          "%s: %s must contain this text exactly once:\n%s"
+              .formatted(location, file, before.strip()));
     }
     return pattern().matcher(source).replaceFirst(Matcher.quoteReplacement(after.strip()));
   }

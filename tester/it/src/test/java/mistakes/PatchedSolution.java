@@ -59,7 +59,7 @@ public record PatchedSolution(
     return all.stream()
         .filter(each -> each.title.equals(title))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no solution " + title));
+        .orElseThrow(() -> new IllegalArgumentException("unknown solution: " + title));
   }
 
   /** Applies this solution's patches after those of another solution. */

@@ -34,7 +34,7 @@ final class RunnerProcess {
     return LABS.stream()
         .filter(lab -> lab.name().equals(target))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("there is no lab " + target));
+        .orElseThrow(() -> new IllegalArgumentException("unknown lab: " + target));
   }
 
   /**

@@ -21,7 +21,7 @@ final class ScriptsOfMistakes {
   }
 
   private static int print(TableOptions options) throws Exception {
-    System.out.println("| mistake | lines | the script | in the reference |");
+    System.out.println("| mutant | script actions | on the mutant | on the reference |");
     System.out.println("| --- | ---: | --- | --- |");
     List<Row> rows =
         options.printRows(
@@ -36,7 +36,7 @@ final class ScriptsOfMistakes {
           rows.stream().filter(row -> row.mutant.detector().lab().equals(lab)).toList();
       System.out.printf(
           Locale.ROOT,
-          "%s: of %d scripts %d fail, %d of them as the test has failed%n",
+          "%s: %d scripts, %d fail, %d reproduce the original failure%n",
           lab.name(),
           labRows.size(),
           count(labRows, check -> check.inMutant().isPresent()),
@@ -53,7 +53,7 @@ final class ScriptsOfMistakes {
     ReproScriptCheck check = row.check;
     String result =
         check.reproducesFailure()
-            ? "fails as the test"
+            ? "reproduces the failure"
             : check.inMutant().map(Failure::likeness).map("fails: "::concat).orElse("passes");
     return "| `%s` | %d | %s | %s |"
         .formatted(

@@ -14,7 +14,7 @@ import mistakes.Detector.Symptom;
 final class Table {
 
   static final String HEADER =
-      "| mistake | caught by | first seed | failing | CPU s | first line |\n"
+      "| mutant | caught by | first seed | failing seeds | CPU s | label |\n"
           + "| --- | --- | ---: | ---: | ---: | --- |";
 
   private Table() {}
@@ -48,7 +48,7 @@ final class Table {
     if (missed.isEmpty()) {
       return 0;
     }
-    System.out.println("no longer found: " + String.join(", ", missed));
+    System.out.println("no longer caught: " + String.join(", ", missed));
     return 1;
   }
 
@@ -60,7 +60,7 @@ final class Table {
             .sorted()
             .toList();
     Duration median = costs.isEmpty() ? Duration.ZERO : costs.get(costs.size() / 2);
-    return "%nfound %d of %d, by tests of these kinds: %s; median CPU s to the first failure: %s"
+    return "%ncaught %d of %d; by kind of test: %s; median CPU s to the first failure: %s"
         .formatted(costs.size(), searches.size(), kinds(searches), MutantSearch.seconds(median));
   }
 
@@ -73,7 +73,7 @@ final class Table {
         search
             .detection()
             .map(found -> found.test() + ", seed " + found.seed() + ": " + found.firstLine())
-            .orElse("not found"));
+            .orElse("not caught"));
     return search;
   }
 
@@ -86,7 +86,7 @@ final class Table {
             mutant.description(),
             found
                 .map(detection -> caughtBy(mutant.detector().symptom(), detection.test()))
-                .orElse("nothing yet"),
+                .orElse("not caught"),
             found.map(detection -> String.valueOf(detection.seed())).orElse(""),
             search.failingSeeds().map(String::valueOf).orElse(""),
             found.isPresent() ? MutantSearch.seconds(search.cpu()) : "",
@@ -96,7 +96,7 @@ final class Table {
   private static String caughtBy(Symptom symptom, String test) {
     return switch (symptom) {
       case FAILURE -> test;
-      case WARNING -> "a warning of " + test;
+      case WARNING -> "a warning in " + test;
       case RACE -> test + " with RACE=1";
     };
   }

@@ -85,7 +85,7 @@ public final class TableOptions {
           all.stream()
               .filter(each -> each.toString().equals(title))
               .findFirst()
-              .orElseThrow(() -> new IllegalArgumentException("there is no solution " + title)));
+              .orElseThrow(() -> new IllegalArgumentException("unknown solution: " + title)));
     }
     return titles.isEmpty() ? all : selected;
   }
