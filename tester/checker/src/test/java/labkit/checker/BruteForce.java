@@ -23,7 +23,7 @@ final class BruteForce {
   private record State(BigInteger done, BigInteger inFlight, long version, String value) {}
 
   private final List<Operation<KvInput, KvOutput>> operations;
-  private final Set<State> tried = new HashSet<>();
+  private final Set<State> visited = new HashSet<>();
 
   private BruteForce(List<Operation<KvInput, KvOutput>> operations) {
     this.operations = operations;
@@ -33,98 +33,100 @@ final class BruteForce {
     return new BruteForce(operations).canFinish(new State(BigInteger.ZERO, BigInteger.ZERO, 0, ""));
   }
 
-  private boolean canFinish(State position) {
-    if (isFinished(position)) {
+  private boolean canFinish(State state) {
+    if (isFinished(state)) {
       return true;
     }
-    if (!tried.add(position)) {
+    if (!visited.add(state)) {
       return false;
     }
-    long firstEnd = earliestPendingEnd(position);
+    long firstEnd = earliestRemainingEnd(state);
     for (int i = 0; i < operations.size(); i++) {
-      boolean comesNext = !position.done.testBit(i) && operations.get(i).call() <= firstEnd;
-      if (comesNext && tryNext(position, i)
-          || position.inFlight.testBit(i) && tryLateArrival(position, i)) {
+      boolean comesNext = !state.done.testBit(i) && operations.get(i).call() <= firstEnd;
+      if (comesNext && tryNext(state, i) || state.inFlight.testBit(i) && tryLateArrival(state, i)) {
         return true;
       }
     }
     return false;
   }
 
-  private boolean isFinished(State position) {
+  private boolean isFinished(State state) {
     for (int i = 0; i < operations.size(); i++) {
-      if (!position.done.testBit(i) && !operations.get(i).isPending()) {
+      if (!state.done.testBit(i) && !operations.get(i).isPending()) {
         return false;
       }
     }
     return true;
   }
 
-  private long earliestPendingEnd(State position) {
+  private long earliestRemainingEnd(State state) {
     long end = Operation.NEVER;
     for (int i = 0; i < operations.size(); i++) {
-      end = position.done.testBit(i) ? end : Math.min(end, operations.get(i).end());
+      end = state.done.testBit(i) ? end : Math.min(end, operations.get(i).end());
     }
     return end;
   }
 
-  private boolean tryNext(State at, int i) {
+  private boolean tryNext(State state, int i) {
     Operation<KvInput, KvOutput> operation = operations.get(i);
     return switch (operation.input()) {
-      case Get _ -> !operation.isPending() && get(at, i, operation.output().orElseThrow());
+      case Get _ -> !operation.isPending() && tryGet(state, i, operation.output().orElseThrow());
       case Put put ->
           operation.isPending()
-              ? at.version == put.version() && canFinish(stored(at, i, put))
-              : put(at, i, put, operation.output().orElseThrow());
+              ? state.version == put.version() && canFinish(stored(state, i, put))
+              : tryPut(state, i, put, operation.output().orElseThrow());
     };
   }
 
-  private boolean get(State at, int i, KvOutput output) {
+  private boolean tryGet(State state, int i, KvOutput output) {
     boolean matches =
         switch (output) {
           case Found found ->
-              at.version > 0 && found.version() == at.version && found.value().equals(at.value);
-          case NoKey _ -> at.version == 0;
+              state.version > 0
+                  && found.version() == state.version
+                  && found.value().equals(state.value);
+          case NoKey _ -> state.version == 0;
           case Stored _, WrongVersion _, Maybe _ -> false;
         };
-    return matches && canFinish(unchanged(at, i));
+    return matches && canFinish(unchanged(state, i));
   }
 
-  private boolean put(State at, int i, Put put, KvOutput output) {
-    boolean executed = at.version == put.version();
-    boolean exists = at.version > 0;
+  private boolean tryPut(State state, int i, Put put, KvOutput output) {
+    boolean executed = state.version == put.version();
+    boolean exists = state.version > 0;
     return switch (output) {
-      case Stored _ -> executed && canFinish(stored(at, i, put));
-      case NoKey _ -> !executed && !exists && canFinish(unchanged(at, i));
-      case WrongVersion _ -> !executed && exists && canFinish(unchanged(at, i));
+      case Stored _ -> executed && canFinish(stored(state, i, put));
+      case NoKey _ -> !executed && !exists && canFinish(unchanged(state, i));
+      case WrongVersion _ -> !executed && exists && canFinish(unchanged(state, i));
       case Maybe _ -> {
         if (executed) {
-          yield canFinish(stored(at, i, put));
+          yield canFinish(stored(state, i, put));
         }
         // A retry was rejected here. If the key's version is still too low, the first attempt may
         // be in flight and execute once the version catches up.
-        State refused = unchanged(at, i);
+        State rejected = unchanged(state, i);
         yield canFinish(
-            at.version < put.version()
+            state.version < put.version()
                 ? new State(
-                    refused.done, refused.inFlight.setBit(i), refused.version, refused.value)
-                : refused);
+                    rejected.done, rejected.inFlight.setBit(i), rejected.version, rejected.value)
+                : rejected);
       }
       case Found _ -> false;
     };
   }
 
-  private boolean tryLateArrival(State at, int i) {
+  private boolean tryLateArrival(State state, int i) {
     Put put = (Put) operations.get(i).input();
-    return at.version == put.version()
-        && canFinish(new State(at.done, at.inFlight.clearBit(i), at.version + 1, put.value()));
+    return state.version == put.version()
+        && canFinish(
+            new State(state.done, state.inFlight.clearBit(i), state.version + 1, put.value()));
   }
 
-  private static State stored(State at, int i, Put put) {
-    return new State(at.done.setBit(i), at.inFlight, at.version + 1, put.value());
+  private static State stored(State state, int i, Put put) {
+    return new State(state.done.setBit(i), state.inFlight, state.version + 1, put.value());
   }
 
-  private static State unchanged(State at, int i) {
-    return new State(at.done.setBit(i), at.inFlight, at.version, at.value);
+  private static State unchanged(State state, int i) {
+    return new State(state.done.setBit(i), state.inFlight, state.version, state.value);
   }
 }

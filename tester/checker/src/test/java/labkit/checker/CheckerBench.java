@@ -21,7 +21,7 @@ final class CheckerBench {
     for (int i = 0; i < 5; i++) {
       bench.checker.check(history(100_000, 0.05)); // warm-up
     }
-    System.out.println("operations  sent again       right     wrong");
+    System.out.println("operations     retries       legal   illegal");
     for (String operations : args) {
       for (double retryRate : new double[] {0, 0.05, 0.2}) {
         List<Operation<KvInput, KvOutput>> correct =

@@ -52,7 +52,7 @@ final class CheckerSoak {
           RandomHistories.correct(
               random, operations, random.nextInt(maxDelay), random.nextDouble());
       if (!BruteForce.isLinearizable(history)) {
-        throw failure("a correct service made a history that is not linearizable", history);
+        throw failure("a correct service produced a non-linearizable history", history);
       }
       compare(history);
       compare(RandomHistories.mutate(random, 2.0 / operations, history));
@@ -63,7 +63,7 @@ final class CheckerSoak {
     CheckResult result = new KvChecker().check(history);
     boolean isLegal = BruteForce.isLinearizable(history);
     if (isLegal != result instanceof CheckResult.Legal) {
-      throw failure("the definition says " + isLegal + ", the checker " + result, history);
+      throw failure("brute force says " + isLegal + ", the checker " + result, history);
     }
     if (result instanceof CheckResult.Illegal violation) {
       illegal++;
@@ -80,18 +80,18 @@ final class CheckerSoak {
         violation.explanation().size() > MAX_LINES
             || violation.explanation().stream().anyMatch(line -> line.length() > MAX_LINE_LENGTH);
     if (isTooLong || violation.operations().isEmpty()) {
-      throw failure("the checker explains badly: " + violation, history);
+      throw failure("the explanation is too long or cites no operation: " + violation, history);
     }
     List<KeyOperation> operations = history.stream().map(KeyOperation::of).toList();
     VersionFacts facts = new VersionFacts(operations);
     Optional<Contradiction> chain = CreationTimes.findContradiction(facts.versions());
     if (facts.conflict().isEmpty() && !isValidProof(chain.orElseThrow())) {
-      throw failure("no proof: " + chain, history);
+      throw failure("invalid proof: " + chain, history);
     }
-    long moment = new KeyExplainer("k", operations).firstIllegalStamp();
-    if (BruteForce.isLinearizable(upTo(moment, history))
-        || !BruteForce.isLinearizable(upTo(moment - 1, history))) {
-      throw failure("the first illegal moment is not " + moment, history);
+    long stamp = new KeyExplainer("k", operations).firstIllegalStamp();
+    if (BruteForce.isLinearizable(upTo(stamp, history))
+        || !BruteForce.isLinearizable(upTo(stamp - 1, history))) {
+      throw failure("the first illegal stamp is not " + stamp, history);
     }
   }
 

@@ -89,8 +89,8 @@ class KvCheckerTest {
           WRITES_OUT_OF_ORDER     | 3 0- put x 0; 2 2-3 put b 1 OK; 1 5-8 put a 0 OK; 4 1-7 get a 1
           WRONG_VALUE             | 1 0-2 put a 0 OK; 2 3-4 get b 1
           """)
-  void classifiesTheViolation(KeyViolationKind fault, String history) {
-    assertThat(illegal(history).form()).isEqualTo(fault.label());
+  void classifiesTheViolation(KeyViolationKind kind, String history) {
+    assertThat(illegal(history).form()).isEqualTo(kind.label());
   }
 
   @Test
@@ -125,12 +125,13 @@ class KvCheckerTest {
 
   @Test
   void truncatesALongChain() {
-    String refused =
+    String rejectedPuts =
         IntStream.rangeClosed(1, 20)
             .mapToObj(i -> "9 0- put x %d; %d %d0-%d1 put b %d ErrMaybe; ".formatted(i, i, i, i, i))
             .collect(Collectors.joining());
 
-    CheckResult.Illegal verdict = illegal("1 0-1 put a 0 OK; " + refused + "8 1000-1001 get x 20");
+    CheckResult.Illegal verdict =
+        illegal("1 0-1 put a 0 OK; " + rejectedPuts + "8 1000-1001 get x 20");
 
     assertThat(verdict.explanation()).hasSize(10);
     GoldenFile.assertMatches("long-chain", String.join("\n", verdict.explanation()));

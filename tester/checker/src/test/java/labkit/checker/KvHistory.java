@@ -26,7 +26,7 @@ final class KvHistory {
       List<String> words = List.of(line.strip().split(" +", -1));
       boolean isPut = words.get(2).equals("put");
       KvInput input = isPut ? new Put("k", words.get(3), version(words.get(4))) : new Get("k");
-      List<String> answer = words.subList(isPut ? 5 : 3, words.size());
+      List<String> reply = words.subList(isPut ? 5 : 3, words.size());
       String[] times = words.get(1).split("-", -1);
       long call = Long.parseLong(times[0]);
       operations.add(
@@ -38,7 +38,7 @@ final class KvHistory {
               call / 1e3,
               times[1].isEmpty()
                   ? Optional.empty()
-                  : returned(output(answer), Long.parseLong(times[1]))));
+                  : returned(output(reply), Long.parseLong(times[1]))));
     }
     return operations;
   }
@@ -47,13 +47,13 @@ final class KvHistory {
     return text.equals("max") ? Long.MAX_VALUE : Long.parseLong(text);
   }
 
-  private static KvOutput output(List<String> answer) {
-    return switch (answer.getFirst()) {
+  private static KvOutput output(List<String> reply) {
+    return switch (reply.getFirst()) {
       case "OK" -> new Stored();
       case "ErrNoKey" -> new NoKey();
       case "ErrVersion" -> new WrongVersion();
       case "ErrMaybe" -> new Maybe();
-      default -> new Found(answer.getFirst(), version(answer.get(1)));
+      default -> new Found(reply.getFirst(), version(reply.get(1)));
     };
   }
 

@@ -43,15 +43,16 @@ final class RandomHistories {
 
   private List<Operation<KvInput, KvOutput>> generate(int count, int maxDelay, double retryRate) {
     List<Operation<KvInput, KvOutput>> operations = new ArrayList<>();
-    double gets = random.nextDouble(0.2, 0.7);
+    double getRate = random.nextDouble(0.2, 0.7);
     long now = maxDelay;
     for (int id = 0; id < count; id++) {
       now += between(0, 3);
       if (!inFlight.isEmpty() && inFlight.getFirst().version() <= version) {
         execute(inFlight.removeFirst(), false);
       }
-      long asked = chance(0.6) ? version : Math.max(0, version + between(-2, 2));
-      KvInput input = chance(gets) ? new Get("k") : new Put("k", "v" + between(1, 3), asked);
+      long expectedVersion = chance(0.6) ? version : Math.max(0, version + between(-2, 2));
+      KvInput input =
+          chance(getRate) ? new Get("k") : new Put("k", "v" + between(1, 3), expectedVersion);
       KvOutput output = execute(input, chance(retryRate));
       long call = now - between(0, maxDelay);
       boolean isPending = output instanceof Maybe && chance(0.1);
@@ -73,15 +74,15 @@ final class RandomHistories {
     if (!(input instanceof Put put)) {
       return version == 0 ? new NoKey() : new Found(value, version);
     }
-    boolean isRefused = put.version() != version;
-    KvOutput refusal = version == 0 ? new NoKey() : new WrongVersion();
-    if (!isRefused) {
+    boolean isRejected = put.version() != version;
+    KvOutput rejection = version == 0 ? new NoKey() : new WrongVersion();
+    if (!isRejected) {
       version++;
       value = put.value();
     } else if (isRetry && put.version() > version) {
       inFlight.add(put);
     }
-    return isRetry ? new Maybe() : isRefused ? refusal : new Stored();
+    return isRetry ? new Maybe() : isRejected ? rejection : new Stored();
   }
 
   /** Corrupts the times, version, value or reply of each operation with this probability. */
@@ -93,9 +94,9 @@ final class RandomHistories {
         .toList();
   }
 
-  private Operation<KvInput, KvOutput> mutate(Operation<KvInput, KvOutput> from) {
-    KvInput input = from.input();
-    KvOutput output = from.output().orElse(new Maybe());
+  private Operation<KvInput, KvOutput> mutate(Operation<KvInput, KvOutput> original) {
+    KvInput input = original.input();
+    KvOutput output = original.output().orElse(new Maybe());
     int shift = 0;
     switch (random.nextInt(4)) {
       case 0 -> shift = between(-8, 8);
@@ -114,23 +115,23 @@ final class RandomHistories {
         }
       }
       default -> {
-        List<KvOutput> answers =
+        List<KvOutput> replies =
             input instanceof Put
                 ? List.of(new Stored(), new WrongVersion(), new NoKey(), new Maybe())
                 : List.of(new NoKey(), new Found("v1", 1));
-        output = answers.get(random.nextInt(answers.size()));
+        output = replies.get(random.nextInt(replies.size()));
       }
     }
-    long call = Math.max(0, from.call() + shift);
+    long call = Math.max(0, original.call() + shift);
     return new Operation<>(
-        from.id(),
-        from.client(),
+        original.id(),
+        original.client(),
         input,
         call,
         call / 1e3,
-        from.isPending()
+        original.isPending()
             ? Optional.empty()
-            : KvHistory.returned(output, Math.max(call, from.end() + shift)));
+            : KvHistory.returned(output, Math.max(call, original.end() + shift)));
   }
 
   private boolean chance(double probability) {

@@ -18,7 +18,7 @@ import labkit.runner.workers.TaskResult.Kind;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A test that has passed without RPCs has tested nothing. */
+/** How a worker's result becomes a graded run. A pass without RPCs has tested nothing. */
 class RunResultsTest {
 
   @ParameterizedTest

@@ -16,13 +16,13 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An archive tells which files are executable, and depends on nothing but names and contents. */
+/** An archive marks scripts as executable, and depends only on file names and contents. */
 class ArchiveTest {
 
   @TempDir private Path root;
 
   @Test
-  void scriptsAreExecutableWhateverTheModesAre() throws IOException {
+  void scriptsAreExecutableRegardlessOfFileModes() throws IOException {
     Path first = pack("first.zip", "rw-------");
     Path second = pack("second.zip", "rwxrwxrwx");
 
@@ -41,13 +41,15 @@ class ArchiveTest {
     }
   }
 
-  // A JVM keeps classes of a jar in a cache, and knows the jar by its size and date.
+  // The JVM's class cache identifies a jar by its size and timestamp.
   @Test
-  void anotherContentHasAnotherDate() throws IOException {
-    assertThat(dateOf("old kit")).isEqualTo(dateOf("old kit")).isNotEqualTo(dateOf("new kit"));
+  void differentContentsGetDifferentTimestamps() throws IOException {
+    assertThat(timestampFor("old kit"))
+        .isEqualTo(timestampFor("old kit"))
+        .isNotEqualTo(timestampFor("new kit"));
   }
 
-  private LocalDateTime dateOf(String text) throws IOException {
+  private LocalDateTime timestampFor(String text) throws IOException {
     Path zip = root.resolve("dated.zip");
     Archive.write(zip, Map.of("kit.jar", text.getBytes(UTF_8)));
     try (ZipFile file = ZipFile.builder().setPath(zip).get()) {

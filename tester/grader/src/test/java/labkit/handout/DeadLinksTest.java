@@ -13,7 +13,7 @@ class DeadLinksTest {
   @TempDir private Path folder;
 
   @Test
-  void aPageThatIsNotInTheHandoutIsNamed() throws IOException {
+  void reportsALinkToAPageOutsideTheHandout() throws IOException {
     Files.createDirectory(folder.resolve("docs"));
     Files.writeString(folder.resolve("docs/our rules.md"), "[up](../README.md#labs)");
     Files.writeString(

@@ -13,17 +13,17 @@ import org.junit.jupiter.api.Test;
 
 class LabTextsTest {
 
-  private static final Lab OWN =
+  private static final Lab CUSTOM_LAB =
       new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "of a teacher");
 
   @Test
   void theRulesNameThePackagesOfAllLabs() throws IOException {
     String rules = Files.readString(Path.of("docs", "submission-rules.md"));
-    List<Lab> ofCourse = Lab.all().stream().filter(lab -> lab.part().matches("[1-5]")).toList();
-    assertThat(LabTexts.withPackages(rules, ofCourse)).isEqualTo(rules);
+    List<Lab> courseLabs = Lab.all().stream().filter(lab -> lab.part().matches("[1-5]")).toList();
+    assertThat(LabTexts.withPackages(rules, courseLabs)).isEqualTo(rules);
 
-    List<Lab> all = new ArrayList<>(ofCourse);
-    all.add(OWN);
+    List<Lab> all = new ArrayList<>(courseLabs);
+    all.add(CUSTOM_LAB);
     assertThat(LabTexts.withPackages(rules, all))
         .isEqualTo(rules.replace("`shardkv` |\n", "`shardkv` |\n| backup | `backup` |\n"));
   }

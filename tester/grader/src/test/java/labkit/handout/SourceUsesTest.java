@@ -25,7 +25,7 @@ class SourceUsesTest {
   }
 
   @Test
-  void tellsClassesFromMessageTypes() {
+  void distinguishesClassesFromMessageTypes() {
     assertThat(SourceUses.declaresClass("public final class Calls {}")).isTrue();
     assertThat(
             SourceUses.declaresClass(

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import released.Release;
 
-/** make check HISTORY=...: what it prints, and how it ends. */
+/** The output and exit code of {@code make check HISTORY=...}. */
 class CheckHistoryCommandTest {
 
   @TempDir private Path folder;
@@ -40,11 +40,11 @@ class CheckHistoryCommandTest {
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void saysThatAHistoryIsLinearizable() throws IOException {
+  void acceptsALinearizableHistory() throws IOException {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new Found("a", 1));
 
-    assertThat(check(saved())).isZero();
+    assertThat(check(writeHistory())).isZero();
     assertThat(out)
         .asString()
         .startsWith("history is linearizable")
@@ -52,11 +52,11 @@ class CheckHistoryCommandTest {
   }
 
   @Test
-  void asAProgramItExplainsWhyAHistoryIsNot() throws IOException {
+  void mainExplainsANonLinearizableHistory() throws IOException {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new NoKey());
 
-    Child.startMain(CheckHistoryCommand.class.getName(), saved().toString())
+    Child.startMain(CheckHistoryCommand.class.getName(), writeHistory().toString())
         .assertFails()
         .startsWith("history is not linearizable\n")
         .contains("\"k\"", "ErrNoKey");
@@ -64,24 +64,24 @@ class CheckHistoryCommandTest {
 
   @Test
   void doesNotPassAnEmptyHistory() throws IOException {
-    assertCannotCheck(saved()).contains("empty");
+    assertCannotCheck(writeHistory()).contains("empty");
   }
 
   @Test
-  void doesNotPassAHistoryWithoutAnswers() throws IOException {
+  void doesNotPassAHistoryWithoutReplies() throws IOException {
     history.call(1, new Get("k"));
     history.call(2, new Put("k", "x", 0));
 
-    assertCannotCheck(saved()).contains("operations: 2");
+    assertCannotCheck(writeHistory()).contains("operations: 2");
   }
 
   @Test
-  void warnsOfAClientThatDoesTwoThingsAtOnce() throws IOException {
+  void warnsAboutOverlappingCallsFromOneClient() throws IOException {
     var put = history.call(1, new Put("k", "a", 0));
     history.call(1, new Get("k")).returned(new NoKey());
     put.returned(new Stored());
 
-    assertThat(check(saved())).isZero();
+    assertThat(check(writeHistory())).isZero();
     assertThat(err).asString().startsWith("warning: ").contains("client 1");
     assertThat(out).asString().startsWith("history is linearizable");
   }
@@ -93,21 +93,21 @@ class CheckHistoryCommandTest {
         "[]",
         "{\"seq\":3,\"t\":1,\"ev\":\"call\",\"op\":1,\"client\":1,\"f\":\"put\",\"key\":\"k\",\"val\":\"\",\"version\":7}"
       })
-  void endsWithTwoWhereALineIsNoEvent(String line) throws IOException {
+  void exitsWithTwoOnAnInvalidEvent(String line) throws IOException {
     assertCannotCheck(Files.write(folder.resolve("history.jsonl"), List.of("", line)))
         .contains("history.jsonl: line 2: ");
   }
 
   @Test
-  void namesTheLineThatItCannotRead() throws IOException {
+  void reportsTheMalformedLine() throws IOException {
     assertCannotCheck(Files.write(folder.resolve("history.jsonl"), List.of("", "rubbish")))
         .contains("history.jsonl: line 2: ", "rubbish");
   }
 
   @ParameterizedTest
   @CsvSource({"'', HISTORY=", "missing, missing:"})
-  void asksForAFile(String typed, String problem) {
-    assertCannotCheck(Path.of(typed)).contains(problem);
+  void requiresAnExistingFile(String argument, String problem) {
+    assertCannotCheck(Path.of(argument)).contains(problem);
   }
 
   /** The parts of a verdict that do not depend on its wording: operations and quoted keys. */
@@ -134,7 +134,7 @@ class CheckHistoryCommandTest {
         .filter(file -> file.toString().endsWith(".jsonl"));
   }
 
-  private Path saved() throws IOException {
+  private Path writeHistory() throws IOException {
     Path file = folder.resolve("history.jsonl");
     HistoryFile.write(file, history.operations());
     return file;
@@ -146,7 +146,7 @@ class CheckHistoryCommandTest {
         .status(file.toString());
   }
 
-  /** Goes on with the line that says why. */
+  /** Asserts that the check exits with code 2, and returns an assertion on its error message. */
   private AbstractStringAssert<?> assertCannotCheck(Path file) {
     assertThat(check(file)).isEqualTo(2);
     assertThat(out.size()).isZero();

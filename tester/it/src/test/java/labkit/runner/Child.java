@@ -16,16 +16,19 @@ import java.util.List;
 import java.util.Map;
 import org.assertj.core.api.AbstractStringAssert;
 
-/** A main class of the runner in a process of its own, with little memory. */
+/**
+ * Runs the runner, or another main class, in a child JVM with a small heap and captures its output.
+ */
 final class Child {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(1);
+  private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
   /**
-   * A shell lets its background jobs ignore Ctrl-C, and so do all processes below them: tests, too,
-   * may run in such a job. Some systems have no way to undo that.
+   * A command prefix that restores the default SIGINT handler; empty if this system cannot. A
+   * shell's background jobs ignore Ctrl-C, as do their descendants, and the tests may run in such a
+   * job.
    */
-  private static final List<String> HEARING_CTRL_C = hearingCtrlC();
+  private static final List<String> RESTORE_SIGINT = restoreSigintPrefix();
 
   private final Path out;
   private final Path err;
@@ -46,7 +49,7 @@ final class Child {
       err = Files.createTempFile("err", "");
       out.toFile().deleteOnExit();
       err.toFile().deleteOnExit();
-      List<String> command = new ArrayList<>(HEARING_CTRL_C);
+      List<String> command = new ArrayList<>(RESTORE_SIGINT);
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("@build/jvm.args");
       command.addAll(jvmArguments);
@@ -61,7 +64,7 @@ final class Child {
     }
   }
 
-  private static List<String> hearingCtrlC() {
+  private static List<String> restoreSigintPrefix() {
     try {
       return TypedCommand.run("env --default-signal=INT true").status() == 0
           ? List.of("env", "--default-signal=INT")
@@ -71,7 +74,7 @@ final class Child {
     }
   }
 
-  /** Starts it for the tests of a class. */
+  /** Starts the runner on a test class, in real time. */
   static Child start(Class<?> fixture, String... flags) {
     return start(Map.of(), fixture, flags);
   }
@@ -90,22 +93,22 @@ final class Child {
     return new Child(folder, Map.of(), List.of(), all);
   }
 
-  /** Starts it with variables in its environment. */
+  /** Starts the runner with extra environment variables. */
   static Child start(Map<String, String> environment, Class<?> fixture, String... flags) {
     return new Child(environment, List.of(), arguments(fixture, flags));
   }
 
-  /** Starts it for simulated runs; {@code make kit-tests} has built what these need. */
+  /** Starts the runner in simulation mode, which needs files that {@code make kit-tests} builds. */
   static Child startSimulated(Class<?> fixture, String... flags) {
-    return new Child(Map.of(), List.of(), simulated(fixture, flags));
+    return new Child(Map.of(), List.of(), simulationArguments(fixture, flags));
   }
 
-  /** The same in a JVM that can simulate itself. */
-  static Child startAbleToSimulate(Class<?> fixture, String... flags) {
-    return new Child(Map.of(), List.of("@build/sim.args"), simulated(fixture, flags));
+  /** Like {@link #startSimulated}, but with the simulator's JVM flags, so it needs no worker. */
+  static Child startInSimulatorJvm(Class<?> fixture, String... flags) {
+    return new Child(Map.of(), List.of("@build/sim.args"), simulationArguments(fixture, flags));
   }
 
-  private static List<String> simulated(Class<?> fixture, String... flags) {
+  private static List<String> simulationArguments(Class<?> fixture, String... flags) {
     List<String> arguments = arguments(fixture, flags);
     arguments.addAll(List.of("-sim", "-target", "rsm1"));
     return arguments;
@@ -117,43 +120,41 @@ final class Child {
     return arguments;
   }
 
-  /** Waits until it has printed this. */
-  Child printed(String text) {
-    await().atMost(PATIENCE).until(() -> Files.readString(out).contains(text));
+  /** Waits until standard output contains the text. */
+  Child awaitOutput(String text) {
+    await().atMost(TIMEOUT).until(() -> Files.readString(out).contains(text));
     return this;
   }
 
-  /** Sends it a signal that asks it to end. */
-  Child signal() {
+  /** Sends SIGTERM. */
+  Child terminate() {
     process.destroy();
     return this;
   }
 
-  /** Sends it what Ctrl-C sends. */
+  /** Sends SIGINT, as Ctrl-C does. */
   void interrupt() throws IOException, InterruptedException {
     ChildProcess.of(List.of("kill", "-INT", Long.toString(process.pid()))).start().waitFor();
   }
 
-  /** Ends it in a way that it cannot notice. */
+  /** Sends SIGKILL. */
   Child kill() {
     process.destroyForcibly();
     return this;
   }
 
-  /** The processes that it has started. */
   List<ProcessHandle> children() {
     return process.children().toList();
   }
 
-  /** The same, and those that these have started. */
   List<ProcessHandle> descendants() {
     return process.descendants().toList();
   }
 
-  /** Waits for its end and returns its exit status. */
+  /** Waits for the process to exit, and returns its exit code. */
   int status() {
     try {
-      if (!process.waitFor(PATIENCE)) {
+      if (!process.waitFor(TIMEOUT)) {
         throw timedOut();
       }
       return process.exitValue();
@@ -170,43 +171,43 @@ final class Child {
     return new AssertionError(
         "still running after %d s, with %d descendants and a load average of %.1f; output:%n%s%s"
             .formatted(
-                PATIENCE.toSeconds(),
+                TIMEOUT.toSeconds(),
                 descendants.size(),
                 ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
                 read(out),
                 read(err)));
   }
 
-  /** Asserts that it ends with 0, and goes on with {@link #out}. */
+  /** Asserts that the exit code is 0, and returns an assertion on {@link #out}. */
   AbstractStringAssert<?> assertPasses() {
-    return assertEnds(0);
+    return assertExitsWith(0);
   }
 
   AbstractStringAssert<?> assertFails() {
-    return assertEnds(1);
+    return assertExitsWith(1);
   }
 
-  AbstractStringAssert<?> assertEnds(int expected) {
+  AbstractStringAssert<?> assertExitsWith(int expected) {
     assertThat(status()).as(() -> "the exit status after\n" + out() + err()).isEqualTo(expected);
     return assertThat(out());
   }
 
-  /** The line with which each test has ended. */
+  /** Each test's PASS, FAIL or SKIP line. */
   List<String> verdicts() {
     return out().lines().filter(line -> line.startsWith("--- ")).toList();
   }
 
-  /** What it has printed with -json. */
+  /** The events printed with {@code -json}. */
   List<JsonObject> events() {
-    return verbatim().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+    return rawOut().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
   }
 
   /**
-   * All that it printed, once it has ended; times and seeds that differ each time are blanked, and
-   * what a busy machine adds is left out.
+   * Waits for the exit and returns standard output, with times and seeds replaced by # and without
+   * notes about a stalled machine.
    */
   String out() {
-    return withoutTimes(verbatim())
+    return withoutTimes(rawOut())
         .replaceAll("(?m)^note: this machine stalled for .*\\R", "")
         .replaceAll("SEED=\\d+", "SEED=#")
         .replaceAll("-seed \\d+", "-seed #");
@@ -216,13 +217,13 @@ final class Child {
     return text.replaceAll("\\d+\\.\\d+s", "#s").replaceAll("\\d+\\.\\d s\n", "# s\n");
   }
 
-  /** All that it printed, once it has ended. */
-  String verbatim() {
+  /** Waits for the exit and returns standard output unchanged. */
+  String rawOut() {
     status();
     return read(out);
   }
 
-  /** All that it printed to the error output, once it has ended. */
+  /** Waits for the exit and returns standard error. */
   String err() {
     status();
     return read(err);

@@ -14,17 +14,17 @@ import java.util.stream.Stream;
 import labkit.command.Variables;
 
 /**
- * How a test starts a process: without the variables that steer a run. Whoever types {@code
- * TRACE=all make test} does not mean the processes in which the tests look at the kit.
+ * Starts processes for tests, without the environment variables that configure a run. Otherwise
+ * {@code TRACE=all make test} would change the output that the tests check.
  */
 public final class ChildProcess {
 
-  private static final List<Path> MAKE_FILES =
+  private static final List<Path> MAKEFILES =
       List.of(
           Path.of("Makefile"), Path.of("build", "bench.mk"), Path.of("src", "handout", "Makefile"));
 
-  /** What a make that runs the tests hands down. */
-  private static final Set<String> OF_MAKE =
+  /** Variables that the enclosing make passes to its children. */
+  private static final Set<String> INHERITED_FROM_MAKE =
       Set.of(
           "MORE_CLASSES",
           "LAB_PROGRAM",
@@ -40,41 +40,41 @@ public final class ChildProcess {
           "MAKE_TERMOUT",
           "MFLAGS");
 
-  /** Where things are on this machine, which a process must know. */
-  private static final Set<String> OF_MACHINE = Set.of("MVN", "MAVEN_OPTS", "JAVA_HOME");
+  /** Settings for this machine's tools, which child processes still need. */
+  private static final Set<String> MACHINE_SETTINGS = Set.of("MVN", "MAVEN_OPTS", "JAVA_HOME");
 
   private static final Pattern USED =
       Pattern.compile("\\$[({](?:(?:value|strip|origin) )?([A-Z][A-Z0-9_]*)(?<!_)\\b");
-  private static final Pattern OFFERED = Pattern.compile("(?m)^([A-Z][A-Z0-9_]*) \\?=");
+  private static final Pattern HAS_DEFAULT = Pattern.compile("(?m)^([A-Z][A-Z0-9_]*) \\?=");
   private static final Pattern ASSIGNED =
       Pattern.compile("(?m)^(?:export )?([A-Z][A-Z0-9_]*) *:?=");
 
   private ChildProcess() {}
 
-  /** One that can be started. */
+  /** Returns a builder for the command, with a clean environment. */
   public static ProcessBuilder of(List<String> command) {
     ProcessBuilder builder = new ProcessBuilder(command);
-    builder.environment().keySet().removeAll(variables());
+    builder.environment().keySet().removeAll(removedVariables());
     return builder;
   }
 
-  /** The variables that it does not get: those that the program reads, or a Makefile. */
-  static Set<String> variables() {
-    Set<String> variables = new TreeSet<>(ofMakefiles());
+  /** The variables to remove: every one that the kit or a Makefile reads. */
+  static Set<String> removedVariables() {
+    Set<String> variables = new TreeSet<>(makefileVariables());
     variables.addAll(Variables.known());
-    variables.addAll(OF_MAKE);
-    variables.removeAll(OF_MACHINE);
+    variables.addAll(INHERITED_FROM_MAKE);
+    variables.removeAll(MACHINE_SETTINGS);
     return variables;
   }
 
-  // A variable that a Makefile does not assign comes from the environment, and so does one that
-  // is exported to the runner by its own name.
-  private static Set<String> ofMakefiles() {
-    List<String> texts = MAKE_FILES.stream().map(ChildProcess::read).toList();
+  // A Makefile reads a variable from the environment if it never assigns it, only gives it a
+  // default, or exports it to the runner.
+  private static Set<String> makefileVariables() {
+    List<String> texts = MAKEFILES.stream().map(ChildProcess::read).toList();
     Set<String> assigned = names(texts, ASSIGNED);
     Set<String> variables = new HashSet<>(names(texts, USED));
     variables.removeAll(assigned);
-    variables.addAll(names(texts, OFFERED));
+    variables.addAll(names(texts, HAS_DEFAULT));
     texts.stream()
         .flatMap(text -> Pattern.compile("(?m)^export ([A-Z_]+)").matcher(text).results())
         .forEach((MatchResult exported) -> variables.add(exported.group(1)));

@@ -10,14 +10,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** Whatever variables the tests are run with, they look at the same. */
+/** Child processes behave the same regardless of the variables that the tests were started with. */
 class ChildProcessTest {
 
   private static final Path TESTS = Path.of("tester/it/src/test/java");
 
   @Test
-  void knowsWhatTheRunnerAndTheMakefilesRead() {
-    assertThat(ChildProcess.variables())
+  void removesTheVariablesThatTheRunnerAndMakefilesRead() {
+    assertThat(ChildProcess.removedVariables())
         .containsAll(Flags.variables())
         .contains("RUN", "SOLUTION", "RAFT", "PARTS", "OUT", "AOT", "HISTORY", "MISTAKE")
         .contains("LIBS", "LIBS_OF_POM", "LAB_TYPED", "MAKEFLAGS", "N")
@@ -25,14 +25,14 @@ class ChildProcessTest {
   }
 
   @Test
-  void aProcessGetsNoneOfThem() {
+  void childInheritsNoRemovedVariable() {
     assertThat(ChildProcess.of(List.of("true")).environment().keySet())
         .contains("PATH")
-        .doesNotContainAnyElementsOf(ChildProcess.variables());
+        .doesNotContainAnyElementsOf(ChildProcess.removedVariables());
   }
 
   @Test
-  void noTestStartsAProcessInAnotherWay() throws IOException {
+  void testsStartProcessesOnlyThroughChildProcess() throws IOException {
     try (Stream<Path> files = Files.walk(TESTS)) {
       assertThat(
               files
@@ -41,7 +41,7 @@ class ChildProcessTest {
                   .map(file -> TESTS.relativize(file).toString()))
           .containsExactlyInAnyOrder(
               "labkit/runner/ChildProcess.java",
-              "fixtures/InTrouble.java",
+              "fixtures/UnusualFailures.java",
               "labkit/grader/hostile/Packages.java",
               "labkit/grader/hostile/Sources.java",
               "labkit/grader/SubmissionRunnerTest.java");

@@ -14,54 +14,54 @@ import labkit.processes.NodeCommand;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The kit sets final fields also where the JVM forbids it to all that have no permission. */
+/** The kit can set final fields even on a JVM that denies this by default. */
 class FinalFieldsTest {
 
-  private static final int FIRST_THAT_CAN_FORBID_IT = 26;
-  private static final Map<String, String> FORBIDDEN =
+  private static final int FIRST_JDK_THAT_CAN_DENY = 26;
+  private static final Map<String, String> DENY_MUTATION =
       Map.of("JDK_JAVA_OPTIONS", "--illegal-final-field-mutation=deny");
 
   @BeforeEach
-  void theJvmCanForbidIt() {
+  void assumeJvmCanDenyMutation() {
     int release = Runtime.version().feature();
     assumeTrue(
-        release >= FIRST_THAT_CAN_FORBID_IT,
+        release >= FIRST_JDK_THAT_CAN_DENY,
         () -> "JDK %d always allows it; run this with JDK 26 or later".formatted(release));
   }
 
   @Test
-  void inRealTime() {
-    assertThat(Child.start(FORBIDDEN, FinalFields.class).out())
+  void setsFinalFieldsInRealTime() {
+    assertThat(Child.start(DENY_MUTATION, FinalFields.class).out())
         .contains("locked true, term 7\n")
         .contains("--- PASS");
   }
 
   @Test
-  void inASimulation() {
-    assertThat(Child.start(FORBIDDEN, FinalFields.class, "-sim", "-seed", "1").out())
+  void setsFinalFieldsInASimulation() {
+    assertThat(Child.start(DENY_MUTATION, FinalFields.class, "-sim", "-seed", "1").out())
         .contains("locked true, term 7\n")
         .contains("--- PASS");
   }
 
   @Test
-  void inTheProcessOfAServer() throws IOException {
+  void setsFinalFieldsInAServerProcess() throws IOException {
     List<String> command = new ArrayList<>(NodeCommand.of(System.getProperty("java.class.path")));
     command.removeLast(); // the main class
-    assertThat(printed(command)).contains("term 7\n");
+    assertThat(runFixture(command)).contains("term 7\n");
   }
 
   @Test
-  void withoutPermissionTheFieldIsNamed() throws IOException {
+  void namesTheFieldIfMutationIsDenied() throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-    assertThat(printed(List.of(java, "-cp", System.getProperty("java.class.path"))))
+    assertThat(runFixture(List.of(java, "-cp", System.getProperty("java.class.path"))))
         .contains("Message.term", "final", "@build/jvm.args");
   }
 
-  private static String printed(List<String> java) throws IOException {
+  private static String runFixture(List<String> java) throws IOException {
     List<String> command = new ArrayList<>(java);
     command.add(FinalFields.class.getName());
     ProcessBuilder builder = ChildProcess.of(command).redirectErrorStream(true);
-    builder.environment().putAll(FORBIDDEN);
+    builder.environment().putAll(DENY_MUTATION);
     return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
   }
 }

@@ -6,7 +6,7 @@ import fixtures.Groups;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Tests with several groups of servers, in each way in which tests can run. */
+/** Runs clusters with several server groups in simulation, in real time and in process mode. */
 class GroupsTest {
 
   @Test
@@ -23,7 +23,7 @@ class GroupsTest {
   @Tag("long")
   @Tag("exclusive")
   @Test
-  void groupsOfProcessesComeAndGo() {
+  void groupsComeAndGoInProcessMode() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }
 
@@ -37,10 +37,10 @@ class GroupsTest {
 
   @Test
   @Tag("long")
-  void theServerThatWasWrongFirstIsNamedWithItsGroup() {
+  void firstViolationNamesTheServerAndItsGroup() {
     Child child = Child.startSimulated(Groups.class, "-run", "Forgets", "-seed", "1");
 
-    assertThat(child.verbatim())
+    assertThat(child.rawOut())
         .contains("Fatal: group 2 has lost a key")
         .containsPattern("first wrong: \\d\\.\\d+ s S20[0-2] ")
         .containsPattern("(?m)^ +S2 .*\\R +S200 .*\\R +S201 .*\\R +S202 ");

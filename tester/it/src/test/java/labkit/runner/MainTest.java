@@ -16,12 +16,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The runner as a program: what goes in on the command line, what comes out, how it ends. */
+/** End-to-end tests of the runner in real time: its flags, output and exit code. */
 class MainTest {
 
-  /**
-   * One process with all of {@link Verdicts}, for the tests that only read a part of its output.
-   */
+  /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
   private static Child verdicts;
 
   @TempDir private Path folder;
@@ -35,7 +33,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void printsWhatATestPrintsInWholeLinesBetweenItsRunAndItsPass() {
+  void printsTestOutputAsWholeLinesBeforeTheVerdict() {
     Child child = Child.start(Verdicts.class, "-run", "^TestPasses$");
 
     child
@@ -72,7 +70,7 @@ class MainTest {
   }
 
   @Test
-  void indentsTheFurtherLinesOfAMessage() {
+  void indentsContinuationLines() {
     assertThat(verdicts.out())
         .contains(
             """
@@ -83,7 +81,7 @@ class MainTest {
   }
 
   @Test
-  void printsAFatalCheckWithTheWayToIt() {
+  void printsAFatalCheckWithItsCallStack() {
     assertThat(verdicts.out())
         .contains(
             """
@@ -98,7 +96,7 @@ class MainTest {
 
   @Test
   @Tag("long")
-  void printsAnyOtherThrowableAsAPanicWithItsCausesAndTheReadersFramesOnly() {
+  void printsOtherThrowablesAsPanicsWithCausesAndUserFrames() {
     assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
         .contains(
             """
@@ -122,8 +120,8 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void reportsAnEndlessRecursionAndGoesOnAfterAnOutOfMemoryError() {
-    Child child = Child.start(Extremes.class, "-run", "Overflows|Memory|LeavesNothing|Seed");
+  void continuesAfterStackOverflowAndOutOfMemory() {
+    Child child = Child.start(Extremes.class, "-run", "Overflows|Memory|ClosesStandardOutput|Seed");
 
     assertThat(child.out())
         .contains("panic: java.lang.StackOverflowError\n")
@@ -132,7 +130,7 @@ class MainTest {
     assertThat(child.out().lines().count()).isLessThan(35);
   }
 
-  // ---- Which tests, and how often
+  // ---- Selecting and repeating tests
 
   @Test
   void runsTheTestsInSourceOrderAndFailsIfOneFails() {
@@ -150,7 +148,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void leavesOutWhatSkipMatches() {
+  void omitsTestsThatMatchSkip() {
     assertThat(Child.start(Verdicts.class, "-run=Passes", "--skip=^Another").out())
         .contains("TestPasses")
         .doesNotContain("AnotherPasses");
@@ -170,7 +168,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void namesTheTestThatMayHaveBeenMeant() {
+  void suggestsASimilarTestName() {
     assertThat(Child.start(Verdicts.class, "-run", "^TestPases$").out())
         .startsWith("testing: warning: no tests to run")
         .contains("TestPasses?\nFAIL\n");
@@ -201,7 +199,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void takesTheFlagsThatWereTypedForMakeWithTheirQuotes() {
+  void parsesQuotedFlagsInTheRunVariable() {
     assertThat(
             Child.start(Map.of("RUN", "-run '^TestPasses$|^No Such$' -count \"2\""), Verdicts.class)
                 .verdicts())
@@ -216,7 +214,7 @@ class MainTest {
     assertThat(report()).contains("tests=\"7\" skipped=\"5\" failures=\"1\" errors=\"0\"");
   }
 
-  // ---- Other forms of output
+  // ---- Output formats
 
   @Tag("long")
   @Test
@@ -267,7 +265,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void cutsAFloodOfLinesAndKeepsTheFailureForTheEnd() {
+  void truncatesHugeOutputButPrintsTheFailure() {
     Child.start(Extremes.class, "-run", "ManyLines")
         .assertFails()
         .hasSizeBetween(1 << 20, (1 << 20) + 1000)
@@ -279,7 +277,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void keepsNoMoreOfAFloodThanTheLastLinesIfNotVerbose() {
+  void keepsOnlyTheTailOfHugeOutputIfNotVerbose() {
     Child child = Child.start(Extremes.class, "-run", "ManyLines", "-v=false");
 
     assertThat(child.out().lines().count()).isBetween(1000L, 1010L);
@@ -288,21 +286,21 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void cutsALineThatDoesNotEnd() {
+  void truncatesAnEndlessLine() {
     Child.start(Extremes.class, "-run", "EndlessLine")
         .assertPasses()
         .hasSizeBetween(1 << 20, (1 << 20) + (1 << 17));
   }
 
-  // ---- Mistakes on the command line
+  // ---- Usage errors
 
   @Test
-  void saysInOneLineWhatIsWrongAndRunsNothing() {
+  void rejectsAnUnknownFlagInOneLine() {
     Child child = Child.start(Verdicts.class, "-cover");
 
     assertThat(child.err()).contains("-cover", " -run -skip ");
     assertThat(child.err().lines()).hasSize(1);
-    child.assertEnds(2).isEmpty();
+    child.assertExitsWith(2).isEmpty();
   }
 
   private String xml() {

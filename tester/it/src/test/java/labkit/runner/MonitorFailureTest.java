@@ -12,12 +12,12 @@ import org.junit.jupiter.api.Test;
 class MonitorFailureTest {
 
   @Test
-  void inRealTime() {
+  void onlyAddsANoteInRealTime() {
     assertOnlyNoted(Child.start(BrokenMonitors.class));
   }
 
   @Test
-  void simulated() {
+  void onlyAddsANoteInASimulation() {
     assertOnlyNoted(Child.startSimulated(BrokenMonitors.class, "-monitors", "strict"));
   }
 

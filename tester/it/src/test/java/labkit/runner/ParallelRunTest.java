@@ -56,7 +56,7 @@ class ParallelRunTest {
 
   @Tag("long")
   @Test
-  void ctrlCReportsTheOldestTestAndLeavesNoProcess() throws IOException, InterruptedException {
+  void ctrlCReportsTheOldestTestAndStopsAllWorkers() throws IOException, InterruptedException {
     Child child = start("-run", "Hangs");
     await()
         .atMost(Duration.ofMinutes(1))
@@ -66,7 +66,7 @@ class ParallelRunTest {
     child.interrupt();
 
     child
-        .assertEnds(130)
+        .assertExitsWith(130)
         .containsSubsequence("stopped 1 other", "about to hang", "interrupt", "FAIL: TestHangs (");
     assertThat(workers).hasSize(2);
     await().until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));

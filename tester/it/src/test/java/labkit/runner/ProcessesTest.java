@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Servers that are processes, and what becomes of a test when they do something to theirs. */
+/** Process mode: how a test ends when a server exits, hangs or otherwise abuses its process. */
 @Tag("long")
 @Tag("soak")
 @Tag("exclusive")
@@ -27,8 +27,9 @@ class ProcessesTest {
         "labkit.runner.Main", FIXTURE + fixture, "-process", "1", "-target", "raft1");
   }
 
-  private Child inTrouble(String fixture) {
-    return Child.startMain("labkit.runner.Main", "fixtures.InTrouble$" + fixture, "-process", "1");
+  private Child startUnusualFailure(String fixture) {
+    return Child.startMain(
+        "labkit.runner.Main", "fixtures.UnusualFailures$" + fixture, "-process", "1");
   }
 
   @ParameterizedTest
@@ -43,9 +44,9 @@ class ProcessesTest {
           Throws             | panic: java.lang.IllegalStateException: this server has lost its head
           FillsItsHeap       | Terminating due to java.lang.OutOfMemoryError: Java heap space
           WritesToTheChannel | Fatal: server-0-1 .*frame.*length
-          CallsWithoutEnd    | Fatal: server-0-1 .*5,000
+          CallsForever       | Fatal: server-0-1 .*5,000
           """)
-  void whatAServerDoesToItsProcessIsItsFailure(String fixture, String text) {
+  void failsWhenAServerBreaksItsProcess(String fixture, String text) {
     start(fixture)
         .assertFails()
         .containsPattern(text)
@@ -59,27 +60,29 @@ class ProcessesTest {
       textBlock =
           """
           ClosesTheChannel          | Fatal: server-0-1 .*standard input
-          NeverEndsItsExit          | Fatal: server-0-1 .*System.exit[(]3[)]
+          HangsInAShutdownHook      | Fatal: server-0-1 .*System.exit[(]3[)]
           HaltsInAShutdownHook      | Fatal: server-0-1 .*System.exit[(]0[)]
-          RecursesForGood           | note: .*deed-1 .*server-0-1
-          HangsWhileItStarts        | Fatal: .*server-0-1 .*10 s.*make[(][)].*InTrouble.java:
+          RecursesForever           | note: .*deed-1 .*server-0-1
+          HangsDuringStartup        | Fatal: .*server-0-1 .*10 s.*make[(][)].*UnusualFailures.java:
           ExitsInAStaticInitializer | Fatal: server-0-1 .*System.exit[(]7[)]
           FailsInAStaticInitializer | note: .*server-0-1 .*start
           """)
-  void whatComesOverAServerIsSaidInASentence(String fixture, String text) {
-    assertThat(inTrouble(fixture).out()).containsPattern(text).contains("--- FAIL: TestServers");
+  void explainsUnusualServerFailures(String fixture, String text) {
+    assertThat(startUnusualFailure(fixture).out())
+        .containsPattern(text)
+        .contains("--- FAIL: TestServers");
   }
 
   @Test
-  void aFloodOfWordsIsCutAndHarmsNobody() {
-    assertThat(inTrouble("PrintsWithoutEnd").out())
+  void truncatesEndlessOutputAndPasses() {
+    assertThat(startUnusualFailure("PrintsForever").out())
         .containsPattern("note: server-0-1 .*500,000")
         .contains("--- PASS: TestServers");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Spins", "HasAShutdownHook"})
-  void whatAServerKeepsToItselfHarmsNobody(String fixture) {
+  void toleratesBusyThreadsAndShutdownHooks(String fixture) {
     start(fixture)
         .assertPasses()
         .contains("--- PASS: TestServers")
@@ -87,15 +90,15 @@ class ProcessesTest {
         .doesNotContain("warning:");
   }
 
-  /** It cannot be asked to stop, and goes all the same. */
+  /** A suspended server cannot respond to a shutdown request, so the runner must kill it. */
   @Test
-  void aServerThatStandsStillAsAWholeHarmsNobody() {
-    start("Stops").assertPasses().contains("--- PASS: TestServers");
+  void toleratesASuspendedServer() {
+    start("SuspendsItself").assertPasses().contains("--- PASS: TestServers");
   }
 
   @Test
-  void aCrashDoesNotAskAndAShutdownDoes() {
-    assertThat(start("Stopped").out())
+  void shutdownCallsKillButCrashDoesNot() {
+    assertThat(start("CrashAndShutdown").out())
         .contains("server-0-1: asked to stop", "server-0-2: asked to stop", "--- PASS")
         .doesNotContain("server-0-0: asked to stop");
   }
@@ -104,52 +107,52 @@ class ProcessesTest {
 
   @Test
   void noProcessIsLeftWhenTheRunnerIsKilled() {
-    Child child = start("Spins").printed("Test servers");
-    List<ProcessHandle> all = child.descendants();
-    assertThat(all).hasSizeGreaterThan(3);
+    Child child = start("Spins").awaitOutput("Test servers");
+    List<ProcessHandle> processes = child.descendants();
+    assertThat(processes).hasSizeGreaterThan(3);
 
     child.kill();
 
-    awaitEnd(all);
+    awaitExit(processes);
   }
 
   @Test
   void noProcessIsLeftWhenTheRunnerIsInterrupted() {
-    Child child = start("Spins").printed("Test servers");
-    List<ProcessHandle> all = child.descendants();
+    Child child = start("Spins").awaitOutput("Test servers");
+    List<ProcessHandle> processes = child.descendants();
 
-    child.signal();
+    child.terminate();
 
-    awaitEnd(all);
+    awaitExit(processes);
   }
 
   @Test
   void noProcessIsLeftAfterAFailure() {
-    Child child = start("Exits").printed("Test servers");
-    List<ProcessHandle> all = child.descendants();
+    Child child = start("Exits").awaitOutput("Test servers");
+    List<ProcessHandle> processes = child.descendants();
 
     child.status();
 
-    awaitEnd(all);
+    awaitExit(processes);
   }
 
-  /** It cannot end before somebody lets it go on. */
+  /** A suspended process cannot exit by itself. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void notEvenOneThatHasStoppedItselfIsLeft(boolean isInterrupted) {
-    Child child = start("Stops").printed("Test servers");
-    List<ProcessHandle> all = child.descendants();
+  void noSuspendedProcessIsLeft(boolean isInterrupted) {
+    Child child = start("SuspendsItself").awaitOutput("Test servers");
+    List<ProcessHandle> processes = child.descendants();
     await()
         .atMost(Duration.ofMinutes(1))
-        .until(() -> all.stream().anyMatch(ProcessesTest::isStopped));
+        .until(() -> processes.stream().anyMatch(ProcessesTest::isStopped));
 
     if (isInterrupted) {
-      child.signal();
+      child.terminate();
     } else {
       child.kill();
     }
 
-    awaitEnd(all);
+    awaitExit(processes);
   }
 
   private static boolean isStopped(ProcessHandle process) {
@@ -160,14 +163,14 @@ class ProcessesTest {
     }
   }
 
-  /** Neither what a server has started, nor the pipe that this holds open, outlives the server. */
+  /** A server's child process must not outlive it, or keep its output pipe open. */
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
-  void whatAServerHasStartedEndsWithIt(boolean isKilled) {
-    Child child = inTrouble("LeavesChildren");
-    child.printed("server-0-1: it has a child");
-    List<ProcessHandle> all = child.descendants();
-    assertThat(all).anyMatch(ProcessesTest::sleeps);
+  void childProcessesExitWithTheirServer(boolean isKilled) {
+    Child child = startUnusualFailure("LeavesChildren");
+    child.awaitOutput("server-0-1: it has a child");
+    List<ProcessHandle> processes = child.descendants();
+    assertThat(processes).anyMatch(ProcessesTest::isSleepCommand);
 
     if (isKilled) {
       child.kill();
@@ -175,17 +178,17 @@ class ProcessesTest {
       assertThat(child.out()).contains("--- PASS").doesNotContain("warning:");
     }
 
-    awaitEnd(all);
+    awaitExit(processes);
   }
 
-  private static boolean sleeps(ProcessHandle process) {
+  private static boolean isSleepCommand(ProcessHandle process) {
     return process.info().command().orElse("").endsWith("sleep");
   }
 
-  private static void awaitEnd(List<ProcessHandle> all) {
+  private static void awaitExit(List<ProcessHandle> processes) {
     await()
         .atMost(Duration.ofMinutes(1))
-        .untilAsserted(() -> assertThat(all).noneMatch(ProcessHandle::isAlive));
+        .untilAsserted(() -> assertThat(processes).noneMatch(ProcessHandle::isAlive));
   }
 
   // ---- The command line.
@@ -195,7 +198,7 @@ class ProcessesTest {
     "-process 1 -sim, -process",
     "-process two, two",
   })
-  void whatMakesNoSenseIsAnError(String flags, String message) {
+  void rejectsInvalidProcessFlags(String flags, String message) {
     String[] arguments = (FIXTURE + "Exits " + flags).split(" ");
     Child child = Child.startMain("labkit.runner.Main", arguments);
 

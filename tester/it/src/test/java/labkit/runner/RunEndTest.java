@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The runner as a program, in ends that a run should not have. */
+/** End-to-end tests of runs that end abnormally: exits, signals and timeouts. */
 class RunEndTest {
 
   private static final String ONE_ERROR_AND_THE_REST_NOT_RUN =
@@ -26,16 +26,16 @@ class RunEndTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TestExitsByItself, System.exit(0), Exits.java:15",
+    "TestExitsDirectly, System.exit(0), Exits.java:15",
     "TestExitsInAnotherThread, System.exit(3), Exits.java:50",
   })
   @Tag("long")
-  void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String place)
+  void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String location)
       throws IOException {
     Child.start(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml())
         .assertFails()
         .containsSubsequence("panic: " + call, test + " (")
-        .contains("(" + place + ")\n")
+        .contains("(" + location + ")\n")
         .contains("--- FAIL: " + test)
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
     assertThat(report()).contains(ONE_ERROR_AND_THE_REST_NOT_RUN);
@@ -46,7 +46,7 @@ class RunEndTest {
   void doesNotPassEvenIfTheExitGoesUnnoticed() {
     Child child = Child.start(Exits.class, "-run", "Loggers");
 
-    assertThat(child.out()).contains("--- FAIL: TestExitsAfterItHasResetTheLoggers");
+    assertThat(child.out()).contains("--- FAIL: TestExitsAfterResettingLoggers");
     assertThat(child.status()).isNotZero();
   }
 
@@ -67,36 +67,36 @@ class RunEndTest {
   @ParameterizedTest
   @CsvSource({
     "fixtures.Exits, TestHalts",
-    "fixtures.Exits, TestExitsByItself",
+    "fixtures.Exits, TestExitsDirectly",
     "fixtures.Threads, TestHangs",
   })
-  void theJsonOfARunThatWasCutShortEndsWithAFailure(Class<?> fixture, String test) {
+  void jsonEndsWithAFailureAfterAnExitOrTimeout(Class<?> fixture, String test) {
     assertEndsWithTwoFailures(Child.start(fixture, "-run", test, "-timeout", "5s", "-json").out());
   }
 
   @Tag("long")
   @Test
-  void theJsonOfARunThatASignalEndedEndsWithAFailure() {
+  void jsonEndsWithAFailureAfterASignal() {
     Child child = Child.start(Threads.class, "-run", "Hangs", "-json");
-    assertEndsWithTwoFailures(child.printed("about to hang").signal().out());
+    assertEndsWithTwoFailures(child.awaitOutput("about to hang").terminate().out());
   }
 
-  /** That of the test, and that of the run. */
+  /** Expects one failure event for the test, and one for the whole run. */
   static void assertEndsWithTwoFailures(String json) {
     assertThat(json.lines().toList().getLast()).contains("\"Action\":\"fail\"");
     assertThat(json.lines().filter(line -> line.contains("\"Action\":\"fail\""))).hasSize(2);
   }
 
   @Test
-  void takesNoAnswerFromTheCodeUnderTest() {
+  void ignoresAForgedResult() {
     Child.start(Exits.class, "-run", "Forges")
         .assertFails()
-        .contains("--- FAIL: TestForgesAnAnswer");
+        .contains("--- FAIL: TestForgesAResult");
   }
 
   @Test
   @Tag("long")
-  void doesNotTakeAnAbortForASkip() {
+  void treatsAnAbortAsAFailure() {
     Child child = Child.start(Aborts.class);
 
     assertThat(child.verdicts()).hasSize(3).allMatch(line -> line.startsWith("--- FAIL: "));
@@ -104,7 +104,7 @@ class RunEndTest {
   }
 
   @Test
-  void doesNotPassIfAllIsSkipped() {
+  void failsIfEveryTestIsSkipped() {
     Child.start(Verdicts.class, "-run", "TestIsSkipped")
         .assertFails()
         .contains("testing: warning: ", "--- SKIP: TestIsSkipped")
@@ -113,9 +113,9 @@ class RunEndTest {
 
   @Tag("long")
   @Test
-  void aReportTellsWhatWasRunningWhenNobodyCouldWriteAnyMore() throws Exception {
+  void xmlReportMarksTheRunningTestAfterSigkill() throws Exception {
     Child.start(Threads.class, "-run", "Hangs|LeavesAThread", "-xml", xml())
-        .printed("about to hang")
+        .awaitOutput("about to hang")
         .kill()
         .status();
 
@@ -126,12 +126,12 @@ class RunEndTest {
 
   @Tag("long")
   @Test
-  void endsOnASignalAndSaysWhatWasRunning() throws IOException {
+  void reportsTheRunningTestOnSigterm() throws IOException {
     Child child = Child.start(Threads.class, "-run", "Hangs|Leaves", "-xml", xml());
-    child.printed("about to hang").signal();
+    child.awaitOutput("about to hang").terminate();
 
     child
-        .assertEnds(143)
+        .assertExitsWith(143)
         .contains("signal: terminated\n", "--- FAIL: TestHangs")
         .endsWith("FAIL\tfixtures\t#s\n");
     assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
@@ -139,12 +139,12 @@ class RunEndTest {
 
   @Test
   @Tag("long")
-  void tellsWhereTheThreadsAreAfterCtrlC() throws Exception {
-    Child child = Child.start(Threads.class, "-run", "Hangs").printed("about to hang");
+  void printsAThreadDumpOnCtrlC() throws Exception {
+    Child child = Child.start(Threads.class, "-run", "Hangs").awaitOutput("about to hang");
     child.interrupt();
 
     child
-        .assertEnds(130)
+        .assertExitsWith(130)
         .contains("\n  thread main [WAITING]\n")
         .contains("fixtures.Threads.waitForEver(Threads.java:")
         .contains("signal: interrupt\n", "--- FAIL: TestHangs");
@@ -152,24 +152,24 @@ class RunEndTest {
 
   @Test
   void theSecondCtrlCDoesNotWaitForTheReport() throws Exception {
-    Child child = Child.startMain(SilentRun.class.getName()).printed("=== RUN");
+    Child child = Child.startMain(SilentRun.class.getName()).awaitOutput("=== RUN");
     child.interrupt();
-    Thread.sleep(200); // two signals of a kind at the same moment are one for the system
+    Thread.sleep(200); // the OS merges identical signals that arrive together
     long begin = System.nanoTime();
     child.interrupt();
 
-    child.assertEnds(130).contains("signal: interrupt\n").endsWith("FAIL\tfixtures\t#s\n");
+    child.assertExitsWith(130).contains("signal: interrupt\n").endsWith("FAIL\tfixtures\t#s\n");
     assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
   }
 
   @Tag("long")
   @Test
-  void endsWhenItsTimeIsUpAndSaysWhatTheThreadsDo() throws IOException {
+  void printsAThreadDumpOnTimeout() throws IOException {
     Child child =
         Child.start(Threads.class, "-run", "Hangs|Leaves", "-timeout", "3s", "-xml", xml());
 
     child
-        .assertEnds(2)
+        .assertExitsWith(2)
         .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
         .containsPattern("thread raft-\\d+-ticker .*49.* \\[WAITING]\n")
         .contains("    fixtures.Threads.waitForEver(Threads.java:")
@@ -180,7 +180,7 @@ class RunEndTest {
 
   @Tag("long")
   @Test
-  void isNotHeldByWhatATestLeavesBehind() {
+  void exitsDespiteLeftoverThreads() {
     Child.start(Threads.class, "-run", "Leaves")
         .assertPasses()
         .contains("--- PASS: TestLeavesNothingToTheNext");

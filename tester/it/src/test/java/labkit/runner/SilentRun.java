@@ -2,7 +2,7 @@ package labkit.runner;
 
 import java.util.concurrent.locks.LockSupport;
 
-/** The process of a run whose worker does not report when it is stopped. */
+/** A stand-in for the runner whose worker never responds when the run is interrupted. */
 final class SilentRun {
 
   private SilentRun() {}

@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Aborts;
 import fixtures.BrokenInitializer;
-import fixtures.Hiding;
+import fixtures.HasLifecycleMethod;
+import fixtures.HiddenErrors;
 import fixtures.Inheriting;
-import fixtures.NotPlain;
 import fixtures.Seeded;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -18,14 +18,14 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One seed, simulated: the runner as a program. */
+/** End-to-end tests of the runner simulating one seed at a time. */
 class SimulatedRunTest {
 
   @Test
-  void printsVirtualTimesInTheFormOfTheCourse() {
+  void printsVirtualTimesInTheCourseFormat() {
     Child child = run("-run", "Minute|Disabled", "-count", "2");
 
-    assertThat(child.verbatim())
+    assertThat(child.rawOut())
         .isEqualTo(
             """
             === RUN   TestSleepsForAMinute
@@ -49,11 +49,11 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
-  void tellsTheSeedOfAFailureAndHowToReplayIt() {
+  void printsTheFailingSeedAndReplayCommand() {
     Child child = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
 
     String test = " RUN=\"-run '^TestFailsInSomeSeeds$'\" rsm1\n";
-    assertThat(child.verbatim())
+    assertThat(child.rawOut())
         .containsSubsequence(
             "seed 7: Fatal: server 7 lost an entry\n",
             "Seeded.java:22\n",
@@ -67,11 +67,11 @@ class SimulatedRunTest {
     assertThat(child.status()).isEqualTo(1);
   }
 
-  // Another run may show the same failure by fewer choices: then all that is said is about that
-  // one.
+  // Minimization may reproduce the failure with fewer faults. The whole report must then describe
+  // the minimized run.
   @Tag("long")
   @Test
-  void whatIsSaidWithAFailureIsWhatItsReplayLineShows() {
+  void failureReportMatchesItsReplay() {
     Child first = run("-run", "FailsInSome", "-seed", "7");
     Child replay = run("-run", "FailsInSome", "-seed", "7", "-only", "none");
 
@@ -120,7 +120,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
-  void failsIfAThreadDoesNotComeBack() {
+  void failsIfAThreadNeverYields() {
     run("-run", "Hangs", "-seed", "3", "-patience", "2s")
         .assertFails()
         .containsPattern("seed 3: panic: .* 2 s")
@@ -131,31 +131,31 @@ class SimulatedRunTest {
   @Test
   void comparesTwoRunsOfASeedAndShowsOne() {
     Child same = run("-run", "Minute", "-twice");
-    Child different = run("-run", "Remembers", "-twice");
+    Child different = run("-run", "LeaksState", "-twice");
 
     assertThat(same.out()).containsOnlyOnce("good night").contains("--- PASS");
     assertThat(different.out())
         .containsPattern("    seed \\d+: not deterministic: ")
-        .contains("RUN=\"-twice -run '^TestRemembersWhatItShouldNot$'\" rsm1")
-        .contains("--- FAIL: TestRemembersWhatItShouldNot");
+        .contains("RUN=\"-twice -run '^TestLeaksStateIntoTheNextRun$'\" rsm1")
+        .contains("--- FAIL: TestLeaksStateIntoTheNextRun");
   }
 
   @Tag("long")
   @Test
   void comparesWithARunInAnotherProcess() {
-    assertThat(Child.startSimulated(Hiding.class, "-run", "DependsOn", "-twice").out())
+    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "DependsOn", "-twice").out())
         .contains(": not deterministic: ")
-        .contains("--- FAIL: TestDependsOnItsProcess");
+        .contains("--- FAIL: TestDependsOnItsPid");
   }
 
-  /** What fails is repeated to see more of it, and may pass then. */
+  /** The runner reruns a failure to collect details, and the rerun may pass. */
   @Tag("long")
   @Test
-  void aFailureThatDoesNotComeBackIsOne() {
-    assertThat(Child.startSimulated(Hiding.class, "-run", "FirstTimeAlone").out())
+  void irreproducibleFailureStillFails() {
+    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "OnlyTheFirstTime").out())
         .containsPattern("note: .*-twice")
         .contains("panic: java.lang.IllegalStateException: the first time")
-        .contains("--- FAIL: TestFailsTheFirstTimeAlone");
+        .contains("--- FAIL: TestFailsOnlyTheFirstTime");
   }
 
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
@@ -186,26 +186,26 @@ class SimulatedRunTest {
         .contains("SCRIPT=" + edited);
   }
 
-  // ---- What the code under test would hide
+  // ---- Errors that the code under test could hide
 
   @Tag("long")
   @Test
-  void aDefaultHandlerHidesNothing() {
-    assertThat(Child.startSimulated(Hiding.class, "-run", "DefaultHandler").out())
+  void reportsExceptionsDespiteADefaultHandler() {
+    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "DefaultHandler").out())
         .contains("panic: java.lang.IllegalStateException: oops\n")
-        .contains("--- FAIL: TestHasADefaultHandlerOfItsOwn");
+        .contains("--- FAIL: TestInstallsADefaultHandler");
   }
 
   @Tag("long")
   @Test
-  void namesWhatAFutureKeeps() {
-    assertThat(Child.startSimulated(Hiding.class, "-run", "NeverAsks").out())
-        .containsPattern("note: java.lang.IllegalStateException: oops at Hiding.java:\\d+ ");
+  void reportsAnExceptionSwallowedByAFuture() {
+    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "FailedFuture").out())
+        .containsPattern("note: java.lang.IllegalStateException: oops at HiddenErrors.java:\\d+ ");
   }
 
   @Tag("long")
   @Test
-  void doesNotTakeAnAbortForASkip() {
+  void treatsAnAbortAsAFailure() {
     assertThat(Child.startSimulated(Aborts.class).verdicts())
         .hasSize(3)
         .allMatch(line -> line.startsWith("--- FAIL: "));
@@ -235,23 +235,25 @@ class SimulatedRunTest {
             "note: .*BrokenInitializer\\$Settings.*BrokenInitializer.java:11.*NumberFormat");
   }
 
-  // ---- What cannot be simulated
+  // ---- Classes that cannot be simulated
 
   @Tag("long")
   @Test
   void refusesAClassThatNeedsJUnit() {
-    Child child = Child.startSimulated(NotPlain.class);
+    Child child = Child.startSimulated(HasLifecycleMethod.class);
 
-    assertThat(child.err()).contains("fixtures.NotPlain.setUp", "@BeforeEach").hasLineCount(1);
-    child.assertEnds(2).isEmpty();
+    assertThat(child.err())
+        .contains("fixtures.HasLifecycleMethod.setUp", "@BeforeEach")
+        .hasLineCount(1);
+    child.assertExitsWith(2).isEmpty();
   }
 
   @Tag("long")
   @Test
-  void simulatesInTheSameProcessIfAnEditorHasStartedItSo() {
-    Child child = Child.startAbleToSimulate(Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");
+  void simulatesInProcessIfTheJvmSupportsIt() {
+    Child child = Child.startInSimulatorJvm(Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");
 
-    assertThat(child.printed("PASS").children()).isEmpty();
+    assertThat(child.awaitOutput("PASS").children()).isEmpty();
     child.assertPasses().contains("good night\n", "--- PASS: TestSleepsForAMinute");
   }
 

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import fixtures.Hiding;
-import fixtures.NotPlain;
+import fixtures.HasLifecycleMethod;
+import fixtures.HiddenErrors;
 import fixtures.Seeded;
 import java.time.Duration;
 import java.util.List;
@@ -14,14 +14,14 @@ import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Many seeds: the runner as a program that starts others. */
+/** End-to-end tests of sweeps, in which worker processes simulate each test on many seeds. */
 class SweepTest {
 
   @Test
   void printsALineForEachTestAndItsKindsOfFailures() {
     Child child = sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1");
 
-    assertThat(Child.withoutTimes(child.verbatim()))
+    assertThat(Child.withoutTimes(child.rawOut()))
         .isEqualTo(
             """
             TestSleepsForAMinute  12 seeds  12 passed  # s
@@ -67,15 +67,15 @@ class SweepTest {
   @Tag("long")
   @Test
   void comparesTwoRunsOfEachSeed() {
-    assertThat(sweep("1-2", "-run", "Remembers", "-twice").verbatim())
+    assertThat(sweep("1-2", "-run", "LeaksState", "-twice").rawOut())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
-        .contains("-sim -seed 1 -twice -run '^TestRemembersWhatItShouldNot$'");
+        .contains("-sim -seed 1 -twice -run '^TestLeaksStateIntoTheNextRun$'");
   }
 
   @Tag("long")
   @Test
-  void countsTheWarningsOfItsWorkers() {
-    Child.start(Hiding.class, "-seeds", "4-6", "-run", "Warns")
+  void countsWarningsAcrossSeeds() {
+    Child.start(HiddenErrors.class, "-seeds", "4-6", "-run", "Warns")
         .assertPasses()
         .contains("    warning in 3 seeds (first: 4): seed 4 is strange\n");
   }
@@ -125,52 +125,52 @@ class SweepTest {
   @Tag("long")
   @Test
   void refusesAClassThatNeedsJUnit() {
-    Child child = Child.start(NotPlain.class, "-seeds", "1-2");
+    Child child = Child.start(HasLifecycleMethod.class, "-seeds", "1-2");
 
     assertThat(child.err()).contains("setUp", "@BeforeEach").hasLineCount(1);
     assertThat(child.status()).isEqualTo(2);
   }
 
-  // ---- Ends before all has run
+  // ---- Sweeps that end early
 
   @Tag("long")
   @Test
-  void tellsWhatItHasOnASignal() {
-    Child child = sweep("1-3", "-run", "FailsInAn|Hangs|Remembers", "-patience", "50s", "-j", "1");
-    child.printed("TestFailsInAnAssertion");
+  void printsPartialResultsOnASignal() {
+    Child child = sweep("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s", "-j", "1");
+    child.awaitOutput("TestFailsInAnAssertion");
     List<ProcessHandle> workers = child.children();
-    child.signal();
+    child.terminate();
 
     child
-        .assertEnds(143)
+        .assertExitsWith(143)
         .contains("TestFailsInAnAssertion        3 seeds  0 passed  3 FAILED")
-        // Two if the signal has come before the next test, which will hang, is through with a seed.
+        // The count is 2 if the signal arrives before the next test, which hangs, completes a seed.
         .containsPattern(": [12]\nsignal: terminated\nFAIL\n");
-    awaitEnd(workers);
+    awaitExit(workers);
   }
 
   @Tag("long")
   @Test
-  void endsWhenItsTimeIsUp() {
+  void stopsOnTimeout() {
     sweep("3", "-run", "Hangs", "-timeout", "5s")
-        .assertEnds(2)
+        .assertExitsWith(2)
         .contains("panic: test timed out after 5s\nrunning: TestHangsInSomeSeeds with seed 3\n")
         .contains(": 1\n");
   }
 
   @Tag("long")
   @Test
-  void itsProcessesDoNotOutliveIt() {
-    Child child = sweep("3", "-run", "FailsInAn|Hangs").printed("TestFailsInAnAssertion");
+  void workersDoNotOutliveTheRunner() {
+    Child child = sweep("3", "-run", "FailsInAn|Hangs").awaitOutput("TestFailsInAnAssertion");
     List<ProcessHandle> workers = child.children();
 
     child.kill();
 
     assertThat(workers).isNotEmpty();
-    awaitEnd(workers);
+    awaitExit(workers);
   }
 
-  private static void awaitEnd(List<ProcessHandle> workers) {
+  private static void awaitExit(List<ProcessHandle> workers) {
     await()
         .atMost(Duration.ofSeconds(20))
         .until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));

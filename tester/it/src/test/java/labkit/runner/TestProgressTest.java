@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What is printed of failures. */
+/** How the runner prints failures, and which commands it suggests. */
 class TestProgressTest {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -27,10 +27,10 @@ class TestProgressTest {
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
-    "first how to have the same seed again,  FATAL,      -v,              replay hunt",
-    "the same after a signal,                STOPPED,    -v,              replay hunt",
-    "a test would stand still again,         STANDSTILL, -v,              hunt replay",
-    "a simulated failure is found already,   STANDSTILL, -sim,            replay",
+    "a failure suggests the replay first,    FATAL,      -v,              replay hunt",
+    "so does a signal,                       STOPPED,    -v,              replay hunt",
+    "a hang suggests a sweep first,          STANDSTILL, -v,              hunt replay",
+    "a simulated failure needs no sweep,     STANDSTILL, -sim,            replay",
   })
   void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
     progress = progress(flag);
@@ -53,7 +53,7 @@ class TestProgressTest {
   }
 
   @Test
-  void noSimulationIsOfferedIfProcessorsWereTooSlow() {
+  void noSimulationIsOfferedForASpeedFailure() {
     end("TestFails3A", failed("Operations completed too slowly", true));
 
     assertThat(printed()).contains("replay: ", "note: ").doesNotContain("hunt: ");
@@ -61,7 +61,7 @@ class TestProgressTest {
 
   @Tag("golden")
   @Test
-  void explainsEachReasonOnceAndThreeReasonsAtMost() {
+  void explainsAtMostThreeDistinctFailures() {
     fail("TestA", "one(1) failed");
     fail("TestB", "one(2) failed");
     fail("TestC", "no leader");
@@ -76,7 +76,7 @@ class TestProgressTest {
   }
 
   @Test
-  void otherProgramsGetAllOfEachFailure() {
+  void jsonIncludesEveryFailureInFull() {
     progress = progress("-json");
     for (int i = 0; i < 5; i++) {
       fail("TestFails3A", "no leader");
@@ -87,7 +87,7 @@ class TestProgressTest {
     assertThat(printed()).doesNotContain("note: ");
   }
 
-  /** The run ends with it, and nobody can wait for it again. */
+  /** This failure ends the run, and reproducing it could take a long time. */
   @Test
   void theFailureThatCutsARunShortIsAlwaysShownInFull() {
     for (int i = 0; i < 5; i++) {
@@ -99,7 +99,7 @@ class TestProgressTest {
   }
 
   @Test
-  void aShortenedFailureKeepsItsMessageAndThePlaceOfAnException() {
+  void shortenedFailureKeepsItsMessageAndLocation() {
     assertThat(
             ShownFailures.reason(
                 Failure.Kind.ASSERTION,
@@ -112,7 +112,7 @@ class TestProgressTest {
   }
 
   @Test
-  void theJsonOfARunThatCannotGoOnEndsWithAFailure() throws InterruptedException {
+  void jsonEndsWithAFailureIfNoWorkerStarts() throws InterruptedException {
     progress = progress("-json");
     Flags flags = progress.flags;
     List<String> command = List.of("sh", "-c", "echo no process");
@@ -127,8 +127,8 @@ class TestProgressTest {
     assertThat(progress.failed()).isTrue();
   }
 
-  private TestProgress progress(String... typed) {
-    Flags flags = Flags.parse(ArrayUtils.add(typed, "raft.RaftTest"));
+  private TestProgress progress(String... arguments) {
+    Flags flags = Flags.parse(ArrayUtils.add(arguments, "raft.RaftTest"));
     Console.Format format = flags.json ? Console.Format.JSON : Console.Format.TEXT;
     return new TestProgress(flags, new Console(out, "raft", format));
   }

@@ -7,25 +7,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** A command that is typed in the folder of this kit. */
+/** Runs a shell command in the kit's root directory, as a user would. */
 public final class TypedCommand {
 
-  /** What it printed, on both streams, and its exit status. */
+  /** The command's combined standard output and error, and its exit code. */
   public record Printed(String text, int status) {}
 
   private TypedCommand() {}
 
   public static Printed run(String command) throws IOException, InterruptedException {
     ProcessBuilder builder = ChildProcess.of(List.of("sh", "-c", command));
-    builder.environment().put("AOT", ""); // nothing here is run often enough to be worth a cache
-    Path said = Files.createTempFile("typed", ".txt");
+    builder
+        .environment()
+        .put("AOT", ""); // these commands run too rarely to benefit from a JVM cache
+    Path outputFile = Files.createTempFile("typed", ".txt");
     try {
-      Process process = builder.redirectErrorStream(true).redirectOutput(said.toFile()).start();
+      Process process =
+          builder.redirectErrorStream(true).redirectOutput(outputFile.toFile()).start();
       process.getOutputStream().close();
       int status = process.waitFor();
-      return new Printed(Files.readString(said, UTF_8), status);
+      return new Printed(Files.readString(outputFile, UTF_8), status);
     } finally {
-      Files.delete(said);
+      Files.delete(outputFile);
     }
   }
 }

@@ -75,7 +75,7 @@ class PlanFileTest {
     Plan other = read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7"));
     assertThat(other.allowed("ada")).containsExactly("java.io.File");
     assertThat(other.allowed("bob")).isEmpty();
-    assertThat(other.hash()).as("it changes no marks of others").isEqualTo(plan.hash());
+    assertThat(other.hash()).as("exceptions leave other grades valid").isEqualTo(plan.hash());
 
     Path copy = folder.resolve("copy.json");
     PlanFile.write(copy, other);
@@ -207,11 +207,11 @@ class PlanFileTest {
   @Test
   void changingPointsKeepsStoredRunsValid() throws Exception {
     Plan plan = read(PLAN);
-    Plan others = read(PLAN.replace("2.5", "4").replace("\"seeds\": 7", "\"seeds\": 9"));
+    Plan withOtherPoints = read(PLAN.replace("2.5", "4").replace("\"seeds\": 7", "\"seeds\": 9"));
     Plan withOtherLimits = read(PLAN.replace("512", "600"));
 
-    assertThat(others.hash()).isNotEqualTo(plan.hash());
-    assertThat(others.runSettingsHash()).isEqualTo(plan.runSettingsHash());
+    assertThat(withOtherPoints.hash()).isNotEqualTo(plan.hash());
+    assertThat(withOtherPoints.runSettingsHash()).isEqualTo(plan.runSettingsHash());
     assertThat(withOtherLimits.runSettingsHash()).isNotEqualTo(plan.runSettingsHash());
   }
 
@@ -302,8 +302,8 @@ class PlanFileTest {
             assertThat(test.after())
                 .as(test.name())
                 .isEqualTo(test.name().endsWith("4C") ? "3D" : "3C"));
-    Plan four = DefaultPlan.of(testList, List.of("4"), 1);
-    assertThat(four.tests().map(PlannedTest::after).filter(Objects::nonNull)).containsOnly("4B");
+    Plan lab4 = DefaultPlan.of(testList, List.of("4"), 1);
+    assertThat(lab4.tests().map(PlannedTest::after).filter(Objects::nonNull)).containsOnly("4B");
     assertThat(DefaultPlan.of(testList, List.of("4C"), 1).tests().map(PlannedTest::after))
         .containsOnlyNulls();
   }

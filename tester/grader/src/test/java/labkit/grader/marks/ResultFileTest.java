@@ -37,7 +37,7 @@ class ResultFileTest {
   private Path file;
 
   @BeforeEach
-  void writeOne() throws IOException {
+  void writeSampleResult() throws IOException {
     folder = out.resolve("ada");
     file = folder.resolve(SubmissionResult.NAME);
     result("ada", test(failure(1, 30), failure(2, 17))).write(folder);

@@ -12,20 +12,20 @@ public final class RunFixtures {
 
   private RunFixtures() {}
 
-  public static CompletedRun passed(String test, int k) {
-    return run(test, k, Outcome.PASSED, "", "", "a" + k);
+  public static CompletedRun passed(String test, int seedIndex) {
+    return run(test, seedIndex, Outcome.PASSED, "", "", "a" + seedIndex);
   }
 
-  static CompletedRun failed(String test, int k, String reason) {
-    return run(test, k, Outcome.FAILED, "FATAL", reason, "f" + k);
+  static CompletedRun failed(String test, int seedIndex, String reason) {
+    return run(test, seedIndex, Outcome.FAILED, "FATAL", reason, "f" + seedIndex);
   }
 
-  static CompletedRun doesNotApply(String test, int k, String why) {
-    return run(test, k, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, why, "");
+  static CompletedRun doesNotApply(String test, int seedIndex, String why) {
+    return run(test, seedIndex, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, why, "");
   }
 
-  static CompletedRun crashed(String test, int k, String reason) {
-    return run(test, k, Outcome.CRASHED, "PANIC", reason, "");
+  static CompletedRun crashed(String test, int seedIndex, String reason) {
+    return run(test, seedIndex, Outcome.CRASHED, "PANIC", reason, "");
   }
 
   public static CompletedRun withIdentity(GradingIdentity identity, CompletedRun run) {
@@ -38,8 +38,8 @@ public final class RunFixtures {
   }
 
   private static CompletedRun run(
-      String test, int k, Outcome outcome, String kind, String reason, String hash) {
-    return run(IDENTITY, new RunKey(test, RaftChoice.OWN, k), outcome, kind, reason, hash);
+      String test, int seedIndex, Outcome outcome, String kind, String reason, String hash) {
+    return run(IDENTITY, new RunKey(test, RaftChoice.OWN, seedIndex), outcome, kind, reason, hash);
   }
 
   private static CompletedRun run(

@@ -215,8 +215,8 @@ class RunJournalTest {
   @Test
   void stopsAfterInitialFailures() {
     List<CompletedRun> runs = new ArrayList<>();
-    for (int k = 1; k <= 4; k++) {
-      runs.add(failed("TestX", k, "no"));
+    for (int seedIndex = 1; seedIndex <= 4; seedIndex++) {
+      runs.add(failed("TestX", seedIndex, "no"));
     }
     CountedRuns stopped = countedRuns(runs.toArray(CompletedRun[]::new));
     runs.add(passed("TestX", 5)); // exists, but is past the stopping point
@@ -245,8 +245,11 @@ class RunJournalTest {
   @Test
   void theOrderOfLinesAndFilesChangesNothing() throws IOException {
     List<CompletedRun> runs = new ArrayList<>();
-    for (int k = 1; k <= 20; k++) {
-      runs.add(k % 3 == 0 ? failed("TestX", k, "no " + k) : passed("TestX", k));
+    for (int seedIndex = 1; seedIndex <= 20; seedIndex++) {
+      runs.add(
+          seedIndex % 3 == 0
+              ? failed("TestX", seedIndex, "no " + seedIndex)
+              : passed("TestX", seedIndex));
     }
     CountedRuns expected = countedRuns(runs.toArray(CompletedRun[]::new));
 
@@ -266,8 +269,8 @@ class RunJournalTest {
     return journal.countedRuns(TEST, RaftChoice.OWN, STOPS);
   }
 
-  private static RunKey key(int k) {
-    return new RunKey("TestX", RaftChoice.OWN, k);
+  private static RunKey key(int seedIndex) {
+    return new RunKey("TestX", RaftChoice.OWN, seedIndex);
   }
 
   private Path write(String process, CompletedRun... runs) throws IOException {

@@ -30,12 +30,12 @@ final class RunOutcomes {
   }
 
   void add(RaftChoice raft, String test, String runs) {
-    for (int k = 1; k <= runs.length(); k++) {
+    for (int seedIndex = 1; seedIndex <= runs.length(); seedIndex++) {
       CompletedRun run =
-          switch (runs.charAt(k - 1)) {
-            case 'P' -> RunFixtures.passed(test, k);
-            case 'F' -> RunFixtures.failed(test, k, "two leaders");
-            default -> RunFixtures.doesNotApply(test, k, REASON);
+          switch (runs.charAt(seedIndex - 1)) {
+            case 'P' -> RunFixtures.passed(test, seedIndex);
+            case 'F' -> RunFixtures.failed(test, seedIndex, "two leaders");
+            default -> RunFixtures.doesNotApply(test, seedIndex, REASON);
           };
       journal.add(RunFixtures.onRaft(raft, run));
     }

@@ -28,9 +28,9 @@ class ScorerTest {
   private static final GoldenEntries WORDING = new GoldenEntries("score-explanations");
 
   private static final int SEEDS = 100;
-  private static final String FIRST = "TestReElection3A";
-  private static final String SECOND = "TestBasic4A";
-  private static final LabPart PART_3A = part("3A", test(FIRST, 4));
+  private static final String RAFT_TEST = "TestReElection3A";
+  private static final String RSM_TEST = "TestBasic4A";
+  private static final LabPart PART_3A = part("3A", test(RAFT_TEST, 4));
 
   private static TestList testList;
 
@@ -56,7 +56,7 @@ class ScorerTest {
   })
   void creditsOnlyThePassRateAboveTheFloor(
       int passed, double floor, double credit, double low, double high) {
-    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, SEEDS, floor)));
+    Plan plan = plan(part("3A", new PlannedTest(RAFT_TEST, 8, SEEDS, floor)));
 
     TestResult test = result(plan, passed).tests().getFirst();
 
@@ -69,11 +69,11 @@ class ScorerTest {
 
   @Test
   void groupsSimilarFailures() {
-    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, 4, 0)));
-    journal.add(RunFixtures.failed(FIRST, 1, "server 3 is no leader"));
-    journal.add(RunFixtures.passed(FIRST, 2));
-    journal.add(RunFixtures.failed(FIRST, 3, "two leaders"));
-    journal.add(RunFixtures.failed(FIRST, 4, "server 0 is no leader"));
+    Plan plan = plan(part("3A", new PlannedTest(RAFT_TEST, 8, 4, 0)));
+    journal.add(RunFixtures.failed(RAFT_TEST, 1, "server 3 is no leader"));
+    journal.add(RunFixtures.passed(RAFT_TEST, 2));
+    journal.add(RunFixtures.failed(RAFT_TEST, 3, "two leaders"));
+    journal.add(RunFixtures.failed(RAFT_TEST, 4, "server 0 is no leader"));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .containsExactly(
@@ -99,7 +99,7 @@ class ScorerTest {
   @ParameterizedTest
   @CsvSource({"100, 8", "99,  6.8076", "0,   3.6"})
   void aFailureInOneTestCostsAShareOfTheWholePart(int passed, double points) {
-    Plan plan = plan(strictPart("3A", test(FIRST, 4), test(SECOND, 4)));
+    Plan plan = plan(strictPart("3A", test(RAFT_TEST, 4), test(RSM_TEST, 4)));
 
     assertLastPart("one test passes " + passed, result(plan, SEEDS, passed), points, 8);
   }
@@ -107,7 +107,7 @@ class ScorerTest {
   @ParameterizedTest
   @CsvSource({"100, 100, 8", "0,   100, 0", "50,  100, 3.24", "100, 50,  3.24", "0,   0,   0"})
   void subtractsTheFloorFromTheWholePart(int first, int second, double points) {
-    Plan plan = plan(strictPart("3A", test(FIRST, 4), new PlannedTest(SECOND, 4, SEEDS, 1)));
+    Plan plan = plan(strictPart("3A", test(RAFT_TEST, 4), new PlannedTest(RSM_TEST, 4, SEEDS, 1)));
 
     assertLastPart(
         "a floor; tests pass " + first + " and " + second, result(plan, first, second), points, 8);
@@ -115,17 +115,17 @@ class ScorerTest {
 
   @Test
   void aBugInAnEarlierPartCostsNothingInALaterOne() {
-    Plan plan = plan(PART_3A, strictPart("4A", test(SECOND, 3), after("3A", "TestSpeed4B", 1)));
+    Plan plan = plan(PART_3A, strictPart("4A", test(RSM_TEST, 3), after("3A", "TestSpeed4B", 1)));
 
     assertLastPart("a failed test is excused", result(plan, 99, SEEDS, 10), 4, 4);
     assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
   }
 
-  /** The submission's Raft is not used there, so its bugs excuse nothing. */
+  /** These tests run on the kit's Raft, so bugs in the submission's Raft excuse nothing. */
   @ParameterizedTest
   @CsvSource({"OWN, 4, 8", "GIVEN, 3.09, 8", "BOTH, 3.09, 8"})
   void aRaftBugExcusesNoTestOnTheKitsRaft(RaftSetting rafts, double points4A, double points4B) {
-    LabPart rsm = part("4A", test(SECOND, 3), after("3A", "TestRestartReplay4A", 1));
+    LabPart rsm = part("4A", test(RSM_TEST, 3), after("3A", "TestRestartReplay4A", 1));
     LabPart service = part("4B", test("TestBasic4B", 4), after("4A", "TestSpeed4B", 4));
     Plan plan = plan(rafts, StopRules.DEFAULT, PART_3A, rsm, service);
 
@@ -138,7 +138,7 @@ class ScorerTest {
   @Test
   void excusesNoTestIfNothingElseWouldCarryPoints() {
     PlannedTest worthless = new PlannedTest("TestSpeed4B", 1, SEEDS, 1);
-    Plan plan = plan(PART_3A, strictPart("4A", after("3A", SECOND, 3), worthless));
+    Plan plan = plan(PART_3A, strictPart("4A", after("3A", RSM_TEST, 3), worthless));
 
     assertThat(result(plan, 99, SEEDS, SEEDS).parts()).endsWith(new PartResult("4A", 4, 4, ""));
     assertLastPart("no test can be excused", result(plan, 99, 0, SEEDS), 0, 4);
@@ -150,7 +150,7 @@ class ScorerTest {
     Plan plan =
         plan(
             PART_3A,
-            strictPart("4A", test(SECOND, 3), after("3A", "TestConcurrent4A", 1)),
+            strictPart("4A", test(RSM_TEST, 3), after("3A", "TestConcurrent4A", 1)),
             strictPart("4B", test("TestBasic4B", 3), after("4A", "TestSpeed4B", 1)));
 
     assertThat(result(plan, 99, SEEDS, 10, SEEDS, 10).parts().getLast().points()).isEqualTo(4);
@@ -158,21 +158,21 @@ class ScorerTest {
 
   @Test
   void waivesATestOnlyForTheNamedSubmission() {
-    Plan plan = plan(strictPart("3A", test(FIRST, 3), test(SECOND, 1)));
+    Plan plan = plan(strictPart("3A", test(RAFT_TEST, 3), test(RSM_TEST, 1)));
 
-    assertLastPart("a test is waived", result(waivingFirst("ada", plan), 50, SEEDS), 4, 4);
-    assertThat(result(waivingFirst("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
+    assertLastPart("a test is waived", result(waivingRaftTest("ada", plan), 50, SEEDS), 4, 4);
+    assertThat(result(waivingRaftTest("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
     assertThat(result(plan, 50, SEEDS).points().getAsDouble()).isLessThan(4);
   }
 
   @Test
   void aFullyWaivedPartEarnsAllItsPoints() {
     assertThat(result(plan(PART_3A), 0).points()).hasValue(0);
-    assertThat(result(waivingFirst("ada", plan(PART_3A)), 0).points()).hasValue(4);
+    assertThat(result(waivingRaftTest("ada", plan(PART_3A)), 0).points()).hasValue(4);
   }
 
-  private static Plan waivingFirst(String id, Plan plan) {
-    return Samples.allowing(plan, Map.of(id, List.of(FIRST, "java.io.File")));
+  private static Plan waivingRaftTest(String id, Plan plan) {
+    return Samples.allowing(plan, Map.of(id, List.of(RAFT_TEST, "java.io.File")));
   }
 
   @Test
@@ -181,18 +181,18 @@ class ScorerTest {
 
     assertThat(result.status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result.points()).isEmpty();
-    assertThat(result.why()).first().asString().contains(SECOND);
+    assertThat(result.why()).first().asString().contains(RSM_TEST);
     WORDING.assertMatches("runs are missing", result.why().getFirst());
   }
 
   @Test
   void countsTheBetterOfTwoRafts() {
-    run(journal, RaftChoice.OWN, FIRST, SEEDS);
-    run(journal, RaftChoice.OWN, SECOND, 10);
+    run(journal, RaftChoice.OWN, RAFT_TEST, SEEDS);
+    run(journal, RaftChoice.OWN, RSM_TEST, 10);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).status()).isEqualTo(Status.INCOMPLETE);
 
-    run(journal, RaftChoice.GIVEN, SECOND, SEEDS);
+    run(journal, RaftChoice.GIVEN, RSM_TEST, SEEDS);
     assertThat(result(twoParts(RaftSetting.BOTH), journal).tests().getLast().passed())
         .isEqualTo(SEEDS);
     assertThat(result(twoParts(RaftSetting.OWN), journal).tests().getLast().passed()).isEqualTo(10);
@@ -201,11 +201,12 @@ class ScorerTest {
   /** A run without a Raft says nothing about the packages that were submitted. */
   @Test
   void aMissingRaftDoesNotHideFailuresOnTheOther() {
-    LabPart part = part("3A", new PlannedTest(SECOND, 4, 1, 0));
+    LabPart part = part("3A", new PlannedTest(RSM_TEST, 4, 1, 0));
     Plan plan = plan(RaftSetting.BOTH, StopRules.DEFAULT, part);
-    journal.add(RunFixtures.failed(SECOND, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
+    journal.add(RunFixtures.failed(RSM_TEST, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
     journal.add(
-        RunFixtures.onRaft(RaftChoice.GIVEN, RunFixtures.failed(SECOND, 1, "expected 101 got 1")));
+        RunFixtures.onRaft(
+            RaftChoice.GIVEN, RunFixtures.failed(RSM_TEST, 1, "expected 101 got 1")));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .extracting(FailureGroup::reason)
@@ -214,8 +215,8 @@ class ScorerTest {
 
   @Test
   void skipsTheSecondRaftAfterPassingOnTheFirst() {
-    run(journal, RaftChoice.OWN, FIRST, SEEDS);
-    run(journal, RaftChoice.OWN, SECOND, SEEDS);
+    run(journal, RaftChoice.OWN, RAFT_TEST, SEEDS);
+    run(journal, RaftChoice.OWN, RSM_TEST, SEEDS);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).points()).hasValue(8);
   }
@@ -255,7 +256,7 @@ class ScorerTest {
   }
 
   private static Plan twoParts(RaftSetting rafts) {
-    LabPart second = new LabPart("4A", List.of("3A"), List.of(test(SECOND, 4)));
+    LabPart second = new LabPart("4A", List.of("3A"), List.of(test(RSM_TEST, 4)));
     return plan(rafts, new StopRules(0, 0), PART_3A, second);
   }
 
@@ -272,10 +273,13 @@ class ScorerTest {
 
   private static void run(RunJournal runs, RaftChoice raft, String test, int passed) {
     // Failures come last, because initial failures would stop the test early.
-    for (int k = 1; k <= SEEDS; k++) {
+    for (int seedIndex = 1; seedIndex <= SEEDS; seedIndex++) {
       runs.add(
           RunFixtures.onRaft(
-              raft, k <= passed ? RunFixtures.passed(test, k) : RunFixtures.failed(test, k, "no")));
+              raft,
+              seedIndex <= passed
+                  ? RunFixtures.passed(test, seedIndex)
+                  : RunFixtures.failed(test, seedIndex, "no")));
     }
   }
 

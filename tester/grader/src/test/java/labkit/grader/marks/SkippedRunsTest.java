@@ -22,7 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A run that does not apply costs nothing and earns nothing. */
+/** A skipped run, whose test does not apply to the solution, neither costs nor earns points. */
 class SkippedRunsTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("skipped-runs");
@@ -128,7 +128,7 @@ class SkippedRunsTest {
   }
 
   @Test
-  void onlyItsOwnJournalLineHasFormat2() throws Exception {
+  void onlySkippedRunsUseJournalFormat2() throws Exception {
     CompletedRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
 
     assertThat(JournalLine.format(skipped)).startsWith("{\"format\":2,");

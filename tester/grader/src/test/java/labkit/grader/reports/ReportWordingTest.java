@@ -22,7 +22,7 @@ class ReportWordingTest {
   @TempDir private Path out;
 
   @Test
-  void pages() throws IOException {
+  void pagesMatchTheGoldenFile() throws IOException {
     for (SubmissionResult result : results()) {
       result.write(out.resolve(result.id()));
     }
@@ -35,7 +35,7 @@ class ReportWordingTest {
   }
 
   @Test
-  void exports() {
+  void exportsMatchTheGoldenFile() {
     GoldenFile.assertMatches(
         "exports",
         results().stream()

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Whatever JUnit would run and a simulation would skip makes the simulation refuse the class. */
+/** The simulator refuses a test class if it would skip something that JUnit runs. */
 class SimulationLimitsTest {
 
   @ParameterizedTest
@@ -22,7 +22,7 @@ class SimulationLimitsTest {
     "ConstructorParameter, ConstructorParameter .*parameters",
     "SameNameTwice, SameNameTwice .*Shared .*TestShared",
   })
-  void refuses(String name, String reason) throws ClassNotFoundException {
+  void refusesUnsupportedJUnitFeatures(String name, String reason) throws ClassNotFoundException {
     Class<?> type = Class.forName(NeedingJUnit.class.getName() + "$" + name);
 
     assertThat(TestClasses.whyNotSimulated(type).orElseThrow()).containsPattern(reason);

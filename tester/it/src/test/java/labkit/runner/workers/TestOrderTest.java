@@ -15,7 +15,7 @@ class TestOrderTest {
   @Test
   void scriptsComeFirstInTheirPart() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("raft.RaftTest");
-    List<TestMethod> inSource =
+    List<TestMethod> sourceOrder =
         Stream.of(
                 "TestInitialElection3A",
                 "TestBasicAgree3B",
@@ -25,7 +25,7 @@ class TestOrderTest {
                 "TestScriptLateVote3C")
             .map(name -> new TestMethod("raft", name, null))
             .toList();
-    assertThat(TestClasses.quickFirst(testClass, inSource))
+    assertThat(TestClasses.quickFirst(testClass, sourceOrder))
         .extracting(TestMethod::name)
         .containsExactly(
             "TestInitialElection3A",
@@ -37,17 +37,17 @@ class TestOrderTest {
   }
 
   @Test
-  void theTestsOfAClerkAloneComeFirstAndTheOthersInTheirOrder() throws ClassNotFoundException {
+  void clerkContractTestsComeFirstAndTheRestKeepTheirOrder() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("kvraft.KvRaftTest");
-    List<TestMethod> inSource = new JUnitTestExecutor(testClass).tests();
-    List<TestMethod> inRun = TestClasses.quickFirst(testClass, inSource);
+    List<TestMethod> sourceOrder = new JUnitTestExecutor(testClass).tests();
+    List<TestMethod> runOrder = TestClasses.quickFirst(testClass, sourceOrder);
 
-    assertThat(inRun)
+    assertThat(runOrder)
         .extracting(TestMethod::name)
         .startsWith("TestContractMaybe4B", "TestContractGet4B", "TestBasic4B", "TestSpeed4B");
-    assertThat(inRun).containsExactlyInAnyOrderElementsOf(inSource);
-    assertThat(inRun.subList(2, inRun.size()))
-        .isSubsetOf(inSource)
-        .isSortedAccordingTo(Comparator.comparingInt(inSource::indexOf));
+    assertThat(runOrder).containsExactlyInAnyOrderElementsOf(sourceOrder);
+    assertThat(runOrder.subList(2, runOrder.size()))
+        .isSubsetOf(sourceOrder)
+        .isSortedAccordingTo(Comparator.comparingInt(sourceOrder::indexOf));
   }
 }

@@ -12,18 +12,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a run shows and leaves besides its verdict. */
+/** The diagnostics that accompany a verdict: the server table, timeline, log and trace output. */
 @Tag("long")
-class PictureTest {
+class TimelineOutputTest {
 
   @TempDir private Path folder;
 
-  private Path page() {
+  private Path timeline() {
     return folder.resolve("sub").resolve("page.html");
   }
 
   private Path log() {
-    return page().resolveSibling("page.log");
+    return timeline().resolveSibling("page.log");
   }
 
   private Child run(Map<String, String> environment, String... flags) {
@@ -31,11 +31,11 @@ class PictureTest {
   }
 
   private Child run(String... flags) {
-    return run(Map.of("VIS_FILE", page().toString()), flags);
+    return run(Map.of("VIS_FILE", timeline().toString()), flags);
   }
 
   @Test
-  void aFailureShowsHowTheServersStoodAndWhatHappenedLast() {
+  void failureShowsServerStatesAndLastEvents() {
     assertThat(run("-run", "Fails", "-seed", "7").out())
         .containsSubsequence(
             "=== RUN   TestFailsWithServers\n",
@@ -49,15 +49,15 @@ class PictureTest {
             "FAILED: it had to fail\n",
             "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
             "hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
-            "info: wrote history visualization to " + page(),
+            "info: wrote history visualization to " + timeline(),
             log().toString(),
-            page().resolveSibling("page.trace.json.gz").toString(),
+            timeline().resolveSibling("page.trace.json.gz").toString(),
             "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
         .hasLineCount(22);
   }
 
   @Test
-  void theLogHasARequestAReplyAndTheStudentsRemark() throws IOException {
+  void logContainsRequestReplyAndStudentNote() throws IOException {
     assertThat(run("-run", "Fails").status()).isEqualTo(1);
 
     assertThat(Files.readAllLines(log()))
@@ -66,59 +66,59 @@ class PictureTest {
             line -> line.matches(".* S0 .*note: heard hello  \\[handler .* at Pictured.java:\\d+]"))
         .anyMatch(line -> line.matches(".* C7 .*hello.* <- S0 #1"))
         .noneMatch(line -> line.contains("[echo]"));
-    assertThat(page()).exists();
-    assertThat(page().resolveSibling("page.trace.json.gz")).exists();
+    assertThat(timeline()).exists();
+    assertThat(timeline().resolveSibling("page.trace.json.gz")).exists();
   }
 
   @Test
-  void aTestThatPassesLeavesNothing() {
+  void passingTestWritesNoTimeline() {
     assertThat(run("-run", "Passes").status()).isZero();
 
-    assertThat(page()).doesNotExist();
+    assertThat(timeline()).doesNotExist();
   }
 
   @Test
-  void itDoesIfThePictureIsAlwaysWanted() {
-    Map<String, String> always = Map.of("VIS_ENABLE", "always", "VIS_FILE", page().toString());
+  void visAlwaysWritesATimelineForAPassingTest() {
+    Map<String, String> always = Map.of("VIS_ENABLE", "always", "VIS_FILE", timeline().toString());
 
     assertThat(run(always, "-run", "Passes").out())
-        .contains("info: wrote history visualization to " + page() + "\n");
-    assertThat(page()).exists();
+        .contains("info: wrote history visualization to " + timeline() + "\n");
+    assertThat(timeline()).exists();
   }
 
   @Test
-  void aFailureLeavesNothingIfThePictureIsNeverWanted() {
-    Map<String, String> never = Map.of("VIS_ENABLE", "never", "VIS_FILE", page().toString());
+  void visNeverWritesNoTimelineForAFailure() {
+    Map<String, String> never = Map.of("VIS_ENABLE", "never", "VIS_FILE", timeline().toString());
 
     assertThat(run(never, "-run", "Fails").out())
         .contains("server  role")
         .doesNotContain("visualization");
-    assertThat(page()).doesNotExist();
+    assertThat(timeline()).doesNotExist();
   }
 
   @Test
-  void aSignalLeavesThePictureOfTheTestThatWasRunning() throws IOException {
-    assertThat(run("-run", "Hangs").printed("about to hang").signal().out())
-        .contains("signal: terminated", "info: wrote history visualization to " + page());
+  void signalWritesTheTimelineOfTheRunningTest() throws IOException {
+    assertThat(run("-run", "Hangs").awaitOutput("about to hang").terminate().out())
+        .contains("signal: terminated", "info: wrote history visualization to " + timeline());
     assertThat(Files.readString(log())).contains("interrupted");
   }
 
   @Test
-  void aPictureThatCannotBeWrittenIsSaidAndChangesNothing() throws IOException {
+  void reportsAnUnwritableTimelineAndKeepsTheVerdict() throws IOException {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
     run("-run", "Fails").assertFails().containsPattern("info: .*Exception");
   }
 
   @Test
-  void aTestWithoutServersHasNoPicture() {
+  void testWithoutServersHasNoTimeline() {
     assertThat(Child.start(Verdicts.class, "-run", "^TestFails$", "-vis", "always").out())
         .doesNotContain("visualization", "server  role");
   }
 
   @Test
-  void theTopicsThatWereAskedForArePrintedAsTheyCome() throws IOException {
-    Map<String, String> trace = Map.of("TRACE", "append, echo", "VIS_FILE", page().toString());
+  void printsOnlyTheRequestedTraceTopics() throws IOException {
+    Map<String, String> trace = Map.of("TRACE", "append, echo", "VIS_FILE", timeline().toString());
 
     assertThat(run(trace, "-run", "Fails").out())
         .containsPattern("(?m)^ +#s S0 \\[echo\\] said hello$")
@@ -128,7 +128,7 @@ class PictureTest {
   }
 
   @Test
-  void allTopicsCanBeAskedFor() {
+  void traceAllPrintsEveryTopic() {
     assertThat(run("-run", "Passes", "-trace", "all").out())
         .contains("[echo] said hello", "[other] nobody asked for this");
   }
