@@ -24,7 +24,7 @@ final class PowerTable {
 
   private static final List<String> HEADER =
       List.of(
-          "# How often known mistakes fail a script, or else the test that is to find them: TEST FAILED of SEEDS MISTAKE.",
+          "# How often each mutant fails a script, or else the test that catches it: TEST FAILED of SEEDS MUTANT.",
           "# Written by `make power`.");
 
   private static final int SEEDS = 20;
