@@ -128,12 +128,12 @@ grade:
 
 # ---- Programs that run the labs' tests on many solutions or seeds and print a table; see docs/internals/mistakes.md.
 
-mistakes: TABLE := mistakes.Table
+mistakes: TABLE := mistakes.MutantTable
 mistakes: TABLE_FLAGS = $(if $(SHOW),-show) $(if $(filter-out 0,$(RACE)),-race) $(MISTAKE)
 power: TABLE := mistakes.PowerTable
-marks-of-mistakes: TABLE := mistakes.MarksTable
-causes: TABLE := mistakes.Causes
-scripts-of-mistakes: TABLE := mistakes.ScriptsOfMistakes
+marks-of-mistakes: TABLE := mistakes.GradeTable
+causes: TABLE := mistakes.CauseTable
+scripts-of-mistakes: TABLE := mistakes.ReproScriptTable
 correct-variants: TABLE := correct.VariantTable
 correct-variants: TABLE_FLAGS = $(VARIANT)
 hashes: TABLE := mistakes.RunHashes

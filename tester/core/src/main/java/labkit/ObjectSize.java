@@ -34,7 +34,7 @@ public final class ObjectSize {
   private ObjectSize() {}
 
   /** Includes the static fields of the solution's classes. */
-  public static long ofAllBelow(Object root) {
+  public static long ofReachable(Object root) {
     ObjectSize size = new ObjectSize();
     size.add(root);
     while (!size.pending.isEmpty()) {

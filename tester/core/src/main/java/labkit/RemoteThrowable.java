@@ -70,7 +70,7 @@ public record RemoteThrowable(
    *
    * @return the same object if it behaves, and otherwise a copy
    */
-  public static Throwable tame(Throwable thrown) {
+  public static Throwable sanitize(Throwable thrown) {
     return isWellBehaved(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
   }
 
@@ -117,7 +117,7 @@ public record RemoteThrowable(
   }
 
   /** Returns an exception for the caller to throw, or throws directly if this is an assertion. */
-  public RuntimeException rethrown() {
+  public RuntimeException toUnchecked() {
     Throwable thrown = toThrowable();
     if (thrown instanceof Error error) {
       throw error;

@@ -50,7 +50,7 @@ public final class UserCode {
   }
 
   /** The Raft method through which the service or a test entered the user's Raft. */
-  public static Optional<String> callOfRaft(StackTraceElement[] frames) {
+  public static Optional<String> outermostRaftMethod(StackTraceElement[] frames) {
     return Arrays.stream(frames)
         .filter(frame -> isUserFrame(frame) && frame.getClassName().startsWith("raft."))
         .reduce((_, outer) -> outer)

@@ -9,7 +9,7 @@ import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -26,7 +26,7 @@ class BuildTest {
   @TempDir private static Path folder;
 
   private static KitCopy kit;
-  private static TypedCommand.Printed concurrentBuilds;
+  private static ShellCommand.Result concurrentBuilds;
 
   @BeforeAll
   static void startTwoBuildsAtOnce() throws Exception {
@@ -59,7 +59,7 @@ class BuildTest {
   void aContractCannotUseASolution() throws Exception {
     Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
     Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
-    TypedCommand.Printed refused = kit.run(BUILD);
+    ShellCommand.Result refused = kit.run(BUILD);
     Files.delete(contract);
 
     assertThat(refused.status()).isNotZero();
@@ -86,7 +86,7 @@ class BuildTest {
   }
 
   private static String build() throws IOException, InterruptedException {
-    TypedCommand.Printed printed = kit.run(BUILD);
+    ShellCommand.Result printed = kit.run(BUILD);
     assertThat(printed.status()).as(printed.text()).isZero();
     return printed.text();
   }

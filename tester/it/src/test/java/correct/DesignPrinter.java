@@ -28,7 +28,7 @@ final class DesignPrinter {
     List<String> range = List.of(arguments[0].split("-", -1));
     int last = Integer.parseInt(range.getLast());
     for (int seed = Integer.parseInt(range.getFirst()); seed <= last; seed++) {
-      System.setProperty(Simulation.SEED, Integer.toString(seed));
+      System.setProperty(Simulation.SEED_PROPERTY, Integer.toString(seed));
       for (String lab : List.of(arguments).subList(1, arguments.length)) {
         Method drawn = Class.forName(lab + ".Design").getDeclaredMethod("drawn");
         drawn.setAccessible(true);

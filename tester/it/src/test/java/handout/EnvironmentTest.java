@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.runner.Flags;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -25,14 +25,14 @@ class EnvironmentTest {
       strings = {"DEBUG=true LIBS=-lm PROCESS=web CDPATH=.:/tmp", "DEBUG=1", "DEBUG=0 PROCESS=0"})
   @Tag("long")
   void ignoresOtherProgramsVariables(String variables) throws Exception {
-    TypedCommand.Printed output = TypedCommand.run("env " + variables + " make " + ELECTION);
+    ShellCommand.Result output = ShellCommand.run("env " + variables + " make " + ELECTION);
     assertThat(output.text()).contains("\nPASS\n");
     assertThat(output.status()).isZero();
   }
 
   @Test
   void readsJarsFromTheEnvironment() throws Exception {
-    TypedCommand.Printed output = TypedCommand.run("env LIBS=none.jar make " + ELECTION);
+    ShellCommand.Result output = ShellCommand.run("env LIBS=none.jar make " + ELECTION);
     assertThat(output.text()).contains("LIBS: none.jar ").doesNotContain("PASS");
     assertThat(output.status()).isEqualTo(2);
   }
@@ -40,7 +40,7 @@ class EnvironmentTest {
   @ParameterizedTest
   @ValueSource(strings = {"RACES=1", "sim=1", "FAULT=pause"})
   void reportsAMisspelledVariable(String variable) throws Exception {
-    TypedCommand.Printed output = TypedCommand.run("make " + variable + " " + ELECTION);
+    ShellCommand.Result output = ShellCommand.run("make " + variable + " " + ELECTION);
     assertThat(output.text())
         .contains("variable " + variable.replaceAll("=.*", ""))
         .doesNotContain("PASS");
@@ -53,7 +53,7 @@ class EnvironmentTest {
     List<String> names = Stream.concat(Flags.variables().stream(), others).toList();
     assertThat(names).contains("SIM", "DEBUG_SERVER");
     String assignments = String.join("= ", names) + "=";
-    assertThat(TypedCommand.run("make " + assignments + " help").text()).startsWith("Usage: make");
+    assertThat(ShellCommand.run("make " + assignments + " help").text()).startsWith("Usage: make");
   }
 
   // Git for Windows converts line endings to CRLF, and macOS adds ._FILE on foreign file systems.
@@ -66,7 +66,7 @@ class EnvironmentTest {
         " && git init -q && git add . && git -c user.name=a -c user.email=a@b.c commit -qm all"
             + " && git -c core.autocrlf=true clone -q . clone";
     assertThat(
-            TypedCommand.run(
+            ShellCommand.run(
                     "mkdir " + clone + " && cp -R " + copied + clone + " && cd " + clone + cloned)
                 .status())
         .isZero();
@@ -76,6 +76,6 @@ class EnvironmentTest {
         Files.writeString(file.resolveSibling("._" + file.getFileName()), "\0\5Mac OS X");
       }
     }
-    assertThat(TypedCommand.run("cd " + lab + " && make " + ELECTION).text()).contains("\nPASS\n");
+    assertThat(ShellCommand.run("cd " + lab + " && make " + ELECTION).text()).contains("\nPASS\n");
   }
 }

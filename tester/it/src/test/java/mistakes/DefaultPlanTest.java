@@ -12,7 +12,7 @@ import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestPower;
 import org.junit.jupiter.api.Test;
 
-/** No mutant earns full points under the default plan. {@link MarksTable} measures the grades. */
+/** No mutant earns full points under the default plan. {@link GradeTable} measures the grades. */
 class DefaultPlanTest {
 
   private static final double FAILURE_MULTIPLIER = 0.9;

@@ -64,7 +64,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
       Lab lab = RunnerProcess.lab(target);
       try (SimulationWorker process =
           new SimulationWorker(
-              lastSeed >= MANY_SEEDS ? WorkerCommand.with(Jit.LIGHT, command) : command,
+              lastSeed >= MANY_SEEDS ? WorkerCommand.withJit(Jit.LIGHT, command) : command,
               lab.testClass(),
               SimulationWorker.simulation(Races.IGNORED, "", Search.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
@@ -73,7 +73,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
             TaskResult result = process.run(test, seed);
             if (result.isFailure()) {
               String replay = replay(copy, lab, test, seed);
-              failed.add(new Failed(test, seed, result.theFailure().headlines(), replay));
+              failed.add(new Failed(test, seed, result.requireFailure().headlines(), replay));
             }
           }
         }

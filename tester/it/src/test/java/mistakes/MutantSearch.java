@@ -120,7 +120,7 @@ record MutantSearch(
     return switch (detector.symptom()) {
       case FAILURE, RACE ->
           result.isFailure()
-              ? Optional.of(result.theFailure().headlines().getFirst())
+              ? Optional.of(result.requireFailure().headlines().getFirst())
               : Optional.empty();
       case WARNING ->
           result.warnings().stream()

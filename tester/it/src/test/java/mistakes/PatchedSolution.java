@@ -88,7 +88,7 @@ public record PatchedSolution(
     Path classes = compileUninstrumented(copy);
     String classPath = System.getProperty("java.class.path");
     try {
-      TaskCalls.watch(
+      TaskCalls.instrumentFolder(
           classes, Arrays.stream(classPath.split(File.pathSeparator)).map(Path::of).toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -44,7 +44,7 @@ record ReproScriptCheck(
       throws IOException, ScriptException, Worker.NotStartedException {
     Path classes = mutant.compile();
     Path timeline = FOLDER.resolve(mutant.title() + ".html");
-    Path file = FOLDER.resolve(mutant.title() + ScriptFile.ENDING);
+    Path file = FOLDER.resolve(mutant.title() + ScriptFile.EXTENSION);
     Files.deleteIfExists(file);
     Failure failure = runFailingTest(mutant, classes, timeline);
     if (!Files.exists(file)) {
@@ -65,11 +65,11 @@ record ReproScriptCheck(
     WorkerSetup setup =
         new WorkerSetup(
             testClass,
-            WorkerSetup.Monitors.of(testClass),
+            WorkerSetup.Monitors.defaultFor(testClass),
             Traces.KEPT,
             Set.of(),
             new FailureArtifacts(
-                FailureArtifacts.Drawn.FAILED, timeline.toString(), Messages.SHORT),
+                FailureArtifacts.Timelines.FAILED, timeline.toString(), Messages.SHORT),
             ProcessMode.NONE,
             SimulationWorker.simulation(Races.IGNORED, "", Search.IF_CHEAP),
             List.of());
@@ -83,8 +83,8 @@ record ReproScriptCheck(
             SimulationWorker.SILENCE_TIMEOUT)) {
       return worker
           .run(new Task(1, detector.test(), detector.seed(), replay))
-          .map(TaskResult::theFailure)
-          .orElseGet(worker::whyItDied);
+          .map(TaskResult::requireFailure)
+          .orElseGet(worker::causeOfDeath);
     }
   }
 
@@ -94,7 +94,7 @@ record ReproScriptCheck(
     try (SimulationWorker process =
         SimulationWorker.forScripts(classes, labPackage, ChoiceList.NONE)) {
       TaskResult result = process.run(script, 1);
-      return result.isFailure() ? Optional.of(result.theFailure()) : Optional.empty();
+      return result.isFailure() ? Optional.of(result.requireFailure()) : Optional.empty();
     }
   }
 
@@ -104,6 +104,6 @@ record ReproScriptCheck(
 
   /** Whether the script fails on the mutant with the same first line as the test did. */
   boolean reproducesFailure() {
-    return inMutant.filter(other -> other.likeness().equals(failure.likeness())).isPresent();
+    return inMutant.filter(other -> other.groupingKey().equals(failure.groupingKey())).isPresent();
   }
 }

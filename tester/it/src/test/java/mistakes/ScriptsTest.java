@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.marks.TestList;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import labkit.runner.workers.ChoiceList;
 import labkit.runner.workers.TaskResult;
 import labkit.script.ScriptFile;
@@ -166,8 +166,8 @@ class ScriptsTest {
   @Test
   @Tag("long")
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
-    TypedCommand.Printed output =
-        TypedCommand.run(
+    ShellCommand.Result output =
+        ShellCommand.run(
             "make SOLUTION=src/test/fixtures/drawn SEEDS=1-20"
                 + " RUN='-run Script(LateVote|OldEntries|LateSnapshot)' raft1");
     assertThat(output.text().lines().filter(line -> line.contains("20 seeds  20 passed")))
@@ -178,8 +178,8 @@ class ScriptsTest {
   @Test
   @Tag("long")
   void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
-    TypedCommand.Printed output =
-        TypedCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
+    ShellCommand.Result output =
+        ShellCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
     assertThat(output.status()).isNotZero();
     assertThat(output.text())
         .contains("minority.play:6: elect S0", "--- FAIL")
@@ -205,8 +205,8 @@ class ScriptsTest {
                 .filter(each -> each.testPackage().equals(lab))
                 .findFirst()
                 .orElseThrow();
-        TypedCommand.Printed output =
-            TypedCommand.run(
+        ShellCommand.Result output =
+            ShellCommand.run(
                 "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s"
                     .formatted(solution, lab, first.name()));
         assertThat(output.status()).as(output.text()).isZero();

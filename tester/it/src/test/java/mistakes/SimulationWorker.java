@@ -62,7 +62,7 @@ final class SimulationWorker implements AutoCloseable {
   /** Starts a worker with a custom JVM command. */
   SimulationWorker(List<String> command, String testClass, SimulationSetup simulation) {
     this.command = command;
-    setup = WorkerSetup.ofManyRuns(testClass, simulation);
+    setup = WorkerSetup.forSweep(testClass, simulation);
     worker = start();
   }
 
@@ -88,7 +88,7 @@ final class SimulationWorker implements AutoCloseable {
   /** The JVM command that a sweep uses, with the solution first on the class path. */
   static List<String> command(Optional<Path> classes, Races races) {
     List<String> command =
-        new ArrayList<>(WorkerCommand.ofSweep(races, System.getProperty("java.class.path")));
+        new ArrayList<>(WorkerCommand.forSweep(races, System.getProperty("java.class.path")));
     int classPath = command.indexOf("-cp") + 1;
     classes.ifPresent(folder -> command.set(classPath, folder + ":" + command.get(classPath)));
     return command;
@@ -97,7 +97,7 @@ final class SimulationWorker implements AutoCloseable {
   private Worker start() {
     try {
       Worker started = Worker.start(command, setup, new Worker.Listener() {}, SILENCE_TIMEOUT);
-      cpuOffset = cpuOffset.minus(started.cpu());
+      cpuOffset = cpuOffset.minus(started.cpuTime());
       return started;
     } catch (Worker.NotStartedException e) {
       throw new IllegalStateException(e);
@@ -115,21 +115,21 @@ final class SimulationWorker implements AutoCloseable {
 
   /** Runs a script. The worker must come from {@link #forScripts}. */
   TaskResult run(ScriptFile script, int seed) {
-    return run(new Task(++lastTaskNumber, script.test(), seed, NO_REPLAY, script));
+    return run(new Task(++lastTaskNumber, script.testName(), seed, NO_REPLAY, script));
   }
 
   private TaskResult run(Task task) {
-    if (worker.isSpent()) {
+    if (worker.hasEnded()) {
       worker = start();
     }
-    Duration before = worker.cpu();
+    Duration before = worker.cpuTime();
     Optional<TaskResult> result = worker.run(task);
-    if (worker.isSpent()) {
+    if (worker.hasEnded()) {
       cpuOffset = cpuOffset.plus(before); // the CPU time of its last run died with it
       worker.close();
     }
     result.ifPresent(SimulationWorker::requireWorkingMonitors);
-    return result.orElseGet(() -> TaskResult.ended(task.number(), worker.whyItDied()));
+    return result.orElseGet(() -> TaskResult.ended(task.number(), worker.causeOfDeath()));
   }
 
   /** Users only get a note about a monitor that threw, but the kit's own tests must fail. */
@@ -144,7 +144,7 @@ final class SimulationWorker implements AutoCloseable {
 
   /** The total CPU time of all runs, excluding process startup. */
   Duration cpu() {
-    return worker.isSpent() ? cpuOffset : cpuOffset.plus(worker.cpu());
+    return worker.hasEnded() ? cpuOffset : cpuOffset.plus(worker.cpuTime());
   }
 
   @Override

@@ -12,7 +12,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The command line that all the table-printing programs share, such as {@link Table}. */
+/** The command line that all the table-printing programs share, such as {@link MutantTable}. */
 public final class TableOptions {
 
   @Parameters(description = "the solutions to run; by default, all")

@@ -2,7 +2,7 @@ package ownlab;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 
 /** A copy of this repository, in which a test adds a lab as an instructor would. */
 public record KitCopy(Path folder) {
@@ -14,14 +14,14 @@ public record KitCopy(Path folder) {
         cp -R .mvn LICENSE Makefile README.md build docs lab pom.xml scripts src tester '%s'
         """
             .formatted(folder);
-    String errors = TypedCommand.run(command).text();
+    String errors = ShellCommand.run(command).text();
     if (!errors.isEmpty()) {
       throw new IOException("cannot copy the kit: " + errors);
     }
     return new KitCopy(folder);
   }
 
-  public TypedCommand.Printed run(String command) throws IOException, InterruptedException {
-    return TypedCommand.run("cd '%s' && %s".formatted(folder, command));
+  public ShellCommand.Result run(String command) throws IOException, InterruptedException {
+    return ShellCommand.run("cd '%s' && %s".formatted(folder, command));
   }
 }

@@ -9,7 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import javax.tools.ToolProvider;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,7 +89,7 @@ class OwnLabTest {
   private void runCommand(PageStep.Run step) throws IOException, InterruptedException {
     Path errors = folder.resolve("errors");
     String text =
-        TypedCommand.run("cd '%s' && %s 2>'%s'".formatted(folder, step.command(), errors)).text();
+        ShellCommand.run("cd '%s' && %s 2>'%s'".formatted(folder, step.command(), errors)).text();
     assertThat(PrintedLines.matches(step.expectedOutput(), text.lines().toList()))
         .as(
             "line %d of %s does not match the output of %s:\n%s%s",

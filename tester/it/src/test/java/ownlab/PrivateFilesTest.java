@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.ZipFile;
 import labkit.FileTree;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,9 +54,9 @@ class PrivateFilesTest {
     append(
         "src/main/java/kvraft/rpc/SecretArgs.java", "package kvraft.rpc; record SecretArgs() {}");
 
-    TypedCommand.Printed refused = kit.run("make handout PARTS=echo");
+    ShellCommand.Result refused = kit.run("make handout PARTS=echo");
     append("build/kit-files", "!kvraft/rpc/SecretArgs.java");
-    TypedCommand.Printed made = kit.run("make handout PARTS=echo");
+    ShellCommand.Result made = kit.run("make handout PARTS=echo");
 
     assertThat(refused.text()).contains("add the line !kvraft/rpc/SecretArgs.java");
     assertThat(refused.status()).isEqualTo(2);

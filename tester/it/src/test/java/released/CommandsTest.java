@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,7 +30,7 @@ class CommandsTest {
   @TempDir private Path folder;
 
   private static Stream<String> commands() {
-    return Release.with("commands.txt")
+    return Release.containing("commands.txt")
         .flatMap(release -> release.lines("commands.txt").stream())
         .distinct();
   }
@@ -75,7 +75,7 @@ class CommandsTest {
   @Test
   void theUnfinishedLab4DoesNotCompile() throws Exception {
     String command = "make SIM=1 SEED=1 RUN='-run ^TestTortureStarts3B$' torture4 ";
-    TypedCommand.Printed output = TypedCommand.run(command + unfinishedLab4());
+    ShellCommand.Result output = ShellCommand.run(command + unfinishedLab4());
     assertThat(output.text()).contains("Rsm.java:1: error:");
     assertThat(output.status()).isEqualTo(2);
   }
@@ -87,7 +87,7 @@ class CommandsTest {
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
-    TypedCommand.Printed output = TypedCommand.run(command);
+    ShellCommand.Result output = ShellCommand.run(command);
     assertThat(output.text()).contains("\nok  \t").doesNotContain("FAIL");
     assertThat(output.status()).isZero();
   }

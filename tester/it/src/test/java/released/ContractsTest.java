@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ContractsTest {
 
   static Stream<Release> releases() {
-    return Release.with("contracts.txt");
+    return Release.containing("contracts.txt");
   }
 
   @ParameterizedTest

@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +25,7 @@ class CustomLabTest {
   @TempDir private Path folder;
 
   static Stream<Path> labs() {
-    return Release.with("own-lab").map(release -> release.file("own-lab"));
+    return Release.containing("own-lab").map(release -> release.file("own-lab"));
   }
 
   @ParameterizedTest
@@ -55,8 +55,8 @@ class CustomLabTest {
         Files.readAllBytes(lab.resolve("build/labs")),
         StandardOpenOption.APPEND);
 
-    TypedCommand.Printed solution = kit.run("make SIM=1 SEED=1 backup");
-    TypedCommand.Printed skeleton =
+    ShellCommand.Result solution = kit.run("make SIM=1 SEED=1 backup");
+    ShellCommand.Result skeleton =
         kit.run(
             "make handout PARTS=backup && make -C target/handout/raft-labs SIM=1 SEED=1 backup");
 

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import mistakes.SolutionSources;
 import ownlab.PageStep;
 
@@ -61,7 +61,7 @@ final class Freeze {
   private static List<String> commands() throws IOException {
     Set<String> labs = Lab.all().stream().map(Lab::name).collect(Collectors.toSet());
     List<String> commands = new ArrayList<>();
-    for (Path document : Release.in(Path.of("docs"))) {
+    for (Path document : Release.sortedEntries(Path.of("docs"))) {
       if (document.toString().endsWith(".md")) {
         TRANSCRIPT
             .matcher(Files.readString(document))
@@ -97,8 +97,8 @@ final class Freeze {
     Path plans = Files.createDirectory(release.file("plans"));
     for (String labs : List.of("3,4", "1", "2", "3", "4 --given", "5 --given", "5D")) {
       Path plan = plans.resolve("lab-" + labs.replaceAll("\\W+", "-") + ".json");
-      TypedCommand.Printed printed =
-          TypedCommand.run("build/grade plan %s --labs %s".formatted(plan, labs));
+      ShellCommand.Result printed =
+          ShellCommand.run("build/grade plan %s --labs %s".formatted(plan, labs));
       if (printed.status() != 0) {
         throw new IllegalStateException("no plan was written: " + printed.text());
       }
@@ -110,7 +110,7 @@ final class Freeze {
     Path mutant = scratch.resolve("wrong");
     SolutionSources.writeMutant("local-get", mutant);
     String run = "SIM=1 SEED=1 RUN='-run ^TestOnePartition4B$' kvraft1";
-    String printed = TypedCommand.run("make SOLUTION=" + mutant + " " + run).text();
+    String printed = ShellCommand.run("make SOLUTION=" + mutant + " " + run).text();
     Path written =
         Pattern.compile("target/history/\\S+?\\.jsonl")
             .matcher(printed)
@@ -120,7 +120,7 @@ final class Freeze {
             .orElseThrow(() -> new IllegalStateException("no history was left: " + printed));
     Path history = Files.createDirectories(release.file("history")).resolve(written.getFileName());
     Files.copy(written, history);
-    String verdict = TypedCommand.run("make -s check HISTORY=" + history + " 2>/dev/null").text();
+    String verdict = ShellCommand.run("make -s check HISTORY=" + history + " 2>/dev/null").text();
     Files.writeString(Path.of(history.toString().replace(".jsonl", ".txt")), verdict);
   }
 
@@ -140,8 +140,8 @@ final class Freeze {
             {"name": "TestScriptLateVote3C", "points": 1, "seeds": 12, "floor": 1}]},
           {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
         """);
-    TypedCommand.Printed printed =
-        TypedCommand.run(
+    ShellCommand.Result printed =
+        ShellCommand.run(
             "build/grade run --isolation none --submissions %s --plan %s --out %s"
                 .formatted(scratch.resolve("class"), plan, release.file("marks")));
     if (printed.status() > 1) {

@@ -24,7 +24,7 @@ class MarksTest {
   @TempDir private Path folder;
 
   static Stream<Release> releases() {
-    return Release.with("marks");
+    return Release.containing("marks");
   }
 
   @ParameterizedTest

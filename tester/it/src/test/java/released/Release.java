@@ -37,7 +37,7 @@ public record Release(Path folder) {
   private static final Path UNPACKED = Path.of("target", "released");
 
   public static Stream<Release> all() {
-    return in(ARCHIVES).stream().map(Release::unpacked);
+    return sortedEntries(ARCHIVES).stream().map(Release::unpacked);
   }
 
   static Release named(String commit) {
@@ -72,7 +72,7 @@ public record Release(Path folder) {
   }
 
   /** The releases that have a frozen file or folder of this name. */
-  public static Stream<Release> with(String name) {
+  public static Stream<Release> containing(String name) {
     return all().filter(release -> Files.exists(release.file(name)));
   }
 
@@ -89,7 +89,7 @@ public record Release(Path folder) {
   }
 
   /** A folder's direct children, sorted by name. */
-  public static List<Path> in(Path folder) {
+  public static List<Path> sortedEntries(Path folder) {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.sorted().toList();
     } catch (IOException e) {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import labkit.script.Script;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.Tag;
@@ -19,13 +19,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScriptsTest {
 
   static Stream<Release> releases() {
-    return Release.with("scripts");
+    return Release.containing("scripts");
   }
 
   static Stream<Arguments> folders() {
     return releases()
         .flatMap(release ->
-            Release.in(release.file("scripts")).stream()
+            Release.sortedEntries(release.file("scripts")).stream()
                 .map(folder -> Arguments.of(release, folder)));
   }
 
@@ -49,14 +49,14 @@ class ScriptsTest {
             .findFirst()
             .orElseThrow();
 
-    TypedCommand.Printed printed =
-        TypedCommand.run(
+    ShellCommand.Result printed =
+        ShellCommand.run(
             "make SOLUTION=%s SCRIPT=%s SEED=1 %s"
                 .formatted(release.file("java"), folder, lab.name()));
 
     assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
         .as(printed.text())
-        .hasSameSizeAs(Release.in(folder));
+        .hasSameSizeAs(Release.sortedEntries(folder));
     assertThat(printed.status()).isZero();
   }
 }

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,7 +31,7 @@ class SolutionsTest {
   }
 
   static Stream<String> rafts() {
-    return Release.with("raft.jar").map(release -> "RAFT=" + release.file("raft.jar"));
+    return Release.containing("raft.jar").map(release -> "RAFT=" + release.file("raft.jar"));
   }
 
   @ParameterizedTest
@@ -68,7 +68,7 @@ class SolutionsTest {
   @ParameterizedTest
   @MethodSource({"solutions", "rafts"})
   void areNotRefusedByAGrader(String solution) throws Exception {
-    assertThat(TypedCommand.run("make " + solution + " check-submission"))
+    assertThat(ShellCommand.run("make " + solution + " check-submission"))
         .satisfies(output -> assertThat(output.text()).contains("check-submission: accepted"))
         .satisfies(output -> assertThat(output.status()).isZero());
   }
@@ -90,8 +90,8 @@ class SolutionsTest {
       FileTree.copy(release.file("java"), submissions.resolve("of-" + release));
     }
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
-    TypedCommand.Printed output =
-        TypedCommand.run(
+    ShellCommand.Result output =
+        ShellCommand.run(
             "build/grade run --submissions %s --plan %s --out %s"
                 .formatted(submissions, plan, folder.resolve("marks")));
     assertThat(output.status()).as(output.text()).isZero();
@@ -103,7 +103,7 @@ class SolutionsTest {
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
-    TypedCommand.Printed output = TypedCommand.run(command);
+    ShellCommand.Result output = ShellCommand.run(command);
     assertThat(output.text())
         .contains("\nok  \t")
         .doesNotContain("FAIL")
@@ -114,8 +114,8 @@ class SolutionsTest {
   @Tag("long")
   @Test
   void targetAllSkipsLabsThatASolutionLacks() throws Exception {
-    TypedCommand.Printed output =
-        TypedCommand.run(
+    ShellCommand.Result output =
+        ShellCommand.run(
             "make SOLUTION=%s RUN='-run ^(TestBasicAgree3B|TestBasic4[AB])$' all"
                 .formatted(Release.named(BEFORE_LAB_2).file("java")));
     assertThat(output.text())
@@ -144,8 +144,8 @@ class SolutionsTest {
   void aSolutionThatImportsARemovedTypeFails(@TempDir Path folder) throws Exception {
     Path raft = Files.createDirectory(folder.resolve("raft")).resolve("Raft.java");
     Files.writeString(raft, "package raft; import labrpc.Gone; class Raft {}");
-    TypedCommand.Printed output =
-        TypedCommand.run("make SOLUTION=" + folder + " SIM=1 RUN='-run ^TestBasicAgree3B$' raft1");
+    ShellCommand.Result output =
+        ShellCommand.run("make SOLUTION=" + folder + " SIM=1 RUN='-run ^TestBasicAgree3B$' raft1");
     assertThat(output.text()).contains("Raft.java:1: error: cannot find symbol");
     assertThat(output.status()).isEqualTo(2);
   }

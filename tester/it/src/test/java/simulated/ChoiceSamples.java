@@ -48,7 +48,7 @@ public final class ChoiceSamples {
   /** The random values that each thread draws, sorted by thread. The threads share one lock. */
   public static List<String> numbers() throws InterruptedException {
     List<String> drawn = Collections.synchronizedList(new ArrayList<>());
-    Random ofTheTest = Simulation.numbersByThread();
+    Random ofTheTest = Simulation.perThreadRandom();
     all(() -> {
       for (int i = 0; i < 10; i++) {
         List<Integer> order = new ArrayList<>(IntStream.range(0, 20).boxed().toList());

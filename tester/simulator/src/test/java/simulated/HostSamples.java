@@ -35,7 +35,7 @@ public final class HostSamples {
   /** The text of every finding and its details. */
   static List<String> findingLines() {
     return Simulation.findings().stream()
-        .flatMap(finding -> Stream.concat(Stream.of(finding.what()), finding.details().stream()))
+        .flatMap(finding -> Stream.concat(Stream.of(finding.summary()), finding.details().stream()))
         .map(ThreadSentence::text)
         .toList();
   }
@@ -203,7 +203,7 @@ public final class HostSamples {
     start(host, () -> sendAll(new ReentrantLock(), channel)).setName("applier");
     start(host, () -> receiveOne(channel)).setName("service");
     Thread.sleep(Duration.ofSeconds(5));
-    return Simulation.inDemand().stream().map(found -> found.what().text()).toList();
+    return Simulation.blockers().stream().map(found -> found.summary().text()).toList();
   }
 
   private static void receiveOne(ApplyChannel channel) throws InterruptedException {

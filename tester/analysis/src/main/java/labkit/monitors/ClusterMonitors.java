@@ -56,16 +56,16 @@ public final class ClusterMonitors implements EventListener {
   }
 
   @Override
-  public void take(RecordedEvent entry) {
+  public void onEvent(RecordedEvent entry) {
     waiting.onEvent(entry);
     switch (entry.event()) {
       case Event.GroupAdded(int group, int _) -> add(group);
       case Event.GroupRemoved(int group) -> remove(group);
-      case Event.NetworkSet _ -> networkSettings.add(entry);
+      case Event.NetworkModeChanged _ -> networkSettings.add(entry);
       default -> {}
     }
     if (isSingleGroup) {
-      groupZero.take(entry);
+      groupZero.onEvent(entry);
       return;
     }
     shardMonitors.onEvent(entry);
@@ -76,13 +76,13 @@ public final class ClusterMonitors implements EventListener {
     } else {
       lastNotified = runner == null ? List.of() : List.of(runner);
     }
-    lastNotified.forEach(monitors -> monitors.take(entry));
+    lastNotified.forEach(monitors -> monitors.onEvent(entry));
   }
 
   private void add(int group) {
     remove(group);
     MonitorRunner added = new MonitorRunner(pace, onFailure);
-    networkSettings.forEach(added::take);
+    networkSettings.forEach(added::onEvent);
     groups.put(group, added);
     groups.values().forEach(MonitorRunner::dropSingleGroupMonitors);
     isSingleGroup = false;
@@ -101,7 +101,7 @@ public final class ClusterMonitors implements EventListener {
       case Event.Called _, Event.Returned _ -> 0;
       case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
           ServerId.groupOf(sent.to());
-      case Event.Parted partition -> partition.group();
+      case Event.PartitionChanged partition -> partition.group();
       case Event.RuleBroken rule ->
           rule.servers().stream().findFirst().map(ServerId::groupOf).orElse(0);
       default -> event.bufferId() < 0 ? ALL_GROUPS : ServerId.groupOf(event.bufferId());
@@ -109,15 +109,15 @@ public final class ClusterMonitors implements EventListener {
   }
 
   @Override
-  public void end() {}
+  public void onEnd() {}
 
   @Override
-  public List<RecordedEvent> lasting() {
+  public List<RecordedEvent> eventsToRetain() {
     return shardMonitors.moves();
   }
 
   @Override
-  public Optional<String> whoWaits() {
+  public Optional<String> describeBlockedClient() {
     return waiting.describe();
   }
 

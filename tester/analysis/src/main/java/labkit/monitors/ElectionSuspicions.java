@@ -61,14 +61,14 @@ final class ElectionSuspicions {
     @Override
     public void onEvent(Event event) {
       switch (event) {
-        case Event.Parted(List<List<Integer>> sides) -> {
+        case Event.PartitionChanged(List<List<Integer>> sides) -> {
           majoritySide = new HashSet<>(List.of(-1));
           sides.stream()
               .filter(side -> side.size() >= facts.majority())
               .forEach(majoritySide::addAll);
           reset();
         }
-        case Event.NetworkSet _, Event.Started _, Event.Crashed _ -> reset();
+        case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ -> reset();
         case Event.ScriptLine(int _, String text) -> isForced = FORCED.matcher(text).matches();
         default -> {}
       }

@@ -43,20 +43,20 @@ public final class GuardedMonitors implements EventListener {
   }
 
   @Override
-  public void take(RecordedEvent entry) {
+  public void onEvent(RecordedEvent entry) {
     if (isDisabled) {
       return;
     }
     try {
-      monitors.take(entry);
+      monitors.onEvent(entry);
     } catch (RuntimeException | Error thrown) {
       disable(thrown);
     }
   }
 
   @Override
-  public void end() {
-    monitors.end();
+  public void onEnd() {
+    monitors.onEnd();
   }
 
   @Override
@@ -65,13 +65,13 @@ public final class GuardedMonitors implements EventListener {
   }
 
   @Override
-  public List<RecordedEvent> lasting() {
-    return guarded(monitors::lasting, List.of());
+  public List<RecordedEvent> eventsToRetain() {
+    return guarded(monitors::eventsToRetain, List.of());
   }
 
   @Override
-  public Optional<String> whoWaits() {
-    return isDisabled ? Optional.empty() : guarded(monitors::whoWaits, Optional.empty());
+  public Optional<String> describeBlockedClient() {
+    return isDisabled ? Optional.empty() : guarded(monitors::describeBlockedClient, Optional.empty());
   }
 
   @Override

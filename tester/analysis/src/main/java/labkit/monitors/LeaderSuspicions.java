@@ -118,7 +118,7 @@ final class LeaderSuspicions {
           }
         }
         case Event.Crashed(int server) -> stopTracking(server);
-        case Event.Parted(List<List<Integer>> all) -> {
+        case Event.PartitionChanged(List<List<Integer>> all) -> {
           partitionNanos = facts.nanos();
           sides.clear();
           all.forEach(side -> side.forEach(server -> sides.put(server, side)));

@@ -58,12 +58,12 @@ public final class MonitorRunner implements EventListener {
   }
 
   @Override
-  public void take(RecordedEvent entry) {
+  public void onEvent(RecordedEvent entry) {
     updater.update(entry);
   }
 
   @Override
-  public void end() {}
+  public void onEnd() {}
 
   @Override
   public List<Violation> latestViolations() {

@@ -68,7 +68,7 @@ final class ClusterHistory {
     steps.update(event, entry);
     entry.event().lane().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
-      case Event.Parted partition ->
+      case Event.PartitionChanged partition ->
           partitions.add(
               new ClusterData.Partition(
                   event, entry.micros(), partition.group(), partition.sides()));

@@ -102,7 +102,7 @@ final class ClusterProblem {
                 "Deadlock",
                 "threads wait for each other in a cycle",
                 lines(
-                    (warned.details().isEmpty() ? List.of(warned.what()) : warned.details())
+                    (warned.details().isEmpty() ? List.of(warned.summary()) : warned.details())
                         .stream().map(ThreadSentence::text)),
                 warned.servers(),
                 List.of()));
@@ -111,7 +111,7 @@ final class ClusterProblem {
   private Problem history(Event.NotLinearizable illegal) {
     // The monitors may have seen which server gave the impossible answer.
     Optional<Violation> answer =
-        timeline.explanations().stream().findFirst().filter(Violation::isOfAnswers);
+        timeline.explanations().stream().findFirst().filter(Violation::explainsWrongAnswer);
     return problem(
         "First violation",
         ResultText.of(illegal),

@@ -51,7 +51,7 @@ final class ClusterSteps {
     describe(entry)
         .ifPresent(text -> {
           // A test changes a partition one link at a time, and only the result is worth a step.
-          boolean isPartition = entry.event() instanceof Event.Parted;
+          boolean isPartition = entry.event() instanceof Event.PartitionChanged;
           if (!notable.isEmpty()) {
             Step last = notable.getLast();
             boolean isSuperseded =
@@ -74,8 +74,8 @@ final class ClusterSteps {
               "S%d applies a snapshot through index %d".formatted(server, index);
           // The test's title and the simulator's parameters are not things that happen.
           case Event.Step _ when entry.micros() < INSTANT_MICROS -> null;
-          case Event.Parted _ when partitionEnds.isByCrash(entry) -> null;
-          case Event.Parted _,
+          case Event.PartitionChanged _ when partitionEnds.isByCrash(entry) -> null;
+          case Event.PartitionChanged _,
               Event.Step _,
               Event.ClientReachChanged _,
               Event.GroupAdded _,

@@ -60,7 +60,7 @@ record FirstViolation(
           .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
       commitNotice(timeline, entry).ifPresent(messages::add);
     }
-    String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.words;
+    String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.prefix;
     return new FirstViolation(
         violation.sinceNanos(),
         violation.nanos(),

@@ -163,11 +163,11 @@ final class LastEvents {
       case Event.Started _ -> line(Kind.LIFECYCLE, "starts", entry);
       case Event.Crashed _ -> line(Kind.LIFECYCLE, "crashes", entry);
       case Event.Exited _ -> line(Kind.LIFECYCLE, "exits", entry);
-      case Event.Parted(List<List<Integer>> sides) -> {
+      case Event.PartitionChanged(List<List<Integer>> sides) -> {
         boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
       }
-      case Event.NetworkSet _ -> line(Kind.NETWORK, "network changes", entry);
+      case Event.NetworkModeChanged _ -> line(Kind.NETWORK, "network changes", entry);
       case Event.Called called when operations.contains(called.operation()) ->
           line(Kind.OPERATION, "calls", entry);
       case Event.Returned returned when operations.contains(returned.operation()) ->

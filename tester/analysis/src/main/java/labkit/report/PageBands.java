@@ -40,8 +40,8 @@ final class PageBands {
   private void update(RecordedEvent entry) {
     long atMicros = entry.micros();
     switch (entry.event()) {
-      case Event.Parted partition -> onPartitionChanged(atMicros, partition);
-      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) -> {
+      case Event.PartitionChanged partition -> onPartitionChanged(atMicros, partition);
+      case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) -> {
         BandKind kind = BandKind.valueOf(mode.name());
         if (!isOn) {
           close(kind, atMicros);
@@ -54,7 +54,7 @@ final class PageBands {
   }
 
   /** One band shows the partitions of all groups. */
-  private void onPartitionChanged(long atMicros, Event.Parted partition) {
+  private void onPartitionChanged(long atMicros, Event.PartitionChanged partition) {
     if (partition.sides().size() > 1) {
       sidesByGroup.put(partition.group(), partition.sides());
     } else {

@@ -100,7 +100,7 @@ final class PageServers {
       recordProgress(entry);
     }
     entry.event().lane().ifPresent(server -> updateLane(server, entry));
-    if (entry.event() instanceof Event.Parted || entry.event() instanceof Event.GroupAdded) {
+    if (entry.event() instanceof Event.PartitionChanged || entry.event() instanceof Event.GroupAdded) {
       servers.all().forEach(server -> updateLane(server, entry));
     }
     addMark(entry);
@@ -111,7 +111,7 @@ final class PageServers {
       case Event.Started _,
           Event.Crashed _,
           Event.Exited _,
-          Event.Parted _,
+          Event.PartitionChanged _,
           Event.Applied _,
           Event.SnapshotApplied _ ->
           true;

@@ -22,7 +22,7 @@ final class PartitionEnds {
   PartitionEnds(Timeline timeline) {
     Map<Integer, List<List<Integer>>> sidesByGroup = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
-      if (entry.event() instanceof Event.Parted partition) {
+      if (entry.event() instanceof Event.PartitionChanged partition) {
         List<List<Integer>> before = sidesByGroup.put(partition.group(), partition.sides());
         // Healing joins sides; a crash leaves the last side as it was.
         if (before != null
@@ -36,12 +36,12 @@ final class PartitionEnds {
 
   /** Whether only one side of a partition remains because the other servers are down. */
   boolean isByCrash(RecordedEvent entry) {
-    return entry.event() instanceof Event.Parted && byCrash.contains(entry);
+    return entry.event() instanceof Event.PartitionChanged && byCrash.contains(entry);
   }
 
   /** Describes a partition that ended by a crash, or returns empty for any other event. */
   Optional<String> describe(RecordedEvent entry) {
-    return entry.event() instanceof Event.Parted(List<List<Integer>> sides) && isByCrash(entry)
+    return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides) && isByCrash(entry)
         ? Optional.of("partition: " + EventFormatter.sides(sides) + " | the other servers are down")
         : Optional.empty();
   }

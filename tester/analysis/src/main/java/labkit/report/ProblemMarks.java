@@ -63,7 +63,7 @@ final class ProblemMarks {
     for (Event.Warned warned : timeline.warnings()) {
       // The summary adds nothing to the details, if there are any.
       List<ThreadSentence> sentences =
-          warned.details().isEmpty() ? List.of(warned.what()) : warned.details();
+          warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
       marks.addAll(sentenceMarks(sentences, timeline.servers(), atMicros));
     }
     Map<Integer, Integer> counts = new HashMap<>();

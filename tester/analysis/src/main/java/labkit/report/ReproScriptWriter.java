@@ -135,8 +135,8 @@ final class ReproScriptWriter {
           add(entry, server, "crash");
       case Event.GroupAdded(int group, int _) ->
           started.removeIf(server -> ServerId.groupOf(server) == group);
-      case Event.Parted partition -> addPartition(entry, partition);
-      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn)
+      case Event.PartitionChanged partition -> addPartition(entry, partition);
+      case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn)
           when mode == Event.NetworkMode.UNRELIABLE ->
           lines.add(entry.nanos(), isOn ? "network unreliable" : "network reliable");
       case Event.Accepted(int server, int _, int _) ->
@@ -186,7 +186,7 @@ final class ReproScriptWriter {
   }
 
   /** Stopped servers are put on the first side, since they are unreachable anyway. */
-  private void addPartition(RecordedEvent entry, Event.Parted partition) {
+  private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
     List<Integer> first =
         new ArrayList<>(
             timeline.servers().stream()

@@ -43,7 +43,7 @@ final class ResultText {
 
   private static PageData.Finding finding(Event.Warned warned) {
     return new PageData.Finding(
-        line(warned.what()),
+        line(warned.summary()),
         warned.details().stream().limit(MAX_DETAILS).map(ResultText::line).toList());
   }
 

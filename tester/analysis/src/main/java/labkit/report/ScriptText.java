@@ -55,7 +55,7 @@ public final class ScriptText {
           Event.Accepted _,
           Event.Called _,
           Event.Returned _,
-          Event.Parted _ ->
+          Event.PartitionChanged _ ->
           true;
       default -> false;
     };

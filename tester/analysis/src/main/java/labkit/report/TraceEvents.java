@@ -218,7 +218,7 @@ final class TraceEvents {
             Event.Failed _,
             Event.NotLinearizable _ ->
             instant(TEST, entry.micros(), formatter.of(entry.event()));
-        case Event.Parted _, Event.NetworkSet _ ->
+        case Event.PartitionChanged _, Event.NetworkModeChanged _ ->
             instant(
                 NETWORK,
                 entry.micros(),

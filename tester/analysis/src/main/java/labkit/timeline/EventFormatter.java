@@ -63,7 +63,7 @@ public final class EventFormatter {
       case Event.Sent sent -> sent.from().toString();
       case Event.Arrived arrived -> arrived.caller().toString();
       case Event.Lost lost -> lost.caller().toString();
-      case Event.Parted _, Event.NetworkSet _ -> "net";
+      case Event.PartitionChanged _, Event.NetworkModeChanged _ -> "net";
       default -> "test";
     };
   }
@@ -91,7 +91,7 @@ public final class EventFormatter {
                   reachesAll ? "all servers" : describeReachable(servers));
       case Event.Sent sent -> message(sent.rpc(), "->", receiver(sent.to()));
       case Event.Delivered(long rpc, int _) -> message(rpc, "<-", caller(rpc));
-      case Event.CameAgain(Event.Sent copy) ->
+      case Event.Redelivered(Event.Sent copy) ->
           message(copy.rpc(), "again <-", copy.from().toString());
       case Event.Answered answered -> reply(answered);
       case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
@@ -124,18 +124,18 @@ public final class EventFormatter {
           "a periodic task stopped: " + exception;
       case Event.Threw(int _, String exception) -> "threw " + exception;
       case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
-      case Event.Parted partition ->
+      case Event.PartitionChanged partition ->
           partition.sides().size() > 1
               ? "partition: " + sides(partition.sides())
               : "no partition" + (partition.group() > 0 ? " in group " + partition.group() : "");
-      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) ->
+      case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           mode.label() + (isOn ? ": on" : ": off");
       case Event.Step(String text, Event.StepResult result) -> step(text, result);
       case Event.ScriptLine(int line, String text) -> "line " + line + ": " + OneLine.of(text);
       case Event.Conflict(int index, int first, int second) ->
           "S%d applied a different command at index %d than %s"
               .formatted(second, index, first == second ? "before" : "S" + first);
-      case Event.Warned warned -> "warning: " + OneLine.of(warned.what().text());
+      case Event.Warned warned -> "warning: " + OneLine.of(warned.summary().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
       case Event.NotLinearizable illegal -> notLinearizable(illegal);
     };

@@ -45,7 +45,7 @@ public final class RecordedRpcs {
   private void add(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Sent sent -> rpcs.putIfAbsent(sent.rpc(), newRpc(entry, sent));
-      case Event.CameAgain(Event.Sent copy) -> copies.put(copy.rpc(), newRpc(entry, copy));
+      case Event.Redelivered(Event.Sent copy) -> copies.put(copy.rpc(), newRpc(entry, copy));
       default -> get(RecordedRpc.numberIn(entry.event())).ifPresent(rpc -> rpc.add(entry));
     }
   }

@@ -28,7 +28,7 @@ public final class RpcCounts {
   public static Optional<RpcCounts> of(Timeline timeline) {
     return timeline
         .failure()
-        .filter(_ -> timeline.recording().log().isShowing(Harm.MESSAGES))
+        .filter(_ -> timeline.recording().log().isFailureHarm(Harm.MESSAGES))
         .map(failure ->
             new RpcCounts(
                 timeline.rpcs().all().stream()

@@ -133,7 +133,7 @@ final class ServerStateBuilder {
               .map(RecordedRpc::request)
               .filter(RaftMessage::isSnapshot)
               .ifPresent(request -> snapshot.onInstallDelivered(request.lastIndex));
-      case Event.CameAgain(Event.Sent copy) ->
+      case Event.Redelivered(Event.Sent copy) ->
           rpcs.get(copy.rpc())
               .map(RecordedRpc::request)
               .filter(RaftMessage::isSnapshot)

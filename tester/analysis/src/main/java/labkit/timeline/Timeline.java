@@ -183,7 +183,7 @@ public record Timeline(
         case Event.Sent sent -> noteServer(sent.to(), highest);
         case Event.GroupAdded(int group, int servers) ->
             noteServer(ServerId.of(group, servers - 1), highest);
-        case Event.Parted(List<List<Integer>> sides) ->
+        case Event.PartitionChanged(List<List<Integer>> sides) ->
             sides.forEach(side -> side.forEach(server -> noteServer(server, highest)));
         default -> {}
       }

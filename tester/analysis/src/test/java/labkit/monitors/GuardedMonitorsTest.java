@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class GuardedMonitorsTest {
 
   private static final Event BREAKS_ONE_MONITOR = new Event.Threw(0, null);
-  private static final Event BREAKS_SHARED_CODE = new Event.NetworkSet(null, true);
+  private static final Event BREAKS_SHARED_CODE = new Event.NetworkModeChanged(null, true);
 
   private final List<String> notes = new ArrayList<>();
 
@@ -28,7 +28,7 @@ class GuardedMonitorsTest {
 
   private static void feed(EventListener monitors, Event... events) {
     for (int i = 0; i < events.length; i++) {
-      monitors.take(new RecordedEvent(i, i, events[i], null));
+      monitors.onEvent(new RecordedEvent(i, i, events[i], null));
     }
   }
 

@@ -35,10 +35,10 @@ class FailureCauseTest {
 
   private static final class NoOpListener implements EventListener {
     @Override
-    public void take(RecordedEvent entry) {}
+    public void onEvent(RecordedEvent entry) {}
 
     @Override
-    public void end() {}
+    public void onEnd() {}
 
     @Override
     public List<Violation> violations() {
@@ -153,7 +153,7 @@ class FailureCauseTest {
       run.at(1 + i / 100.0).appendEntries(0, 1 + i % 2, 1, 0, 1, 0);
     }
     run.at(5).fail("too many RPCs (9) for 1 entries");
-    run.recording().log().shows(Harm.MESSAGES);
+    run.recording().log().setFailureHarm(Harm.MESSAGES);
     PageData page = build();
     assertThat(page.focus().fromMicros()).isZero();
     assertThat(page.focus().toMicros()).isEqualTo(5_000_000);

@@ -161,7 +161,7 @@ class FailureSummaryTest {
     }
     script.at(1).requestVote(2, 0, 2, 0).fail("too many RPCs (31) for 1 second of idleness");
     assertThat(RpcCounts.of(script.timeline())).as("the wording does not decide").isEmpty();
-    script.recording().log().shows(Harm.MESSAGES);
+    script.recording().log().setFailureHarm(Harm.MESSAGES);
     assertGolden("too-many-rpcs", FailureSummary.of(script.recording(), 3));
     assertThat(FailureSummary.of(new SyntheticRun().start(1).fail("no leader").recording(), 3))
         .noneMatch(line -> line.contains("RPCs"));

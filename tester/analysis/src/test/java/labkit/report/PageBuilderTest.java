@@ -158,9 +158,9 @@ class PageBuilderTest {
   @Test
   void bandsSpanEachNetworkCondition() {
     List<List<Integer>> sides = List.of(List.of(0, 1), List.of(2));
-    run.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
+    run.add(new Event.NetworkModeChanged(Event.NetworkMode.UNRELIABLE, true));
     run.partition(sides).partition(sides).partition(List.of(List.of(0, 1, 2)));
-    run.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, false));
+    run.add(new Event.NetworkModeChanged(Event.NetworkMode.UNRELIABLE, false));
     List<List<Integer>> alone = List.of(List.of(0), List.of(1), List.of(2));
     run.partition(alone);
     assertThat(passed().bands())

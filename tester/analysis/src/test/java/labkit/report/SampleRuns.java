@@ -45,7 +45,7 @@ final class SampleRuns {
   /** An isolated leader serves a Get locally, after a new leader has changed the value. */
   static PageData staleRead(int clients) {
     SyntheticRun run = new SyntheticRun().start(5);
-    run.at(0.01).add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
+    run.at(0.01).add(new Event.NetworkModeChanged(Event.NetworkMode.UNRELIABLE, true));
     elect(run, 0.25, 0, 7, List.of(1, 2, 3, 4));
     int index = 0;
     for (int i = 0; i < 60; i++) { // commands and heartbeats in turn

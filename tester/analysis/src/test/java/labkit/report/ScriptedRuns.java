@@ -54,7 +54,7 @@ final class ScriptedRuns {
             new Event.ScriptLine(8, "submit S0 unsent"),
             new Event.Accepted(0, 2, 1),
             new Event.ScriptLine(9, "partition S0 | S1 S2"),
-            new Event.Parted(List.of(List.of(0), List.of(1, 2))),
+            new Event.PartitionChanged(List.of(List.of(0), List.of(1, 2))),
             new Event.ScriptLine(10, "crash S2"),
             new Event.Crashed(2))) {
       run.at(1).add(event);

@@ -31,7 +31,7 @@ class TextLogTest {
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.call(0, "Put(\"x\", \"a\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
     script.partition(List.of(List.of(0), List.of(1)));
-    script.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
+    script.add(new Event.NetworkModeChanged(Event.NetworkMode.UNRELIABLE, true));
     script
         .add(new Event.StateObserved(0, 7, true))
         .add(new Event.Logged(1, "election", "2 votes\n"));
@@ -55,7 +55,7 @@ class TextLogTest {
     script.start(2);
     var request = SyntheticRun.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
     script.add(
-        new Event.CameAgain(new Event.Sent(9, Caller.server(0), 1, "Raft.requestVote", request)));
+        new Event.Redelivered(new Event.Sent(9, Caller.server(0), 1, "Raft.requestVote", request)));
     script.add(new Event.Answered(9, 1, SyntheticRun.json("{'term':3,'voteGranted':true}")));
     assertThat(written(SyntheticRun.failed("no leader")))
         .anyMatch(line -> line.matches(".* S1 .* requestVote t3 last 4 \\(t2\\) again <- S0 #9"))

@@ -52,7 +52,7 @@ public final class SyntheticRun {
 
   /** Sends a listener all events so far, without truncation. */
   public <L extends EventListener> L replayTo(L listener) {
-    untruncated.forEach(listener::take);
+    untruncated.forEach(listener::onEvent);
     return listener;
   }
 
@@ -97,7 +97,7 @@ public final class SyntheticRun {
 
   @CanIgnoreReturnValue
   public SyntheticRun partition(List<List<Integer>> sides) {
-    return add(new Event.Parted(sides));
+    return add(new Event.PartitionChanged(sides));
   }
 
   /** A request from server to server. */

@@ -245,7 +245,7 @@ public final class SyntheticRunParser {
     String method = methodAndJson[0];
     Caller caller = message.group(2).equals("C") ? Caller.client(from) : Caller.server(from);
     var sent = new Event.Sent(++rpcs, caller, to, method, SyntheticRun.json(methodAndJson[1]));
-    run.add(message.group(4).endsWith("again") ? new Event.CameAgain(sent) : sent);
+    run.add(message.group(4).endsWith("again") ? new Event.Redelivered(sent) : sent);
     Request request = new Request(rpcs, caller, to, method, term);
     late = message.group(1) == null ? late : request;
     if (message.group(7) != null) {

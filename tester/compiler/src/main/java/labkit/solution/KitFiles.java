@@ -149,7 +149,7 @@ public final class KitFiles {
   }
 
   /** Whether the file is a contract in the kit's jar, or a lab's test. */
-  public static boolean has(Path file) {
+  public static boolean isKitFile(Path file) {
     return (isContract(file) && isCompiledIntoKit(file)) || isLabTest(file);
   }
 
@@ -254,7 +254,7 @@ public final class KitFiles {
     return files.stream()
         .filter(file ->
             !studentPackages.contains(file.getParent()) || isUnedited(file, text.apply(file)))
-        .filter(file -> has(file) || isInKitPackage(file) || isFormerCodecFile(file))
+        .filter(file -> isKitFile(file) || isInKitPackage(file) || isFormerCodecFile(file))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
@@ -280,6 +280,6 @@ public final class KitFiles {
       return false; // Path.of rejects non-ASCII names in some locales
     }
     return KitFiles.class.getResource("/" + path + ".class") != null
-        || has(Path.of(path + ".java"));
+        || isKitFile(Path.of(path + ".java"));
   }
 }

@@ -154,7 +154,7 @@ public final class SolutionBuild {
       notes.addAll(SharedStatics.notes(folder, files));
       printIfChanged(VerifierCommand.summary(folder).orElse(""));
       addTests();
-      TaskCalls.watch(folder, request.libraries());
+      TaskCalls.instrumentFolder(folder, request.libraries());
       Optional<Path> raftJar = request.raftJar();
       if (raftJar.isPresent()) {
         Files.writeString(folder.resolve(UserCode.RAFT_JAR_RESOURCE), raftJar.get().toString());

@@ -36,7 +36,7 @@ public final class TaskCalls {
   private TaskCalls() {}
 
   /** Instruments all classes in a folder, except the labs' tests. */
-  public static void watch(Path folder, Collection<Path> libraries) throws IOException {
+  public static void instrumentFolder(Path folder, Collection<Path> libraries) throws IOException {
     List<URL> urls = new ArrayList<>();
     urls.add(folder.toUri().toURL());
     for (Path library : libraries) {

@@ -79,6 +79,6 @@ public final class UsedPackages {
   private static boolean isKitSubpackage(String name, String subpackage) {
     return !subpackage.isEmpty()
         && name.chars().allMatch(c -> c < 0x80) // Path.of rejects others in some locales
-        && KitFiles.has(Path.of(name.replace('.', '/'), subpackage, "package-info.java"));
+        && KitFiles.isKitFile(Path.of(name.replace('.', '/'), subpackage, "package-info.java"));
   }
 }

@@ -56,7 +56,7 @@ public final class Verifier {
     String outermost = name.replaceFirst("\\$.*", "");
     return outermost.contains(".")
         && CodeOrigin.of(name) == CodeOrigin.USER
-        && !KitFiles.has(Path.of(outermost.replace('.', '/') + ".java"));
+        && !KitFiles.isKitFile(Path.of(outermost.replace('.', '/') + ".java"));
   }
 
   private void verify(MethodModel method, String file) {

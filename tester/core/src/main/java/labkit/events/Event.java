@@ -82,7 +82,7 @@ public sealed interface Event {
   }
 
   /** A late or duplicate request arrives under a new RPC number. Nobody waits for its reply. */
-  record CameAgain(Sent copy) implements Event {
+  record Redelivered(Sent copy) implements Event {
     @Override
     public int bufferId() {
       return copy.to();
@@ -95,7 +95,7 @@ public sealed interface Event {
 
     @Override
     public Event truncated() {
-      return copy.request().isShort() ? this : new CameAgain((Sent) copy.truncated());
+      return copy.request().isShort() ? this : new Redelivered((Sent) copy.truncated());
     }
   }
 
@@ -279,8 +279,8 @@ public sealed interface Event {
   // ---- The network
 
   /** A group's running servers are now split into these sides. One side means no partition. */
-  record Parted(List<List<Integer>> sides) implements Event {
-    public Parted {
+  record PartitionChanged(List<List<Integer>> sides) implements Event {
+    public PartitionChanged {
       sides = sides.stream().map(List::copyOf).toList();
     }
 
@@ -290,7 +290,7 @@ public sealed interface Event {
   }
 
   /** A network mode is switched on or off. */
-  record NetworkSet(NetworkMode mode, boolean isOn) implements Event {}
+  record NetworkModeChanged(NetworkMode mode, boolean isOn) implements Event {}
 
   /** The ways in which the network can mistreat messages. */
   enum NetworkMode {
@@ -340,14 +340,14 @@ public sealed interface Event {
   record Conflict(int index, int first, int second) implements Event {}
 
   /** A bug that is reported even if the test passes. The details are often empty. */
-  record Warned(Warning kind, ThreadSentence what, List<ThreadSentence> details) implements Event {
+  record Warned(Warning kind, ThreadSentence summary, List<ThreadSentence> details) implements Event {
     public Warned {
       details = List.copyOf(details);
     }
 
     /** The servers whose threads are involved, without duplicates. */
     public List<Integer> servers() {
-      return Stream.concat(Stream.of(what), details.stream())
+      return Stream.concat(Stream.of(summary), details.stream())
           .flatMap(sentence -> sentence.servers().stream())
           .distinct()
           .toList();

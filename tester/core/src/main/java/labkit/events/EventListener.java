@@ -7,9 +7,9 @@ import java.util.Optional;
 public interface EventListener {
 
   /** Called for each event, always after the events that caused it. */
-  void take(RecordedEvent entry);
+  void onEvent(RecordedEvent entry);
 
-  void end();
+  void onEnd();
 
   /** The violations that the last event revealed; empty if events are processed asynchronously. */
   default List<Violation> latestViolations() {
@@ -17,12 +17,12 @@ public interface EventListener {
   }
 
   /** Events that reports need however old they are. The log may drop any others. */
-  default List<RecordedEvent> lasting() {
+  default List<RecordedEvent> eventsToRetain() {
     return List.of();
   }
 
   /** Says which client has been blocked longest and why; empty if none has been for long. */
-  default Optional<String> whoWaits() {
+  default Optional<String> describeBlockedClient() {
     return Optional.empty();
   }
 

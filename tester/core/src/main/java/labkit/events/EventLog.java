@@ -86,11 +86,11 @@ public final class EventLog {
   }
 
   /** Records the kind of harm that the test's failure demonstrates. */
-  public void shows(Harm harm) {
+  public void setFailureHarm(Harm harm) {
     explanations.setFailureHarm(harm);
   }
 
-  public boolean isShowing(Harm harm) {
+  public boolean isFailureHarm(Harm harm) {
     return explanations.isFailureHarm(harm);
   }
 
@@ -108,13 +108,13 @@ public final class EventLog {
   }
 
   /** Records that the test passes without a fault at this time, ruling out earlier suspicions. */
-  public void needs(long nanos) {
+  public void setTriggerTime(long nanos) {
     explanations.setTriggerTime(nanos);
   }
 
   /** Says which client is blocked and why, if one has been for long. */
   public Optional<String> describeBlockedClient() {
-    return listener == null ? Optional.empty() : listener.whoWaits();
+    return listener == null ? Optional.empty() : listener.describeBlockedClient();
   }
 
   private record Trigger(Predicate<Violation> filter, Runnable action) {}
@@ -136,7 +136,7 @@ public final class EventLog {
   public void turnOff() {
     isOn = false;
     if (listener != null) {
-      listener.end();
+      listener.onEnd();
     }
   }
 
@@ -166,7 +166,7 @@ public final class EventLog {
     skipReason = why;
   }
 
-  public Optional<String> whyItDoesNotApply() {
+  public Optional<String> skipReason() {
     return Optional.ofNullable(skipReason);
   }
 
@@ -196,7 +196,7 @@ public final class EventLog {
       isOn = false; // first, so that no other thread adds an event after the last one
       put(last, null);
       if (listener != null) {
-        listener.end();
+        listener.onEnd();
       }
     }
   }
@@ -242,7 +242,7 @@ public final class EventLog {
     RecordedEvent entry =
         new RecordedEvent(nextNumber.getAndIncrement(), clock.getAsLong(), event, position);
     if (listener != null) {
-      listener.take(entry);
+      listener.onEvent(entry);
       fireTrigger(listener);
     }
     if (isKept()) {
@@ -257,7 +257,7 @@ public final class EventLog {
 
   /** All events that were not dropped, in the order in which they happened. */
   public List<RecordedEvent> entries() {
-    return kept.entries(listener == null ? List.of() : listener.lasting());
+    return kept.entries(listener == null ? List.of() : listener.eventsToRetain());
   }
 
   /** The oldest events that one buffer has dropped. See {@link Event#bufferId}. */

@@ -23,7 +23,7 @@ public final class TestOutput {
   private TestOutput() {}
 
   /** Sends the kit's output to a separate stream, or back to the test's if it is null. */
-  public static void harnessPrintsTo(@Nullable PrintStream stream) {
+  public static void setKitStream(@Nullable PrintStream stream) {
     kitStream = stream;
   }
 
@@ -50,7 +50,7 @@ public final class TestOutput {
     return List.copyOf(explanation);
   }
 
-  public static void explain(List<String> lines) {
+  public static void replaceExplanation(List<String> lines) {
     explanation.clear();
     explanation.addAll(lines);
   }

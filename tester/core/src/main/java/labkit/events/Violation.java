@@ -48,10 +48,10 @@ public record Violation(
     SUSPECTED("suspicious: ");
 
     /** Starts the violation's printed line. */
-    public final String words;
+    public final String prefix;
 
     Certainty(String prefix) {
-      this.words = prefix;
+      this.prefix = prefix;
     }
 
     /** The harm to assume unless the monitor specifies one. */
@@ -117,12 +117,12 @@ public record Violation(
   }
 
   /** Whether a restart changed a server's state. */
-  public boolean isOfRestart() {
+  public boolean isAboutRestart() {
     return rule.equals(RuleId.KEPT_OVER_RESTARTS);
   }
 
   /** Whether a server sent a message that depends on state that it had not persisted. */
-  public boolean isOfPersistence() {
+  public boolean isAboutPersistence() {
     return rule.equals(RuleId.SAVED_FIRST) || rule.equals(RuleId.SAVED_TERM_AND_VOTE);
   }
 
@@ -131,7 +131,7 @@ public record Violation(
   }
 
   /** Whether it explains a wrong answer so well that a guess at the usual cause would mislead. */
-  public boolean isOfAnswers() {
+  public boolean explainsWrongAnswer() {
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }
 
@@ -142,11 +142,11 @@ public record Violation(
   /** The line printed first below a failure. */
   public String line() {
     return String.format(
-        Locale.ROOT, "%s%.6f s %s", certainty.words, sinceNanos / NANOS_PER_SECOND, text());
+        Locale.ROOT, "%s%.6f s %s", certainty.prefix, sinceNanos / NANOS_PER_SECOND, text());
   }
 
   /** The headline without time and evidence. */
   public String title() {
-    return certainty.words + headline;
+    return certainty.prefix + headline;
   }
 }

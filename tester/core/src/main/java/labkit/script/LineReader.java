@@ -15,7 +15,7 @@ import labkit.script.Script.Role;
  * @param servers the number of servers in group 0
  * @param groups the number of other groups
  */
-record LineReader(Forms grammar, int servers, int groups) {
+record LineReader(Grammar grammar, int servers, int groups) {
 
   static final String AWAIT = "await";
 

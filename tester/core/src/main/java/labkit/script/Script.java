@@ -64,11 +64,11 @@ public record Script(String name, int servers, List<Line> lines) {
 
   /** Parses a script, allowing the actions of any lab. */
   public static Script parse(ScriptFile file) throws ScriptException {
-    return parse(file, Forms.OF_ALL_LABS);
+    return parse(file, Grammar.ALL_LABS);
   }
 
   /** Parses a script for one lab. Error messages start with the script's name and line number. */
-  public static Script parse(ScriptFile file, Forms grammar) throws ScriptException {
+  public static Script parse(ScriptFile file, Grammar grammar) throws ScriptException {
     List<Line> lines = new ArrayList<>();
     int servers = grammar.defaultServers();
     int groups = 0;

@@ -27,7 +27,7 @@ public record ScriptFile(String name, String text) {
   /** Holds the bundled scripts, in one subfolder per lab package. */
   private static final Path FOLDER = ProjectLayout.CURRENT.scripts();
 
-  public static final String ENDING = ".play";
+  public static final String EXTENSION = ".play";
 
   /** Far more than any handwritten script. */
   public static final int MAX_BYTES = 100_000;
@@ -58,7 +58,7 @@ public record ScriptFile(String name, String text) {
     }
     String names =
         filesIn(bundled, SCRIPT_NAME).stream()
-            .map(script -> Strings.CS.removeEnd(nameOf(script), ENDING))
+            .map(script -> Strings.CS.removeEnd(nameOf(script), EXTENSION))
             .collect(Collectors.joining(", "));
     throw new ScriptException(
         "cannot find script %s%s"
@@ -74,7 +74,7 @@ public record ScriptFile(String name, String text) {
 
   /** Finds the file at this path, whose extension may have been omitted. */
   private static Optional<Path> withExtension(Path path) {
-    return Stream.of("", ENDING, ENDING + ".txt", ".txt", ".PLAY")
+    return Stream.of("", EXTENSION, EXTENSION + ".txt", ".txt", ".PLAY")
         .map(extension -> Path.of(path + extension))
         .filter(Files::isRegularFile)
         .findFirst();
@@ -85,7 +85,7 @@ public record ScriptFile(String name, String text) {
     if (!documents.isEmpty()) {
       throw new ScriptException(
           "%s is not plain text; save it as a text file with the extension %s"
-              .formatted(documents.getFirst(), ENDING));
+              .formatted(documents.getFirst(), EXTENSION));
     }
     List<ScriptFile> all = new ArrayList<>();
     int characters = 0;
@@ -100,7 +100,7 @@ public record ScriptFile(String name, String text) {
     }
     if (all.isEmpty()) {
       throw new ScriptException(
-          "%s contains no scripts (files with the extension %s)".formatted(folder, ENDING));
+          "%s contains no scripts (files with the extension %s)".formatted(folder, EXTENSION));
     }
     return all;
   }
@@ -113,7 +113,7 @@ public record ScriptFile(String name, String text) {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> name.matcher(nameOf(file)).matches() && !Files.isDirectory(file))
-          .sorted(Comparator.comparing(file -> Strings.CS.removeEnd(nameOf(file), ENDING)))
+          .sorted(Comparator.comparing(file -> Strings.CS.removeEnd(nameOf(file), EXTENSION)))
           .toList();
     } catch (IOException e) {
       throw unreadable(folder, e);
@@ -144,13 +144,13 @@ public record ScriptFile(String name, String text) {
    * Loads one of the kit's scripts from the class path rather than from the scripts folder, so that
    * experimenting with the file does not change the test.
    */
-  public static ScriptFile ofKit(String labPackage, String name) {
+  public static ScriptFile bundled(String labPackage, String name) {
     String path = resourceOf(labPackage, name);
     try (InputStream file = ScriptFile.class.getResourceAsStream(path)) {
       if (file == null) {
         throw new IllegalArgumentException("the kit has no script " + path);
       }
-      return new ScriptFile(name + ENDING, SourceText.of(file.readAllBytes()).text());
+      return new ScriptFile(name + EXTENSION, SourceText.of(file.readAllBytes()).text());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -161,9 +161,9 @@ public record ScriptFile(String name, String text) {
     try {
       List<Path> edited = new ArrayList<>();
       for (Path file : filesIn(FOLDER.resolve(labPackage), SCRIPT_NAME)) {
-        String name = Strings.CS.removeEnd(nameOf(file), ENDING);
+        String name = Strings.CS.removeEnd(nameOf(file), EXTENSION);
         if (ScriptFile.class.getResource(resourceOf(labPackage, name)) != null
-            && !of(file).actions().equals(ofKit(labPackage, name).actions())) {
+            && !of(file).actions().equals(bundled(labPackage, name).actions())) {
           edited.add(file);
         }
       }
@@ -174,7 +174,7 @@ public record ScriptFile(String name, String text) {
   }
 
   private static String resourceOf(String labPackage, String name) {
-    return "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, ENDING);
+    return "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, EXTENSION);
   }
 
   /** The script's lines, without comments and blank lines. */
@@ -196,8 +196,8 @@ public record ScriptFile(String name, String text) {
   }
 
   /** The name of the test that runs this script. */
-  public String test() {
-    return name.endsWith(ENDING) ? name.substring(0, name.length() - ENDING.length()) : name;
+  public String testName() {
+    return name.endsWith(EXTENSION) ? name.substring(0, name.length() - EXTENSION.length()) : name;
   }
 
   private static ScriptException unreadable(Path file, IOException e) {

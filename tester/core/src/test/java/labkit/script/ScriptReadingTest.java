@@ -115,8 +115,8 @@ class ScriptReadingTest {
   /** One server and its clients, as in Lab 2. */
   @Test
   void rejectsAnotherLabsActions() {
-    Forms grammar =
-        Forms.of(
+    Grammar grammar =
+        Grammar.of(
             "kvsrv",
             action -> action instanceof Action.OfNetwork || action instanceof Action.OfClients);
     String errors =

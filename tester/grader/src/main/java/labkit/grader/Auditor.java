@@ -107,7 +107,7 @@ public final class Auditor {
     try (Worker worker = new Worker(started, setup, SandboxedWorker.SILENT, MAX_SILENCE)) {
       Optional<TaskResult> result = worker.run(task);
       throwIfStopped();
-      return result.isPresent() ? failure(result.get()) : Optional.of(worker.whyItDied());
+      return result.isPresent() ? failure(result.get()) : Optional.of(worker.causeOfDeath());
     } catch (Worker.NotStartedException e) {
       throwIfStopped();
       throw new MachineException(e);
@@ -118,7 +118,7 @@ public final class Auditor {
     return switch (result.kind()) {
       case PASSED -> Optional.empty();
       case SKIPPED -> Optional.of(Failure.of(Failure.Kind.FATAL, "skipped: " + result.skipped()));
-      case FAILED, ENDED -> Optional.of(result.theFailure());
+      case FAILED, ENDED -> Optional.of(result.requireFailure());
     };
   }
 

@@ -211,7 +211,7 @@ public final class GraderCommand {
       throws IOException {
     ResultsFolder.open(out);
     Exports.write(format, out).forEach(System.err::println);
-    System.err.println(Exports.place(format, out));
+    System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;
   }
 

@@ -26,7 +26,7 @@ import labkit.grader.marks.ReplaysFile.Seed;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
-import labkit.grader.reports.ClassCode;
+import labkit.grader.reports.SubmittedCode;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
 
@@ -72,7 +72,7 @@ final class PublicSeedSearch {
       List<Job> jobs = new ArrayList<>();
       try {
         ClassResults all = ClassResults.read(settings.out().path());
-        ClassCode code = new ClassCode(all);
+        SubmittedCode code = new SubmittedCode(all);
         for (SubmissionResult result : quickestFirst(all, ids)) {
           jobs.addAll(new PublicSeedSearch(settings, lastSeed, progress, result).jobs(code));
         }
@@ -101,7 +101,7 @@ final class PublicSeedSearch {
   }
 
   /** One job per test that still needs a search, skipping unimplemented parts. */
-  private synchronized List<Job> jobs(ClassCode code) throws IOException {
+  private synchronized List<Job> jobs(SubmittedCode code) throws IOException {
     List<TestResult> tests = List.of();
     try {
       ReplaysFile before = ReplaysFile.read(folder, result);
@@ -109,7 +109,7 @@ final class PublicSeedSearch {
       if (!settings.classPaths(result.id()).isEmpty()) {
         tests =
             result.tests().stream()
-                .filter(test -> needsSearch(test, before) && !code.isUnwritten(result, test))
+                .filter(test -> needsSearch(test, before) && !code.lacksPartFor(result, test))
                 .toList();
       }
     } catch (BrokenFileException _) {

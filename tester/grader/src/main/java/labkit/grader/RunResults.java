@@ -64,7 +64,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   }
 
   private CompletedRun failed(TaskResult result, Outcome outcome, Duration cpu) {
-    Failure failure = result.theFailure();
+    Failure failure = result.requireFailure();
     return run(result, outcome, failure.kind().name(), failure.reason(), cpu);
   }
 

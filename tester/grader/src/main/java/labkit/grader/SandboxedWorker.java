@@ -31,13 +31,13 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
       throws IOException, Worker.NotStartedException {
     // The shell merges stderr into stdout.
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
-    command.addAll(WorkerCommand.ofSweep(WorkerSetup.Races.IGNORED, classPath, limits.heapMb()));
+    command.addAll(WorkerCommand.forSweep(WorkerSetup.Races.IGNORED, classPath, limits.heapMb()));
     Process process =
         sandbox.start(
             command, List.of(), folders(classPath), ProcessLimits.ofWorker(limits.heapMb()));
     try {
       WorkerSetup setup =
-          WorkerSetup.ofManyRuns(testClass, SimulationSetup.usual(limits.timeout()));
+          WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()));
       return new SandboxedWorker(
           sandbox, process, new Worker(process, setup, SILENT, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {

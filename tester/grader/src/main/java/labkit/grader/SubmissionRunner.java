@@ -156,7 +156,7 @@ final class SubmissionRunner implements AutoCloseable {
           discard();
           continue; // not the submission's fault yet, since none of its code has run
         }
-        Duration before = current.cpu();
+        Duration before = current.cpuTime();
         runs++;
         CompletableFuture<Boolean> timedOut =
             new CompletableFuture<Boolean>()
@@ -164,18 +164,18 @@ final class SubmissionRunner implements AutoCloseable {
         CompletableFuture<Void> _ = timedOut.thenAccept(expired -> closeIf(expired, current));
         Optional<TaskResult> result = current.run(request.task());
         boolean hasTimedOut = !timedOut.complete(false);
-        Duration cpu = current.cpu().minus(before);
+        Duration cpu = current.cpuTime().minus(before);
         if (cpu.isNegative()) {
           cpu = Duration.ZERO; // a process that has exited reports zero CPU time
         }
         if (result.isPresent()) {
           throwIfClosed();
-          if (current.isSpent()) {
+          if (current.hasEnded()) {
             discard();
           }
           return request.results().of(result.get(), cpu);
         }
-        Failure failure = hasTimedOut ? timeoutFailure() : current.whyItDied();
+        Failure failure = hasTimedOut ? timeoutFailure() : current.causeOfDeath();
         boolean wasKilled = !hasTimedOut && current.wasKilled();
         discard();
         throwIfClosed();

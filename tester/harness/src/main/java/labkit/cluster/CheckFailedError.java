@@ -103,7 +103,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    * or waste as the cause only for this kind of failure.
    */
   public static CheckFailedError tooMuch(Harm limited, String format, @Nullable Object... args) {
-    TestRun.current().events().shows(limited);
+    TestRun.current().events().setFailureHarm(limited);
     Cause cause = limited == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
     throw recordFailure(new CheckFailedError(String.format(format, args), false, cause));
   }

@@ -124,7 +124,7 @@ public final class ClientHistory {
       return failed;
     }
     recorder.recordViolation(illegal);
-    cluster.run().events().shows(Harm.DATA); // regardless of which check failed
+    cluster.run().events().setFailureHarm(Harm.DATA); // regardless of which check failed
     boolean leadsWithCheck = headline == Headline.CHECK && !failed.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {

@@ -284,7 +284,7 @@ public final class Cluster {
     if (run.isDecided()) {
       throw new IllegalStateException("the test has already failed on another thread");
     }
-    if (run.events().whyItDoesNotApply().isPresent()) {
+    if (run.events().skipReason().isPresent()) {
       return; // a skipped run has not passed
     }
     run.passed("passed");
@@ -327,7 +327,7 @@ public final class Cluster {
 
   /** Whether faults beyond the test's own may stall a server and make it fall behind. */
   public boolean holdsServersUp() {
-    return hasExtraFaults() || (Simulation.isRunning() && Simulation.neglectsThreads());
+    return hasExtraFaults() || (Simulation.isRunning() && Simulation.isScheduleUnfair());
   }
 
   public void countOperation() {

@@ -26,7 +26,7 @@ public final class Expect {
   public static void expect(
       Harm limited, boolean holds, String otherwise, @Nullable Object... args) {
     if (!holds) {
-      TestRun.current().events().shows(limited);
+      TestRun.current().events().setFailureHarm(limited);
     }
     expect(holds, otherwise, args);
   }

@@ -68,7 +68,7 @@ final class HiddenExceptions {
   private final Set<String> interrupted = new LinkedHashSet<>();
 
   void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
-    Throwable cause = unwrapped(RemoteThrowable.tame(thrown));
+    Throwable cause = unwrapped(RemoteThrowable.sanitize(thrown));
     String place = CodePosition.throwSite(cause);
     if (!owner.isGone() && !isExpected(cause) && !place.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();

@@ -234,7 +234,7 @@ public abstract class LinkedServers {
     }
     haveBeenCut |= now.size() > 1;
     if (!now.equals(sides) && (now.size() > 1 || sides.size() > 1)) {
-      run.events().add(new Event.Parted(now));
+      run.events().add(new Event.PartitionChanged(now));
     }
     sides = now;
   }

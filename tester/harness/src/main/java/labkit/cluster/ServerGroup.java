@@ -286,7 +286,7 @@ public final class ServerGroup extends LinkedServers {
   /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */
   public synchronized void hasten(int server, Duration howMuch) {
     if (instances[server] instanceof SimulatedInstance instance) {
-      instance.host.hasten(howMuch);
+      instance.host.advanceClock(howMuch);
     }
   }
 

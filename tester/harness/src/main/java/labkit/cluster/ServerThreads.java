@@ -88,7 +88,7 @@ final class ServerThreads {
         of(run).stream()
             .filter(it ->
                 !it.thread().getName().startsWith(StateSampler.THREAD_NAME_PREFIX)
-                    || !it.at().isEmpty())
+                    || !it.atLocation().isEmpty())
             .toList();
     List<OwnedThread> testThreads = all.stream().filter(it -> it.owner() == run).toList();
     List<OwnedThread> serverThreads = all.stream().filter(it -> it.owner() != run).toList();
@@ -147,7 +147,7 @@ final class ServerThreads {
   static String locationsOf(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.hasStarted(found.thread())) // even inside a server's code
-        .map(OwnedThread::at)
+        .map(OwnedThread::atLocation)
         .filter(place -> !place.isEmpty())
         .distinct()
         .sorted()

@@ -41,7 +41,7 @@ final class TestTime {
   }
 
   Random random(long seed) {
-    return isVirtual ? Simulation.numbersByThread() : new Random(seed);
+    return isVirtual ? Simulation.perThreadRandom() : new Random(seed);
   }
 
   /**
@@ -49,12 +49,12 @@ final class TestTime {
    * In real time, the function does nothing.
    */
   Supplier<Runnable> hostPause() {
-    return isVirtual ? SimulatedHost::standStill : () -> () -> {};
+    return isVirtual ? SimulatedHost::stopCurrentHost : () -> () -> {};
   }
 
   /** Shields the code, and any threads that it starts, from a crash of the calling server. */
   <T extends @Nullable Object> T outsideOfServers(Supplier<T> code) {
-    return isVirtual ? SimulatedHost.outside(code) : code.get();
+    return isVirtual ? SimulatedHost.runOffHost(code) : code.get();
   }
 
   /**
@@ -70,7 +70,7 @@ final class TestTime {
   /** Describes a simulated deadlock, if there is one. {@link DeadlockWatch} handles real time. */
   Optional<String> deadlock() {
     Optional<String> found =
-        isVirtual ? Simulation.standstill().map(why -> why.what().text()) : Optional.empty();
+        isVirtual ? Simulation.stallCause().map(why -> why.summary().text()) : Optional.empty();
     found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
     return found;
   }
@@ -119,7 +119,7 @@ final class TestTime {
 
   /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Body body) throws Throwable {
-    test.step("schedule: " + Simulation.schedule());
+    test.step("schedule: " + Simulation.describeSchedule());
     Thread main = test.startBody(Thread.ofVirtual(), body);
     Throwable failure = awaitVerdict(main);
     if (failure != null) {
@@ -134,7 +134,7 @@ final class TestTime {
     test.markOver();
     printNotes(failure);
     if (failure != null) {
-      Simulation.inDemand().forEach(finding -> TestOutput.print("note: " + finding.what().text()));
+      Simulation.blockers().forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
       throw failure;
     }
   }
@@ -163,7 +163,7 @@ final class TestTime {
     Optional<String> deadlock = deadlock();
     Optional<String> waits = deadlock.or(test.events()::describeBlockedClient);
     if (waits.isEmpty()) {
-      test.events().shows(Harm.TIME); // nothing is stuck, so the solution may just be slow
+      test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so the solution may just be slow
     }
     String places = test.places();
     String why =
@@ -197,7 +197,7 @@ final class TestTime {
 
   private void print(String prefix, List<Event.Warned> findings) {
     for (Event.Warned finding : findings) {
-      test.warn(prefix + finding.what().text());
+      test.warn(prefix + finding.summary().text());
       finding.details().forEach(detail -> TestOutput.print("    " + detail.text()));
     }
   }

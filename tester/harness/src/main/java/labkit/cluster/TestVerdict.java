@@ -88,7 +88,7 @@ final class TestVerdict {
     if (!decided.compareAndSet(false, true)) {
       return Optional.empty();
     }
-    Throwable explained = explained(RemoteThrowable.tame(failure));
+    Throwable explained = explained(RemoteThrowable.sanitize(failure));
     endEvents(explained);
     return Optional.of(explained);
   }
@@ -114,7 +114,7 @@ final class TestVerdict {
   /** Records the failure as the run's last event. */
   private void endEvents(Throwable failure) {
     if (failure instanceof CheckFailedError check && check.isUnsafe()) {
-      events.shows(Harm.DATA);
+      events.setFailureHarm(Harm.DATA);
     }
     if (failure instanceof DeadlockError) {
       events.markBlockedThreadsKnown();

@@ -40,7 +40,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {
-          String exception = CodePosition.describeThrown(thread, RemoteThrowable.tame(error));
+          String exception = CodePosition.describeThrown(thread, RemoteThrowable.sanitize(error));
           run.events().add(new Event.Threw(instance.server(), exception));
         }
       }

@@ -147,7 +147,7 @@ public abstract class Connection {
     Frame answer = sendAndWait(parts, signature.isInterruptible());
     byte[] value = answer.parts().isEmpty() ? null : answer.parts().getFirst();
     if (answer.kind() == Kind.THREW) {
-      throw values.<RemoteThrowable>read(RemoteThrowable.class, value).rethrown();
+      throw values.<RemoteThrowable>read(RemoteThrowable.class, value).toUnchecked();
     }
     return values.toObject(method.getGenericReturnType(), value);
   }

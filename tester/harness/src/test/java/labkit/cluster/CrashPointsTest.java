@@ -118,7 +118,7 @@ class CrashPointsTest {
     Watch watch = watch(Moment.SAVED, 1, 0);
     cluster.servers().bringOldRequest(0);
     assertThat(watch.await(TIMEOUT, _ -> {})).isTrue();
-    assertThat(events(Event.CameAgain.class))
+    assertThat(events(Event.Redelivered.class))
         .singleElement()
         .satisfies(again -> assertThat(again.copy().method()).isEqualTo("Notebook.note"))
         .satisfies(again -> assertThat(again.copy().to()).isZero());

@@ -162,7 +162,7 @@ class ServerGroupsTest {
             new Event.Started(201),
             new Event.Started(202),
             new Event.Saved(201, 10, 3, true),
-            new Event.Parted(List.of(List.of(200), List.of(201, 202))),
+            new Event.PartitionChanged(List.of(List.of(200), List.of(201, 202))),
             new Event.Crashed(201));
     assertThat(requests()).containsExactly("S200>202", "C4>202");
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 import labkit.GoldenFile;
 import labkit.KitVersion;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -15,7 +15,7 @@ class LabCommandTest {
 
   @Test
   void printsTheKitAndJavaVersions() throws Exception {
-    TypedCommand.Printed printed = TypedCommand.run("./lab --version");
+    ShellCommand.Result printed = ShellCommand.run("./lab --version");
 
     assertThat(printed.text()).containsPattern(Pattern.quote(KitVersion.number()) + ", Java \\d+");
     assertThat(printed.status()).isZero();
@@ -24,10 +24,10 @@ class LabCommandTest {
   /** The script prints the help itself, unless there are other arguments. */
   @Test
   void scriptAndProgramPrintTheSameHelpWithoutAliases() throws Exception {
-    String help = TypedCommand.run("./lab help").text();
+    String help = ShellCommand.run("./lab help").text();
 
     assertThat(help).contains("--version", "  torture ", "  torture4 ").doesNotContain("torture3");
-    assertThat(TypedCommand.run("./lab V=1 help").text()).endsWith(help);
+    assertThat(ShellCommand.run("./lab V=1 help").text()).endsWith(help);
   }
 
   @Tag("golden")
@@ -37,7 +37,7 @@ class LabCommandTest {
     for (String arguments :
         List.of(
             "why", "play raft1 rsm1", "play raft2", "FOLDER=docs raft1", "SCRIPT=x mr", "check")) {
-      TypedCommand.Printed printed = TypedCommand.run("./lab " + arguments);
+      ShellCommand.Result printed = ShellCommand.run("./lab " + arguments);
       assertThat(printed.status()).as(arguments).isEqualTo(2);
       // A line about building the kit may come first.
       errors.append(arguments + "\n    " + printed.text().lines().toList().getLast() + "\n");

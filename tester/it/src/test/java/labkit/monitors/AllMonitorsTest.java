@@ -35,7 +35,7 @@ class AllMonitorsTest {
   /** {@link MonitorMutantsTest} runs the mutants, which takes minutes. */
   @Test
   void everyMonitorIsTriggeredByASyntheticRunOrAMutant() throws IOException {
-    Set<RuleId> tested = new HashSet<>(MadeUpRunsTest.rulesViolated());
+    Set<RuleId> tested = new HashSet<>(SyntheticRunsTest.rulesViolated());
     MonitorMutant.all().forEach(mutant -> tested.add(new RuleId(mutant.rule())));
     assertThat(ids)
         .filteredOn(id -> !tested.contains(id))

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
 import labkit.FileTree;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import mistakes.SolutionSources;
 
 /** Regenerates the manual's pictures. Most show a failed run of a mutant. */
@@ -117,8 +117,8 @@ final class ManualPictures {
           {"name": "3B", "tests": [{"name": "TestBackup3B", "points": 5}]},
           {"name": "4B", "tests": [{"name": "TestOnePartition4B", "points": 5}]}]}
         """);
-    TypedCommand.Printed printed =
-        TypedCommand.run(
+    ShellCommand.Result printed =
+        ShellCommand.run(
             "build/grade run --submissions %1$s/class --plan %1$s/plan.json --out %1$s/marks"
                 .formatted(folder));
     if (printed.status() != 0) {
@@ -136,8 +136,8 @@ final class ManualPictures {
   private static Path writeTimeline(Picture picture) throws IOException, InterruptedException {
     Path page = Files.createDirectories(PAGES).resolve(picture.name + ".html");
     Files.deleteIfExists(page);
-    TypedCommand.Printed printed =
-        TypedCommand.run(
+    ShellCommand.Result printed =
+        ShellCommand.run(
             "make SOLUTION=%s VIS_FILE=%s %s"
                 .formatted(writeMutant(picture.mutant), page, picture.makeArguments));
     if (!Files.exists(page)) {

@@ -129,8 +129,8 @@ class CheckHistoryCommandTest {
   }
 
   static Stream<Path> released() {
-    return Release.with("history")
-        .flatMap(release -> Release.in(release.file("history")).stream())
+    return Release.containing("history")
+        .flatMap(release -> Release.sortedEntries(release.file("history")).stream())
         .filter(file -> file.toString().endsWith(".jsonl"));
   }
 
@@ -143,7 +143,7 @@ class CheckHistoryCommandTest {
   private int check(Path file) {
     return new CheckHistoryCommand(
             new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8))
-        .status(file.toString());
+        .checkFile(file.toString());
   }
 
   /** Asserts that the check exits with code 2, and returns an assertion on its error message. */

@@ -66,7 +66,7 @@ final class Child {
 
   private static List<String> restoreSigintPrefix() {
     try {
-      return TypedCommand.run("env --default-signal=INT true").status() == 0
+      return ShellCommand.run("env --default-signal=INT true").status() == 0
           ? List.of("env", "--default-signal=INT")
           : List.of();
     } catch (IOException | InterruptedException e) {

@@ -42,8 +42,8 @@ class ChildProcessTest {
           .containsExactlyInAnyOrder(
               "labkit/runner/ChildProcess.java",
               "fixtures/UnusualFailures.java",
-              "labkit/grader/hostile/Packages.java",
-              "labkit/grader/hostile/Sources.java",
+              "labkit/grader/hostile/HostileArchives.java",
+              "labkit/grader/hostile/HostileSources.java",
               "labkit/grader/SubmissionRunnerTest.java");
     }
   }

@@ -101,12 +101,12 @@ class TestProgressTest {
   @Test
   void shortenedFailureKeepsItsMessageAndLocation() {
     assertThat(
-            ShownFailures.reason(
+            FailureAbbreviator.reasonLines(
                 Failure.Kind.ASSERTION,
                 List.of("    A.java:1: sum", "    first wrong: x", "        expected 2")))
         .containsExactly("    A.java:1: sum", "        expected 2");
     assertThat(
-            ShownFailures.reason(
+            FailureAbbreviator.reasonLines(
                 Failure.Kind.PANIC, List.of("panic: null", "    Raft.java:7", "    Raft.java:9")))
         .containsExactly("panic: null", "    Raft.java:7");
   }

@@ -47,7 +47,7 @@ class ChoicesTest {
       String test, long seed, Set<Fault> faults, AllowedChoices allowed) {
     RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
     SimulationOptions options =
-        new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDENTITIES);
+        new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDS);
     return Simulation.run(seed, options, () -> SimulatedTest.run(TEST_CLASS, test, settings));
   }
 
@@ -147,7 +147,7 @@ class ChoicesTest {
   }
 
   private static Outcome runSample(long seed, AllowedChoices allowed, Simulation.Body body) {
-    SimulationOptions options = SimulationOptions.DEFAULT.with(allowed, ChoiceRecorder.WORDS);
+    SimulationOptions options = SimulationOptions.DEFAULT.with(allowed, ChoiceRecorder.DETAILS);
     Outcome outcome = Simulation.run(seed, options, body);
     assertThat(outcome.failure()).isNull();
     return outcome;

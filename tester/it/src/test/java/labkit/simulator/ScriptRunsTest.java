@@ -85,8 +85,8 @@ class ScriptRunsTest {
   void aServerThatRestartsStaysOnItsSideOfThePartition() throws ScriptException {
     ScriptRun run = run("partition S0 | S1 S2\nrestart S1\n");
     assertThat(eventsOf(run, run.lines().getLast()))
-        .filteredOn(Event.Parted.class::isInstance)
-        .extracting(event -> ((Event.Parted) event).sides())
+        .filteredOn(Event.PartitionChanged.class::isInstance)
+        .extracting(event -> ((Event.PartitionChanged) event).sides())
         .isNotEmpty()
         .noneMatch(sides -> sides.stream().anyMatch(side -> side.containsAll(List.of(0, 1))));
   }
@@ -141,7 +141,7 @@ class ScriptRunsTest {
 
     ScriptRun skipped = run("skip if unreachable\n" + script);
     assertThat(skipped.failure()).isEmpty();
-    assertThat(skipped.recording().log().whyItDoesNotApply().orElseThrow())
+    assertThat(skipped.recording().log().skipReason().orElseThrow())
         .contains("a.play:4: " + line);
   }
 
@@ -175,7 +175,7 @@ class ScriptRunsTest {
             wait 0.01
             """);
     assertThat(run.recording().log().entries())
-        .filteredOn(entry -> entry.event() instanceof Event.CameAgain)
+        .filteredOn(entry -> entry.event() instanceof Event.Redelivered)
         .hasSize(1);
   }
 

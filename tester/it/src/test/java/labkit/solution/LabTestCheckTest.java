@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.runner.TypedCommand;
+import labkit.runner.ShellCommand;
 import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -30,13 +30,13 @@ class LabTestCheckTest {
     without("kvsrv/Lock.java", "ada");
     without("raft/Raft.java", "bob");
     Path cyd = without("kvsrv/KvServer.java", "cyd");
-    TypedCommand.Printed checked = TypedCommand.run("build/grade check --isolation none " + folder);
+    ShellCommand.Result checked = ShellCommand.run("build/grade check --isolation none " + folder);
     assertThat(checked.text())
         .containsPattern("ada: .*lock1, torture2 .*kvsrv/Lock.java")
         .containsPattern("bob: .*raft/Raft.java")
         .containsPattern("cyd: .*kvsrv1, lock1, shardkv, torture2, torture5 ")
         .contains("0 accepted");
-    assertThat(TypedCommand.run("make SOLUTION=" + cyd + " check-submission"))
+    assertThat(ShellCommand.run("make SOLUTION=" + cyd + " check-submission"))
         .satisfies(output -> assertThat(output.text()).contains("kvsrv/KvServer.java"))
         .satisfies(output -> assertThat(output.status()).isNotZero());
   }

@@ -63,7 +63,7 @@ record JvmCommand(List<String> options, String classPath) {
     options.addAll(STANDALONE_OPTIONS);
     OWN_OPTIONS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     options.add("-D" + Standalone.PROPERTY + "=true");
-    options.add("-D" + Simulation.RACES + "=" + job.races());
+    options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.races());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
     List<String> classPath = classPath(testClass);
     // Mockito would otherwise attach this agent from inside a simulation, by starting a process.

@@ -37,7 +37,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
   public SimulationOptions options() {
     LabTest lab = testClass.getAnnotation(LabTest.class);
     return lab != null && lab.faultProfile() == LabTest.FaultProfile.TORTURE
-        ? SimulationOptions.DEFAULT.in(FaultProfile.TORTURE)
+        ? SimulationOptions.DEFAULT.withProfile(FaultProfile.TORTURE)
         : SimulationOptions.DEFAULT;
   }
 
@@ -50,19 +50,19 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
 
   @Override
   public String groupingKey(Throwable failure) {
-    return FailureText.of(failure).likeness();
+    return FailureText.of(failure).groupingKey();
   }
 
   @Override
   public List<String> describe(Throwable thrown, String replayCommand) {
     Failure failure =
         FailureText.of(thrown)
-            .because(RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
+            .explainedBy(RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
     RunSummary summary =
         new RunSummary(
             RunSummary.Result.FAILED, failure.reason(), failure.lines(), replayCommand, true);
     List<String> lines = new ArrayList<>(failure.lines());
-    lines.addAll(FailureArtifacts.USUAL.write(summary, Optional.empty()));
+    lines.addAll(FailureArtifacts.DEFAULT.write(summary, Optional.empty()));
     return lines;
   }
 }

@@ -58,7 +58,7 @@ final class PlainHarness implements Harness {
   }
 
   private static Throwable timeout(Thread test, Duration limit) {
-    String cause = Simulation.standstill().map(why -> "; " + why.what().text()).orElse("");
+    String cause = Simulation.stallCause().map(why -> "; " + why.summary().text()).orElse("");
     String title = "the test did not finish in %d s of virtual time (limitSeconds)%s";
     List<String> lines = new ArrayList<>(List.of(title.formatted(limit.toSeconds(), cause)));
     Simulation.threads()

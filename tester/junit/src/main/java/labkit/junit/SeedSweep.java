@@ -84,7 +84,7 @@ final class SeedSweep {
   private static Optional<Throwable> failureOf(Outcome outcome) {
     return Optional.ofNullable(outcome.failure())
         .filter(thrown -> !(thrown instanceof TestAbortedException))
-        .map(RemoteThrowable::tame);
+        .map(RemoteThrowable::sanitize);
   }
 
   private void count(Outcome outcome) {

@@ -41,7 +41,7 @@ final class Drafts {
 
   /** Creates or replaces a draft, whose id must satisfy {@link #isId}. */
   void store(Draft draft) throws IOException {
-    Path file = folder.resolve(draft.id() + ScriptFile.ENDING);
+    Path file = folder.resolve(draft.id() + ScriptFile.EXTENSION);
     AtomicFile.write(FileTree.withParents(file), draft.text());
   }
 
@@ -63,11 +63,11 @@ final class Drafts {
 
   private static Stream<Draft> read(Path file) {
     String name = String.valueOf(file.getFileName());
-    if (!name.endsWith(ScriptFile.ENDING) || !Files.isRegularFile(file)) {
+    if (!name.endsWith(ScriptFile.EXTENSION) || !Files.isRegularFile(file)) {
       return Stream.empty();
     }
     try {
-      String id = name.substring(0, name.length() - ScriptFile.ENDING.length());
+      String id = name.substring(0, name.length() - ScriptFile.EXTENSION.length());
       return Stream.of(new Draft(id, Files.readString(file)));
     } catch (IOException _) {
       return Stream.empty();

@@ -108,7 +108,7 @@ final class JvmCaches {
   }
 
   private static boolean areUpToDate() {
-    return Stream.of(Cache.values()).allMatch(Cache::isUpToDate) && RewrittenClasses.areKept();
+    return Stream.of(Cache.values()).allMatch(Cache::isUpToDate) && RewrittenClasses.isCached();
   }
 
   /**
@@ -144,7 +144,7 @@ final class JvmCaches {
         }
         Files.move(recorded, cache.file(), StandardCopyOption.REPLACE_EXISTING);
       }
-      RewrittenClasses.keep();
+      RewrittenClasses.ensureCached();
     } finally {
       FileTree.delete(RECORDING);
     }

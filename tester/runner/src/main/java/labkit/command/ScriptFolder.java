@@ -116,7 +116,7 @@ final class ScriptFolder {
    *     one that was last saved under this name
    */
   synchronized SaveResult save(String typedName, String text, Optional<String> knownRevision) {
-    String name = Strings.CS.removeEnd(typedName, ScriptFile.ENDING);
+    String name = Strings.CS.removeEnd(typedName, ScriptFile.EXTENSION);
     if (!NAME.matcher(name).matches()) {
       return SaveResult.refused(
           "the name must start with a letter or digit, and may contain up to 61 ASCII"
@@ -126,7 +126,7 @@ final class ScriptFolder {
       return SaveResult.refused(
           "%s is a reserved name on Windows. Choose another name.".formatted(name));
     }
-    Path file = folder.resolve(name + ScriptFile.ENDING);
+    Path file = folder.resolve(name + ScriptFile.EXTENSION);
     String revision = revisionOf(text.getBytes(UTF_8));
     String known = knownRevision.orElse(lastSaved.getOrDefault(name, ""));
     try {

@@ -42,11 +42,11 @@ public final class CheckHistoryCommand {
   /** Returns the exit status. */
   public static int run(String... arguments) {
     Locale.setDefault(Locale.US);
-    return new CheckHistoryCommand(System.out, System.err).status(arguments);
+    return new CheckHistoryCommand(System.out, System.err).checkFile(arguments);
   }
 
   /** Checks the history in a file, prints the result, and returns the exit status. */
-  int status(String... arguments) {
+  int checkFile(String... arguments) {
     if (arguments.length != 1 || arguments[0].isBlank()) {
       return reportUndecided("no history file given; run make check HISTORY=file.jsonl");
     }

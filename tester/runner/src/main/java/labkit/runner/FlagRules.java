@@ -10,7 +10,7 @@ import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
 import labkit.Lab;
 import labkit.cluster.ProcessMode.Which;
-import labkit.runner.execution.FailureArtifacts.Drawn;
+import labkit.runner.execution.FailureArtifacts.Timelines;
 import labkit.runner.workers.ChoiceList;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.simulator.Fault;
@@ -28,7 +28,7 @@ record FlagRules(Flags flags) {
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
-            Drawn.class, oneOf("always or never", Map.of("always", Drawn.ALL, "never", Drawn.NONE)))
+            Timelines.class, oneOf("always or never", Map.of("always", Timelines.ALL, "never", Timelines.NONE)))
         .registerConverter(
             Which.class,
             oneOf(

@@ -15,7 +15,7 @@ import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
 import labkit.events.Traces;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.execution.FailureArtifacts.Drawn;
+import labkit.runner.execution.FailureArtifacts.Timelines;
 import labkit.runner.workers.ChoiceList;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
@@ -118,7 +118,7 @@ public final class Flags {
 
   /** Which runs get a timeline. */
   @Option(names = "-vis", paramLabel = "always|never")
-  Drawn timelines = Drawn.FAILED;
+  Timelines timelines = Timelines.FAILED;
 
   /** One file for the timeline, instead of one per test. */
   @Option(names = "-vis-file", paramLabel = "FILE")
@@ -316,7 +316,7 @@ public final class Flags {
 
   List<String> workerCommand() {
     if (isSweep()) {
-      return WorkerCommand.ofSweep(simulation.races(), launch.classPath());
+      return WorkerCommand.forSweep(simulation.races(), launch.classPath());
     }
     return isParallel()
         ? WorkerCommand.parallel(setup(), launch.classPath())
@@ -324,14 +324,14 @@ public final class Flags {
   }
 
   WorkerSetup setup() {
-    Monitors mode = monitors == null ? Monitors.of(testClass) : monitors;
+    Monitors mode = monitors == null ? Monitors.defaultFor(testClass) : monitors;
     return new WorkerSetup(
         testClass,
         mode,
         isSweep() ? mode.sweepTraces() : Traces.KEPT,
         RunSettings.topics(trace),
         new FailureArtifacts(
-            isSweep() ? Drawn.NONE : timelines,
+            isSweep() ? Timelines.NONE : timelines,
             visFile == null ? null : visFile.toString(),
             RunSettings.topics(trace).contains(FULL_MESSAGES_TOPIC)
                 ? Messages.WHOLE

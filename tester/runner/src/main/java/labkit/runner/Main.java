@@ -55,7 +55,7 @@ public final class Main {
 
   /**
    * Runs the tests and returns the exit status. The caller must use {@link Runtime#halt}, because
-   * {@link RunEnd} reports any other exit as a failure.
+   * {@link RunShutdown} reports any other exit as a failure.
    */
   public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
     try {
@@ -80,10 +80,10 @@ public final class Main {
             ? new ParallelPool(flags, progress)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
     WorkerSlot first = pool.first();
-    RunEnd shutdown = new RunEnd(reporter, pool, hooks::beforeExit);
+    RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
-      shutdown.watch();
+      shutdown.installHandlers();
       first.startInThisProcess();
     } else {
       first.prestart();
@@ -91,7 +91,7 @@ public final class Main {
       if (status != 0) {
         return status;
       }
-      shutdown.watch();
+      shutdown.installHandlers();
     }
     Suite suite = Suite.of(flags, first.ensureWorker().tests());
     if (flags.list != null) {

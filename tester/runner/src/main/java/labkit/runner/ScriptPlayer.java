@@ -15,7 +15,7 @@ import labkit.runner.execution.Failure;
 import labkit.runner.execution.ScriptSupport;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
-import labkit.script.Forms;
+import labkit.script.Grammar;
 import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
@@ -58,7 +58,7 @@ public final class ScriptPlayer implements AutoCloseable {
   private final Path dataFile;
   private final List<String> printed = new ArrayList<>();
   private final WorkerSlot slot;
-  private Forms forms = Forms.OF_ALL_LABS;
+  private Grammar forms = Grammar.ALL_LABS;
 
   /**
    * Starts the worker, which can boot while the solution is still compiling.
@@ -88,7 +88,7 @@ public final class ScriptPlayer implements AutoCloseable {
     return forms.all();
   }
 
-  private static Forms formsOf(Flags flags) throws IOException {
+  private static Grammar formsOf(Flags flags) throws IOException {
     List<URL> urls = new ArrayList<>();
     for (String entry : StringUtils.split(flags.launch.classPath(), File.pathSeparator)) {
       urls.add(Path.of(entry).toUri().toURL());
@@ -114,7 +114,7 @@ public final class ScriptPlayer implements AutoCloseable {
       printed.clear();
     }
     Files.deleteIfExists(dataFile);
-    Failure failure = slot.run(new Run(script.test(), 1), script).failure();
+    Failure failure = slot.run(new Run(script.testName(), 1), script).failure();
     synchronized (printed) {
       return new Result(
           failure == null ? List.of() : failure.lines(),

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.runner.execution.TestClasses;
+import labkit.runner.execution.TestFinder;
 import labkit.runner.execution.TestMethod;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
@@ -152,7 +152,7 @@ record Suite(
   private static Optional<Lab> labWithTest(TestSelection wanted) {
     try {
       List<Lab> labs = Lab.all().stream().filter(lab -> !lab.isTorture()).toList();
-      return TestClasses.inSources(labs).entrySet().stream()
+      return TestFinder.inSources(labs).entrySet().stream()
           .filter(lab -> lab.getValue().stream().anyMatch(test -> wanted.matches(test.name())))
           .map(Map.Entry::getKey)
           .findFirst();

@@ -1,7 +1,7 @@
 package labkit.runner;
 
 /** A command's workers, and the policy for assigning runs to them. */
-sealed interface TestPool extends RunEnd.Stopper permits WorkerPool, ParallelPool {
+sealed interface TestPool extends RunShutdown.Stopper permits WorkerPool, ParallelPool {
 
   /** The worker that lists the tests. It can be started before their classes are compiled. */
   WorkerSlot first();

@@ -34,7 +34,7 @@ final class TestProgress extends Reporter {
 
   // Guarded by this.
   private final Deque<String> buffered = new ArrayDeque<>();
-  private final ShownFailures abbreviator = new ShownFailures();
+  private final FailureAbbreviator abbreviator = new FailureAbbreviator();
   private final Set<String> disabled = new HashSet<>();
   private @Nullable XmlReport xml;
   private @Nullable Run running;
@@ -125,13 +125,13 @@ final class TestProgress extends Reporter {
   }
 
   private static TaskResult withOverloadNote(TaskResult result) {
-    Failure failure = result.theFailure();
+    Failure failure = result.requireFailure();
     return result.failedWith(failure.withLines(overloadLines(failure)));
   }
 
   /** Leaves out the monitors' suspicions, which a starved but correct server raises, too. */
   private static List<String> overloadLines(Failure failure) {
-    List<String> lines = new ArrayList<>(ShownFailures.reason(failure.kind(), failure.lines()));
+    List<String> lines = new ArrayList<>(FailureAbbreviator.reasonLines(failure.kind(), failure.lines()));
     lines.add(OVERLOADED);
     return lines;
   }
@@ -209,7 +209,7 @@ final class TestProgress extends Reporter {
   }
 
   private List<String> inconclusiveLines(Run ended, TaskResult result) {
-    List<String> lines = overloadLines(result.theFailure());
+    List<String> lines = overloadLines(result.requireFailure());
     lines.add(REPLAY + replay(ended, null));
     if (!result.details().isSlow()) {
       lines.add(HUNT + commands.hunt(ended.test()));
@@ -220,12 +220,12 @@ final class TestProgress extends Reporter {
 
   /** With -json nothing is abbreviated, because a program reads the output. */
   private List<String> failureLines(Run ended, TaskResult result) {
-    Failure failure = result.theFailure();
+    Failure failure = result.requireFailure();
     NeededChoices choices = result.details().choices();
     long seed = choices == null ? ended.seed() : choices.seed();
     List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
     if (!abbreviator.admitInFull(result) && !flags.json) {
-      List<String> lines = ShownFailures.reason(failure.kind(), reason);
+      List<String> lines = FailureAbbreviator.reasonLines(failure.kind(), reason);
       lines.add(REPLAY + replay(ended, choices));
       return lines;
     }
@@ -256,7 +256,7 @@ final class TestProgress extends Reporter {
       return List.of(replay, SLOW);
     }
     String hunt = HUNT + commands.hunt(ended.test());
-    return result.theFailure().kind() == Failure.Kind.STANDSTILL
+    return result.requireFailure().kind() == Failure.Kind.STANDSTILL
         ? List.of(hunt, replay)
         : List.of(replay, hunt);
   }

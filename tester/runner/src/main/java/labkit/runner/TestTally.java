@@ -117,8 +117,8 @@ final class TestTally {
       }
       case FAILED, ENDED -> {
         failed++;
-        Failure failure = result.theFailure();
-        Group.add(failures, failure.likeness(), seed, failure.headlines());
+        Failure failure = result.requireFailure();
+        Group.add(failures, failure.groupingKey(), seed, failure.headlines());
         add(result.warnings().stream().filter(line -> line.startsWith(NOTE)), seed, failureNotes);
       }
     }
@@ -127,7 +127,7 @@ final class TestTally {
   /** Similar lines count once per seed. */
   private static void add(Stream<String> lines, long seed, Map<String, Group> groups) {
     Map<String, String> byKind = new LinkedHashMap<>();
-    lines.forEach(line -> byKind.putIfAbsent(Failure.likeness(line), line));
+    lines.forEach(line -> byKind.putIfAbsent(Failure.groupingKey(line), line));
     byKind.forEach((kind, line) -> Group.add(groups, kind, seed, List.of(line)));
   }
 

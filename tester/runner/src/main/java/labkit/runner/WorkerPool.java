@@ -53,7 +53,7 @@ final class WorkerPool implements TestPool {
     if (!isFirstReused) {
       first.close();
     }
-    List<String> tunedCommand = WorkerCommand.with(jit, command);
+    List<String> tunedCommand = WorkerCommand.withJit(jit, command);
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
       WorkerSlot slot =
@@ -94,7 +94,7 @@ final class WorkerPool implements TestPool {
 
   private WorkerSlot slotForComparison() {
     List<String> sweepCommand =
-        WorkerCommand.ofSweep(flags.simulation.races(), flags.launch.classPath());
+        WorkerCommand.forSweep(flags.simulation.races(), flags.launch.classPath());
     WorkerSlot slot =
         new WorkerSlot(
             flags, sweepCommand, flags.setup().forComparison(), new Worker.Listener() {});

@@ -56,7 +56,7 @@ final class WorkerSlot implements AutoCloseable {
   /** The current worker, or a new one if it has ended. */
   Worker ensureWorker() throws NotStartedException {
     Worker last = worker;
-    if (last != null && !last.isSpent()) {
+    if (last != null && !last.hasEnded()) {
       return last;
     }
     if (last != null) {
@@ -87,7 +87,7 @@ final class WorkerSlot implements AutoCloseable {
     Task task = new Task(++tasks, run.test(), run.seed(), commands.replay(run.test()), script);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
-    return result.orElseGet(() -> TaskResult.ended(task.number(), current.whyItDied()));
+    return result.orElseGet(() -> TaskResult.ended(task.number(), current.causeOfDeath()));
   }
 
   /** Whether the worker died in the last run after earlier runs, which may be the real cause. */

@@ -137,7 +137,7 @@ final class XmlReport {
     String element = element(result);
     String problem = "";
     if (result.isFailure()) {
-      Failure failure = result.theFailure();
+      Failure failure = result.requireFailure();
       problem =
           "<%s message=\"%s\" type=\"%s\">%s</%1$s>"
               .formatted(
@@ -158,7 +158,7 @@ final class XmlReport {
     return switch (result.kind()) {
       case PASSED -> "";
       case SKIPPED -> "skipped";
-      case FAILED -> result.theFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
+      case FAILED -> result.requireFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
       case ENDED -> "error";
     };
   }

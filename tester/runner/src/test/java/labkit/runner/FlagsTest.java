@@ -43,7 +43,7 @@ class FlagsTest {
     assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forRuns))
         .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
 
-    assertThat(WorkerCommand.with(Jit.LIGHT, WorkerCommand.ofSweep(Races.IGNORED, "a.jar")))
+    assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(Races.IGNORED, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
   }
 
@@ -144,7 +144,7 @@ class FlagsTest {
 
   @Test
   void startsNoMoreWorkersThanTheMemoryHolds() {
-    assertThat(WorkerCommand.ofSweep(Races.IGNORED, "a.jar")).contains("-Xmx1024m");
+    assertThat(WorkerCommand.forSweep(Races.IGNORED, "a.jar")).contains("-Xmx1024m");
     assertThat(parse("-seeds=1-9 -j=1000000").workers()).isBetween(1, 100_000);
   }
 

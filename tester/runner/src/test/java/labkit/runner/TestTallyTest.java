@@ -63,7 +63,7 @@ class TestTallyTest {
   void aSuspicionIsNotCalledWrong() {
     Violation suspicion =
         new Violation(1, 1, Certainty.SUSPECTED, "SilentLeader", "S0 is silent", "", List.of(0));
-    assertThat(Failure.of(Failure.Kind.FATAL, "none").because(List.of(suspicion)).firstWrong())
+    assertThat(Failure.of(Failure.Kind.FATAL, "none").explainedBy(List.of(suspicion)).firstWrong())
         .isEqualTo("suspicious: S0 is silent");
   }
 
@@ -163,7 +163,7 @@ class TestTallyTest {
             firstWrong,
             "S1, S3",
             List.of(1, 3));
-    Failure failure = Failure.of(Failure.Kind.FATAL, reason).because(List.of(first));
+    Failure failure = Failure.of(Failure.Kind.FATAL, reason).explainedBy(List.of(first));
     assertThat(failure.lines())
         .containsExactly(
             "Fatal: " + reason, "    first wrong: 1.500000 s " + firstWrong + ": S1, S3");

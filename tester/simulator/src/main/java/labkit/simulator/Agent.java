@@ -34,7 +34,7 @@ public final class Agent {
   private static final RaceInstrumentation INSTRUMENTATION =
       WHY_NO_RACES.isPresent()
           ? RaceInstrumentation.NONE
-          : Boolean.getBoolean(Simulation.STALE)
+          : Boolean.getBoolean(Simulation.STALE_PROPERTY)
               ? RaceInstrumentation.RACES_AND_STALE_READS
               : RaceInstrumentation.RACES;
 
@@ -94,8 +94,8 @@ public final class Agent {
 
   /** Must not throw, because simulation works without race detection. */
   private static Optional<String> findWhyNoRaces() {
-    if (!Boolean.getBoolean(Simulation.RACES)) {
-      return Optional.of("this JVM was started without -D" + Simulation.RACES + "=true");
+    if (!Boolean.getBoolean(Simulation.RACES_PROPERTY)) {
+      return Optional.of("this JVM was started without -D" + Simulation.RACES_PROPERTY + "=true");
     }
     Optional<String> unsupported = RaceDetector.whyUnsupported(Runtime.version().feature());
     if (unsupported.isPresent()) {

@@ -66,6 +66,6 @@ final class BlockedExecutors {
     String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";
     String text = " is blocked at %s, while %s queued on its executor".formatted(at, queued);
     return Stream.of(
-        FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.inSentence(), text));
+        FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
   }
 }

@@ -4,7 +4,7 @@ package labkit.simulator;
 public enum ChoiceRecorder {
   NONE,
   /** Omits thread names and source locations, which are expensive to collect. */
-  IDENTITIES,
+  IDS,
   /** Includes the thread, source location and RPC. */
-  WORDS
+  DETAILS
 }

@@ -53,7 +53,7 @@ public final class Choices {
     long number = adverseCount++;
     boolean isAllowed = allowed.allows(number, id, kind);
     if (isAllowed && recorder != ChoiceRecorder.NONE) {
-      boolean hasDetails = recorder == ChoiceRecorder.WORDS;
+      boolean hasDetails = recorder == ChoiceRecorder.DETAILS;
       recorded.add(
           new AdverseChoice(
               number,

@@ -15,7 +15,7 @@ import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Wait;
-import labkit.simulator.WaitGraph.What;
+import labkit.simulator.WaitGraph.Resource;
 
 /** Collects findings: deadlocks, busy loops, and locks held across an RPC. */
 final class FindingCollector {
@@ -103,7 +103,7 @@ final class FindingCollector {
           finding(
               Event.Warning.BUSY_LOOP,
               "busy loop: ",
-              thread.inSentence(),
+              thread.asServerThread(),
               " at %s spins without sleeping or waiting on a condition".formatted(thread.place())));
     }
   }
@@ -135,7 +135,7 @@ final class FindingCollector {
   }
 
   private Optional<Event.Warned> findDeadlock() {
-    return SimulatedWaits.of(scheduler.threads).circles().stream()
+    return SimulatedWaits.of(scheduler.threads).cycles().stream()
         .findFirst()
         .map(WaitGraph::deadlock);
   }
@@ -173,7 +173,7 @@ final class FindingCollector {
         return false;
       }
       Wait<SimulatedThread> wait = waits.get(next);
-      next = wait == null || wait.what() == What.REPLY ? null : wait.by();
+      next = wait == null || wait.resource() == Resource.REPLY ? null : wait.owner();
     }
     return true;
   }
@@ -181,9 +181,9 @@ final class FindingCollector {
   private static Event.Warned describeBlocker(
       SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
     return waiting.stream()
-        .filter(wait -> wait.what() == What.RECEIVER)
+        .filter(wait -> wait.resource() == Resource.RECEIVER)
         .findFirst()
-        .map(wait -> describeBlockedReceiver(holder, wait.waiting()))
+        .map(wait -> describeBlockedReceiver(holder, wait.waiter()))
         .orElseGet(() -> describeBlockedHolder(holder, waiting));
   }
 
@@ -193,23 +193,23 @@ final class FindingCollector {
    */
   private static Event.Warned describeBlockedReceiver(
       SimulatedThread receiver, SimulatedThread sender) {
-    String call = UserCode.callOfRaft(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
+    String call = UserCode.outermostRaftMethod(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
-        sender.inSentence(),
-        sender.at() + " waits for ",
-        receiver.inSentence(),
-        " to receive a message, but the receiver is blocked%s%s".formatted(call, receiver.at()));
+        sender.asServerThread(),
+        sender.atLocation() + " waits for ",
+        receiver.asServerThread(),
+        " to receive a message, but the receiver is blocked%s%s".formatted(call, receiver.atLocation()));
   }
 
   private static Event.Warned describeBlockedHolder(
       SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
-        holder.inSentence(),
+        holder.asServerThread(),
         "%s holds a lock that is blocking %s: %s"
             .formatted(
-                holder.thread().isAlive() ? holder.at() : " has exited but still",
+                holder.thread().isAlive() ? holder.atLocation() : " has exited but still",
                 Counted.of(waiting.size(), "thread", "threads"),
                 WaitGraph.names(waiting)));
   }

@@ -123,14 +123,14 @@ final class KitCalls {
 
   /** The channel on which the thread is sending right now, if any. */
   @Nullable Object sendingChannel() {
-    return lastSendChannel != null && KitMethod.SEND.isIn(thread.stackTrace())
+    return lastSendChannel != null && KitMethod.SEND.isOnStack(thread.stackTrace())
         ? lastSendChannel
         : null;
   }
 
   /** The channel that the thread last received from, unless it is receiving right now. */
   @Nullable Object unattendedChannel() {
-    return lastReceiveChannel != null && !KitMethod.RECEIVE.isIn(thread.stackTrace())
+    return lastReceiveChannel != null && !KitMethod.RECEIVE.isOnStack(thread.stackTrace())
         ? lastReceiveChannel
         : null;
   }

@@ -143,7 +143,7 @@ public final class SimulatedHost extends Chooser {
    *
    * @return an action that resumes the host; run it once
    */
-  public static Runnable standStill() {
+  public static Runnable stopCurrentHost() {
     SimulatedHost host = Simulation.scheduler().running().host;
     if (host == null) {
       return () -> {};
@@ -167,7 +167,7 @@ public final class SimulatedHost extends Chooser {
    * Runs code on no host, like a test thread; threads that it starts have no host either. If the
    * caller's host crashes meanwhile, the caller stops once the code has finished.
    */
-  public static <T extends @Nullable Object> T outside(Supplier<T> code) {
+  public static <T extends @Nullable Object> T runOffHost(Supplier<T> code) {
     SimulatedThread me = Simulation.scheduler().running();
     SimulatedHost host = me.host;
     me.host = null;
@@ -187,7 +187,7 @@ public final class SimulatedHost extends Chooser {
    * Advances only this host's clock, so that its sleeps and timeouts expire earlier. Message
    * latencies are unaffected.
    */
-  public void hasten(Duration amount) {
+  public void advanceClock(Duration amount) {
     long nanos = amount.toNanos();
     aheadNanos += nanos;
     scheduler.timers.expedite(this, toVirtualNanos(nanos));

@@ -238,12 +238,12 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   }
 
   @Override
-  public String at() {
+  public String atLocation() {
     return " at " + place();
   }
 
   @Override
-  public ServerThread inSentence() {
+  public ServerThread asServerThread() {
     return new ServerThread(server().orElse(Caller.TESTER), name(), toString());
   }
 

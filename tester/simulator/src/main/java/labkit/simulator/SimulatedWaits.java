@@ -6,7 +6,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import labkit.simulator.WaitGraph.Wait;
-import labkit.simulator.WaitGraph.What;
+import labkit.simulator.WaitGraph.Resource;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,28 +48,28 @@ final class SimulatedWaits {
         .alive()
         .filter(thread -> thread.thread().getState() == Thread.State.WAITING)
         .map(all::waitOf)
-        .filter(wait -> wait.by() != null && wait.by() != wait.waiting())
-        .forEach(wait -> waits.put(wait.waiting(), wait));
+        .filter(wait -> wait.owner() != null && wait.owner() != wait.waiter())
+        .forEach(wait -> waits.put(wait.waiter(), wait));
     return new WaitGraph<>(waits);
   }
 
   private Wait<SimulatedThread> waitOf(SimulatedThread thread) {
     SimulatedMonitors.Monitor monitor = thread.blockingMonitor();
     if (monitor != null) {
-      return new Wait<>(thread, What.MONITOR, null, monitor.owner);
+      return new Wait<>(thread, Resource.MONITOR, null, monitor.owner);
     }
     Thread owner = thread.blockingLockOwner();
     if (owner != null) {
-      return new Wait<>(thread, What.LOCK, null, threads.find(owner).orElse(null));
+      return new Wait<>(thread, Resource.LOCK, null, threads.find(owner).orElse(null));
     }
     Object channel = thread.calls.sendingChannel();
     if (channel != null) {
-      return new Wait<>(thread, What.RECEIVER, null, busyReceiverOf(channel));
+      return new Wait<>(thread, Resource.RECEIVER, null, busyReceiverOf(channel));
     }
     Object rpc = thread.calls.awaitedRpc();
     return rpc != null
-        ? new Wait<>(thread, What.REPLY, null, handlerOf(rpc))
-        : new Wait<>(thread, What.OTHER, null, null);
+        ? new Wait<>(thread, Resource.REPLY, null, handlerOf(rpc))
+        : new Wait<>(thread, Resource.OTHER, null, null);
   }
 
   @SuppressWarnings("ReferenceEquality") // channels go by identity

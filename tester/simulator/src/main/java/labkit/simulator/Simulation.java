@@ -64,17 +64,17 @@ public final class Simulation {
       Set<String> refusals) {}
 
   /** The system property that enables race detection at JVM startup. */
-  public static final String RACES = "simulator.races";
+  public static final String RACES_PROPERTY = "simulator.races";
 
   /** The system property that also lets racing reads return stale values. */
-  public static final String STALE = "simulator.stale";
+  public static final String STALE_PROPERTY = "simulator.stale";
 
   /**
    * The system property that holds the seed during a run. The kit's randomized solution picks its
    * design from it. A graded solution cannot read it, because the verifier rejects system
    * properties.
    */
-  public static final String SEED = "simulator.seed";
+  public static final String SEED_PROPERTY = "simulator.seed";
 
   private static @Nullable StaticState statics;
   private static volatile @Nullable Scheduler current;
@@ -169,7 +169,7 @@ public final class Simulation {
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     Properties properties = (Properties) System.getProperties().clone();
-    System.setProperty(SEED, Long.toString(seed));
+    System.setProperty(SEED_PROPERTY, Long.toString(seed));
     if (whyNoRaces().isEmpty()) {
       RaceDetector.beginRun(earlier);
     }
@@ -223,7 +223,7 @@ public final class Simulation {
   // ---- Called by the kit on a simulated thread
 
   /** Sets the typical message latency for the rest of the run. */
-  public static void messagesTake(Duration time) {
+  public static void setMessageLatency(Duration time) {
     scheduler().messageNanos = time.toNanos();
   }
 
@@ -272,13 +272,13 @@ public final class Simulation {
   }
 
   /** Whether the scheduling policy runs some threads so rarely that they fall behind. */
-  public static boolean neglectsThreads() {
+  public static boolean isScheduleUnfair() {
     SchedulingPolicy policy = scheduler().parameters.policy();
     return policy == SchedulingPolicy.WEIGHTS || policy == SchedulingPolicy.THREAD_PRIORITIES;
   }
 
   /** Describes the parameters and faults that the seed drew. */
-  public static String schedule() {
+  public static String describeSchedule() {
     Scheduler scheduler = scheduler();
     String faults =
         scheduler.faults.stream()
@@ -300,7 +300,7 @@ public final class Simulation {
   }
 
   /** Random numbers for a test, with a sequence per thread. Minimization leaves them alone. */
-  public static Random numbersByThread() {
+  public static Random perThreadRandom() {
     Scheduler scheduler = scheduler();
     return scheduler.choices.perThreadRandom(scheduler::chooser);
   }
@@ -316,7 +316,7 @@ public final class Simulation {
   }
 
   /** Explains why threads are making no progress; empty if no cause is found. */
-  public static Optional<Event.Warned> standstill() {
+  public static Optional<Event.Warned> stallCause() {
     return scheduler().findings.stallCause();
   }
 
@@ -331,7 +331,7 @@ public final class Simulation {
   }
 
   /** Blocked threads that hold up others, because they hold a lock or occupy an executor. */
-  public static List<Event.Warned> inDemand() {
+  public static List<Event.Warned> blockers() {
     return scheduler().findings.blockers();
   }
 

@@ -37,7 +37,7 @@ final class SimulationHookHandler extends HookHandler {
   private final SimulatedMonitors monitors;
   private final SimulatedThreads threads;
   private final StaticState statics;
-  private final SimulationOptions.Turns preemption;
+  private final SimulationOptions.Preemption preemption;
   private final List<@Nullable Object> referents = new ArrayList<>();
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread pendingPlatformThread;
@@ -45,7 +45,7 @@ final class SimulationHookHandler extends HookHandler {
   private int toolReads;
 
   SimulationHookHandler(
-      Scheduler scheduler, StaticState statics, SimulationOptions.Turns preemption) {
+      Scheduler scheduler, StaticState statics, SimulationOptions.Preemption preemption) {
     this.scheduler = scheduler;
     this.statics = statics;
     this.preemption = preemption;
@@ -115,7 +115,7 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void maybeYieldBeforeSharedAccess() {
-    if (preemption == SimulationOptions.Turns.LOST_WITHOUT_LOCK) {
+    if (preemption == SimulationOptions.Preemption.BEFORE_UNLOCKED_ACCESS) {
       for (int step = 0; step < STEPS_BEFORE_SHARED_ACCESS; step++) {
         if (scheduler.running().tryPreempt()) {
           return;

@@ -17,13 +17,13 @@ public record SimulationOptions(
     FaultProfile faultProfile,
     AllowedChoices allowed,
     ChoiceRecorder recorder,
-    Turns preemption) {
+    Preemption preemption) {
 
   /** Where a thread may be preempted. */
-  public enum Turns {
-    USUAL,
+  public enum Preemption {
+    STANDARD,
     /** Also before a thread that holds no lock accesses a variable that another thread has used. */
-    LOST_WITHOUT_LOCK
+    BEFORE_UNLOCKED_ACCESS
   }
 
   /** The options for the course's tests. */
@@ -35,10 +35,10 @@ public record SimulationOptions(
 
   /** The default options, plus the given faults. */
   public SimulationOptions(Set<Fault> faults) {
-    this(faults, FaultProfile.COURSE, AllowedChoices.ALL, ChoiceRecorder.NONE, Turns.USUAL);
+    this(faults, FaultProfile.COURSE, AllowedChoices.ALL, ChoiceRecorder.NONE, Preemption.STANDARD);
   }
 
-  public SimulationOptions in(FaultProfile newProfile) {
+  public SimulationOptions withProfile(FaultProfile newProfile) {
     return new SimulationOptions(faults, newProfile, allowed, recorder, preemption);
   }
 
@@ -46,7 +46,7 @@ public record SimulationOptions(
     return new SimulationOptions(faults, faultProfile, replacement, newRecorder, preemption);
   }
 
-  public SimulationOptions with(Turns replacement) {
+  public SimulationOptions with(Preemption replacement) {
     return new SimulationOptions(faults, faultProfile, allowed, recorder, replacement);
   }
 }

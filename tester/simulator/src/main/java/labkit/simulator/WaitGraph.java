@@ -22,14 +22,14 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   /** A thread, as reports refer to it. */
   public interface Node {
-    ServerThread inSentence();
+    ServerThread asServerThread();
 
     /** Its location in user code, such as {@code " at Raft.java:120"}; empty if it has none. */
-    String at();
+    String atLocation();
   }
 
   /** What a thread waits for. */
-  public enum What {
+  public enum Resource {
     LOCK("a lock"),
     MONITOR("a monitor"),
     REPLY("the reply to an RPC"),
@@ -38,12 +38,12 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
     public final String text;
 
-    What(String text) {
+    Resource(String text) {
       this.text = text;
     }
 
     /** Whether this is something that a thread holds. */
-    public boolean isHeld() {
+    public boolean isLock() {
       return this == LOCK || this == MONITOR;
     }
   }
@@ -55,14 +55,14 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
    * @param blocker an object that distinguishes this wait from the thread's later ones, if any
    */
   public record Wait<T extends Node>(
-      T waiting, What what, @Nullable Object blocker, @Nullable T by) {
+      T waiter, Resource resource, @Nullable Object blocker, @Nullable T owner) {
 
     private ThreadSentence describe(ServerThread other) {
-      ServerThread thread = waiting.inSentence();
-      String waits = waiting.at() + " waits for ";
-      return switch (what) {
+      ServerThread thread = waiter.asServerThread();
+      String waits = waiter.atLocation() + " waits for ";
+      return switch (resource) {
         case LOCK, MONITOR ->
-            ThreadSentence.of(thread, waits + what.text + " that ", other, " holds");
+            ThreadSentence.of(thread, waits + resource.text + " that ", other, " holds");
         case RECEIVER -> ThreadSentence.of(thread, waits, other, " to receive its message");
         case REPLY, OTHER -> ThreadSentence.of(thread, waits + "a reply from ", other);
       };
@@ -70,13 +70,13 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   }
 
   /** The cycles in the graph. Each is listed once per member, starting at that member. */
-  public List<List<Wait<T>>> circles() {
+  public List<List<Wait<T>>> cycles() {
     List<List<Wait<T>>> cycles = new ArrayList<>();
     for (Wait<T> first : waits.values()) {
       Set<Wait<T>> path = new LinkedHashSet<>();
       Wait<T> wait = first;
       while (wait != null && path.add(wait)) {
-        wait = wait.by == null ? null : waits.get(wait.by);
+        wait = wait.owner == null ? null : waits.get(wait.owner);
       }
       if (first.equals(wait)) {
         cycles.add(List.copyOf(path));
@@ -87,18 +87,18 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   /** Describes a cycle in one sentence, with a detail for each thread. */
   public static <T extends Node> Event.Warned deadlock(List<Wait<T>> cycle) {
-    T first = cycle.getFirst().waiting;
+    T first = cycle.getFirst().waiter;
     List<ThreadSentence> details = new ArrayList<>();
     for (int i = 0; i < cycle.size(); i++) {
-      T next = cycle.get((i + 1) % cycle.size()).waiting;
-      details.add(cycle.get(i).describe(next.inSentence()));
+      T next = cycle.get((i + 1) % cycle.size()).waiter;
+      details.add(cycle.get(i).describe(next.asServerThread()));
     }
     return new Event.Warned(
         Event.Warning.DEADLOCK,
         ThreadSentence.of(
             "deadlock: ",
-            first.inSentence(),
-            first.at() + " is part of a cycle of threads that wait for each other"),
+            first.asServerThread(),
+            first.atLocation() + " is part of a cycle of threads that wait for each other"),
         details);
   }
 
@@ -106,8 +106,8 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   public Map<T, List<Wait<T>>> byHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
-      if (wait.what != What.REPLY && wait.by != null && !wait.by.equals(wait.waiting)) {
-        byHolder.computeIfAbsent(wait.by, _ -> new ArrayList<>()).add(wait);
+      if (wait.resource != Resource.REPLY && wait.owner != null && !wait.owner.equals(wait.waiter)) {
+        byHolder.computeIfAbsent(wait.owner, _ -> new ArrayList<>()).add(wait);
       }
     }
     return byHolder;
@@ -118,7 +118,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     int more = waits.size() - MAX_NAMES;
     return waits.stream()
             .limit(MAX_NAMES)
-            .map(wait -> wait.waiting.inSentence().fullName() + wait.waiting.at())
+            .map(wait -> wait.waiter.asServerThread().fullName() + wait.waiter.atLocation())
             .collect(Collectors.joining(", "))
         + (more > 0 ? " and " + more + " more" : "");
   }

@@ -82,7 +82,7 @@ class SimulatedHostTest {
   void reportsTheThreadsInADeadlock() {
     List<Event.Warned> found = result(HostSamples::deadlock);
     assertThat(found).extracting(Event.Warned::kind).containsExactly(Event.Warning.DEADLOCK);
-    assertThat(found.getFirst().what().text()).startsWith("deadlock: ");
+    assertThat(found.getFirst().summary().text()).startsWith("deadlock: ");
     assertThat(found.getFirst().details())
         .extracting(ThreadSentence::text)
         .hasSize(2)
@@ -155,8 +155,8 @@ class SimulatedHostTest {
   @Test
   void reportsWhichSchedulesAreUnfair() {
     for (long seed = 1; seed <= 12; seed++) {
-      String schedule = result(seed, Set.of(), Simulation::schedule);
-      assertThat(result(seed, Set.of(), Simulation::neglectsThreads))
+      String schedule = result(seed, Set.of(), Simulation::describeSchedule);
+      assertThat(result(seed, Set.of(), Simulation::isScheduleUnfair))
           .as(schedule)
           .isEqualTo(schedule.contains("SURW") || schedule.contains("PCT"));
     }

@@ -44,7 +44,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
         calls.put(call.operation(), call);
         toldNoKey.remove(call.client());
       }
-      case Event.CameAgain(Event.Sent copy) ->
+      case Event.Redelivered(Event.Sent copy) ->
           KvOperation.of(copy).ifPresent(put -> ambiguousPuts.add(put.describe()));
       case Event.Answered _ ->
           facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplySent);

@@ -35,7 +35,7 @@ public final class FactsUpdater {
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc);
-      case Event.CameAgain(Event.Sent copy) -> onDuplicate(copy);
+      case Event.Redelivered(Event.Sent copy) -> onDuplicate(copy);
       case Event.Answered(long rpc, int _, MessageJson reply) -> onAnswered(rpc, reply);
       case Event.Arrived(long rpc, Caller _) -> onArrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> onLost(rpc, why);
@@ -50,7 +50,7 @@ public final class FactsUpdater {
           facts.server(saved.server()).onSaved(saved, facts.snapshotIndexBySize);
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
-      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) ->
+      case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           facts.onNetworkModeChanged(mode, isOn);
       default -> {}
     }

@@ -100,7 +100,7 @@ public record CompletedRun(
   public static String groupingKey(String kind, String firstWrong, String reason) {
     return kind.toLowerCase(Locale.ROOT)
         + " "
-        + Failure.likeness(firstWrong.isEmpty() ? reason : firstWrong);
+        + Failure.groupingKey(firstWrong.isEmpty() ? reason : firstWrong);
   }
 
   /** Whether the two look like repetitions of the same run. */

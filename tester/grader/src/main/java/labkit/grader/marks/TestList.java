@@ -13,8 +13,8 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Lab;
-import labkit.runner.execution.TestClasses;
-import labkit.runner.execution.TestClasses.Found;
+import labkit.runner.execution.TestFinder;
+import labkit.runner.execution.TestFinder.Found;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +32,7 @@ public final class TestList {
   TestList(List<Lab> labs) {
     this.labs = labs;
     Set<Found<Path>> seen = new HashSet<>();
-    TestClasses.inSources(labs)
+    TestFinder.inSources(labs)
         .forEach((lab, tests) ->
             tests.stream()
                 .filter(seen::add)
@@ -141,7 +141,7 @@ public final class TestList {
   }
 
   /** Whether bugs in an earlier part are known to fail this test. */
-  public static boolean isAfter(String test, String part) {
+  public static boolean dependsOnPart(String test, String part) {
     return TestMetadata.after(test).filter(part::equals).isPresent();
   }
 

@@ -48,7 +48,7 @@ public final class ClassReport {
   /** Writes all pages for the results stored in {@code out}. */
   public static void write(Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
-    ClassCode code = new ClassCode(all);
+    SubmittedCode code = new SubmittedCode(all);
     ReplayCommands replays = new ReplayCommands(all);
     for (SubmissionResult result : all.results()) {
       render(

@@ -31,11 +31,11 @@ public final class ClassView {
   private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final ClassResults all;
-  private final ClassCode code;
+  private final SubmittedCode code;
   private final ReplayCommands replays;
   private final Map<String, SubmissionLink> linksById;
 
-  ClassView(ClassResults all, ClassCode code, ReplayCommands replays) {
+  ClassView(ClassResults all, SubmittedCode code, ReplayCommands replays) {
     this.all = all;
     this.code = code;
     this.replays = replays;

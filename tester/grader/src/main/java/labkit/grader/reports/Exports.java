@@ -89,7 +89,7 @@ public final class Exports {
   }
 
   /** Tells the user where {@link #write} puts its files. */
-  public static String place(Format format, Path out) {
+  public static String describeLocation(Format format, Path out) {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));
       case EXCEL -> "%s and tests-excel.csv".formatted(out.resolve("grades-excel.csv"));

@@ -31,13 +31,13 @@ record FailureCause(List<Occurrence> occurrences) {
    * Numbers in the text are ignored. Failures due to unimplemented code are not bugs, so they are
    * left out.
    */
-  static Stream<FailureCause> bugs(Stream<Occurrence> failures, ClassCode code) {
+  static Stream<FailureCause> bugs(Stream<Occurrence> failures, SubmittedCode code) {
     return groupBy(
-        failures.filter(each -> !code.isUnwritten(each.result, each.test)),
+        failures.filter(each -> !code.lacksPartFor(each.result, each.test)),
         failure ->
             failure.firstWrong().isBlank()
-                ? "ended: " + failure.kind() + " " + Failure.likeness(failure.reason())
-                : "first: " + Failure.likeness(failure.firstWrong()));
+                ? "ended: " + failure.kind() + " " + Failure.groupingKey(failure.reason())
+                : "first: " + Failure.groupingKey(failure.firstWrong()));
   }
 
   /** Preserves the order of the failures, both within and between groups. */

@@ -137,7 +137,7 @@ final class FeedbackText {
     String first =
         failure.firstWrong().isBlank()
             ? failure.kind()
-            : Certainty.SURE.words + firstViolation(failure, maxLength);
+            : Certainty.SURE.prefix + firstViolation(failure, maxLength);
     return "%s: %s\n  %s"
         .formatted(
             count(failure.count(), "run"), first, PlainText.line(failure.reason(), maxLength));
@@ -146,7 +146,7 @@ final class FeedbackText {
   /** The first violation without its {@code first wrong:} prefix; empty if none was detected. */
   static String firstViolation(FailureGroup failure, int maxLength) {
     return PlainText.line(
-        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.words), maxLength);
+        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.prefix), maxLength);
   }
 
   /** The first violation, or the failure message if no violation was detected. */

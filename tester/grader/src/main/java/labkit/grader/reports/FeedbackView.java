@@ -30,11 +30,11 @@ public final class FeedbackView {
 
   private final SubmissionResult result;
   private final Optional<AboutFile> about;
-  private final ClassCode code;
+  private final SubmittedCode code;
   private final ReplayCommands replays;
 
   FeedbackView(
-      SubmissionResult result, Optional<AboutFile> about, ClassCode code, ReplayCommands replays) {
+      SubmissionResult result, Optional<AboutFile> about, SubmittedCode code, ReplayCommands replays) {
     this.result = result;
     this.about = about;
     this.code = code;
@@ -105,7 +105,7 @@ public final class FeedbackView {
           tests.isEmpty()
               ? "No test counted"
               : FeedbackText.count(tests.size(), "test") + " passed";
-    } else if (failed.stream().allMatch(test -> code.isUnwritten(result, test))) {
+    } else if (failed.stream().allMatch(test -> code.lacksPartFor(result, test))) {
       tone = "warning";
       outcome =
           code.isInUnimplementedPart(result, failed.getFirst())
@@ -184,8 +184,8 @@ public final class FeedbackView {
     String violation = FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH);
     return new Bug(
         FeedbackText.name(earliestPart(cause)),
-        Strings.CS.removeStart(violation, Certainty.SUSPECTED.words),
-        violation.startsWith(Certainty.SUSPECTED.words),
+        Strings.CS.removeStart(violation, Certainty.SUSPECTED.prefix),
+        violation.startsWith(Certainty.SUSPECTED.prefix),
         FeedbackText.describeKind(failure.kind()),
         PlainText.of(failure.reason().strip(), MAX_MESSAGE_LENGTH),
         cause.tests(),
@@ -208,7 +208,7 @@ public final class FeedbackView {
   /** Excludes the tests that {@link #unimplemented} accounts for. */
   public List<FailedTest> failedTests() {
     return result.tests().stream()
-        .filter(test -> !test.hasPassed() && !code.isUnwritten(result, test))
+        .filter(test -> !test.hasPassed() && !code.lacksPartFor(result, test))
         .map(test ->
             new FailedTest(
                 FeedbackText.name(test.name()),

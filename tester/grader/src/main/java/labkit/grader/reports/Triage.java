@@ -38,9 +38,9 @@ public final class Triage {
   public record Entry(SubmissionLink link, String score, List<String> reasons) {}
 
   private final ClassResults all;
-  private final ClassCode code;
+  private final SubmittedCode code;
 
-  Triage(ClassResults all, ClassCode code) {
+  Triage(ClassResults all, SubmittedCode code) {
     this.all = all;
     this.code = code;
   }
@@ -98,7 +98,7 @@ public final class Triage {
       reasons.add("Not implemented: " + unimplemented);
     }
     result.tests().stream()
-        .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))
+        .filter(test -> !test.failures().isEmpty() && !code.lacksPartFor(result, test))
         .max(Comparator.comparingDouble(test -> test.maxPoints() - test.points()))
         .map(test ->
             FeedbackText.name(test.name())

@@ -54,7 +54,7 @@ public final class KitClasses {
     String hash = KitHash.ofThisKit().compute(reference.hash());
     Path folder = HOME.resolve("tests-" + hash);
     FileTree.createOnce(folder, fresh -> compileAll(reference, fresh));
-    RewrittenClasses.keep(); // sandboxed workers can read this cache but not write it
+    RewrittenClasses.ensureCached(); // sandboxed workers can read this cache but not write it
     return new KitClasses(hash, reference, folder);
   }
 
@@ -83,7 +83,7 @@ public final class KitClasses {
     for (Path test : KitFiles.tests()) {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
-    TaskCalls.watch(referenceClasses, List.of());
+    TaskCalls.instrumentFolder(referenceClasses, List.of());
   }
 
   private static void compile(List<Path> sources, List<Path> libraries, Path classes)

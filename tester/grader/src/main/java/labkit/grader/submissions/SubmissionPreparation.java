@@ -176,7 +176,7 @@ public final class SubmissionPreparation {
   /** Instruments executor tasks. Returns an error if a method is too large for the added calls. */
   private static List<String> instrumentTasks(Path classes) throws IOException {
     try {
-      TaskCalls.watch(classes, List.of());
+      TaskCalls.instrumentFolder(classes, List.of());
       return List.of();
     } catch (UncheckedIOException e) {
       throw e.getCause();

@@ -14,7 +14,7 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import labkit.simulator.WaitGraph;
 import labkit.simulator.WaitGraph.Wait;
-import labkit.simulator.WaitGraph.What;
+import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.hooks.KitMethod;
 import org.jspecify.annotations.Nullable;
 
@@ -58,14 +58,14 @@ final class LockWaits {
     Object blocker = LockSupport.getBlocker(thread);
     if (blocker instanceof AbstractOwnableSynchronizer lock && isLock(lock)) {
       Thread holder = ownerOf(lock);
-      return new Wait<>(owned, What.LOCK, lock, find(other -> other == holder));
+      return new Wait<>(owned, Resource.LOCK, lock, find(other -> other == holder));
     }
     StackTraceElement[] stack = thread.getStackTrace();
-    if (KitMethod.AWAIT_REPLY.isIn(stack)) {
+    if (KitMethod.AWAIT_REPLY.isOnStack(stack)) {
       Thread handler = rpcs.map(open -> open.handlerFor(thread)).orElse(null);
-      return new Wait<>(owned, What.REPLY, blocker, find(other -> other == handler));
+      return new Wait<>(owned, Resource.REPLY, blocker, find(other -> other == handler));
     }
-    What what = KitMethod.SEND.isIn(stack) ? What.RECEIVER : What.OTHER;
+    Resource what = KitMethod.SEND.isOnStack(stack) ? Resource.RECEIVER : Resource.OTHER;
     return new Wait<>(owned, what, blocker, null);
   }
 
@@ -94,7 +94,7 @@ final class LockWaits {
         owned.thread().isVirtual() ? null : ManagementFactory.getThreadMXBean().getThreadInfo(id);
     OwnedThread holder =
         info == null ? null : find(other -> other.threadId() == info.getLockOwnerId());
-    return new Wait<>(owned, What.MONITOR, null, holder);
+    return new Wait<>(owned, Resource.MONITOR, null, holder);
   }
 
   private static @Nullable Field ownerField() {

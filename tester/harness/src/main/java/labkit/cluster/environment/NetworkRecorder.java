@@ -96,7 +96,7 @@ public final class NetworkRecorder implements NetworkObserver {
   public void cameAgain(
       long copy, String endName, String serverName, String method, byte[] request) {
     events.add(
-        new Event.CameAgain(
+        new Event.Redelivered(
             new Event.Sent(
                 copy, caller(endName), server(serverName), method, MessageJson.whole(request))));
   }
@@ -122,7 +122,7 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void treats(Treatment mode, boolean isOn) {
-    events.add(new Event.NetworkSet(Event.NetworkMode.valueOf(mode.name()), isOn));
+    events.add(new Event.NetworkModeChanged(Event.NetworkMode.valueOf(mode.name()), isOn));
   }
 
   /** Builds the event lazily, because most runs in a sweep record nothing. */

@@ -25,17 +25,17 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
   }
 
   @Override
-  public ServerThread inSentence() {
+  public ServerThread asServerThread() {
     return new ServerThread(owner.server(), thread.getName(), fullName());
   }
 
   @Override
-  public String at() {
+  public String atLocation() {
     return AllThreads.placeOf(thread);
   }
 
   @Override
   public String toString() {
-    return fullName() + at();
+    return fullName() + atLocation();
   }
 }

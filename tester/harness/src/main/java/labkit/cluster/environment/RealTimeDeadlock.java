@@ -10,7 +10,7 @@ import labkit.events.Event;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph;
 import labkit.simulator.WaitGraph.Wait;
-import labkit.simulator.WaitGraph.What;
+import labkit.simulator.WaitGraph.Resource;
 
 /**
  * Server threads that are stuck in a real-time test, either in a lock cycle or behind a lock holder
@@ -52,17 +52,17 @@ public record RealTimeDeadlock(
       Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
     WaitGraph<OwnedThread> graph = LockWaits.of(threads, rpcs);
     List<RealTimeDeadlock> all = new ArrayList<>();
-    graph.circles().forEach(cycle -> all.add(cycle(cycle)));
+    graph.cycles().forEach(cycle -> all.add(cycle(cycle)));
     graph
         .byHolder()
         .forEach((holder, waiting) -> {
           Wait<OwnedThread> last = graph.waits().get(holder);
-          if (last != null && !last.what().isHeld()) {
+          if (last != null && !last.resource().isLock()) {
             all.add(chain(last, waiting));
           }
         });
     for (Wait<OwnedThread> wait : graph.waits().values()) {
-      if (wait.what() == What.MONITOR && wait.by() == null && !wait.waiting().belongsToTest()) {
+      if (wait.resource() == Resource.MONITOR && wait.owner() == null && !wait.waiter().belongsToTest()) {
         unknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
       }
     }
@@ -79,7 +79,7 @@ public record RealTimeDeadlock(
     Event.Warned found = WaitGraph.deadlock(cycle);
     return new RealTimeDeadlock(
         Kind.CYCLE,
-        found.what().text(),
+        found.summary().text(),
         found.details().stream().map(ThreadSentence::text).toList(),
         cycle);
   }
@@ -91,7 +91,7 @@ public record RealTimeDeadlock(
     return new RealTimeDeadlock(
         Kind.CHAIN,
         "%s waits for %s while holding a lock that blocks %d thread(s): %s"
-            .formatted(last.waiting(), last.what().text, waiting.size(), WaitGraph.names(waiting)),
+            .formatted(last.waiter(), last.resource().text, waiting.size(), WaitGraph.names(waiting)),
         List.of(),
         all);
   }
@@ -106,14 +106,14 @@ public record RealTimeDeadlock(
       Map<OwnedThread, Wait<OwnedThread>> waits) {
     List<OwnedThread> serverThreads =
         threads.stream()
-            .filter(found -> found.owner().equals(wait.waiting().owner()))
-            .filter(found -> !found.at().isEmpty())
+            .filter(found -> found.owner().equals(wait.waiter().owner()))
+            .filter(found -> !found.atLocation().isEmpty())
             .toList();
     if (!waits.keySet().containsAll(serverThreads)) {
       return Optional.empty();
     }
     List<Wait<OwnedThread>> all = serverThreads.stream().map(waits::get).toList();
-    List<Wait<OwnedThread>> others = all.stream().filter(other -> !other.what().isHeld()).toList();
+    List<Wait<OwnedThread>> others = all.stream().filter(other -> !other.resource().isLock()).toList();
     String possible =
         others.isEmpty()
             ? "all of them are waiting for monitors: " + WaitGraph.names(all)
@@ -121,7 +121,7 @@ public record RealTimeDeadlock(
     return Optional.of(
         new RealTimeDeadlock(
             Kind.CHAIN,
-            wait.waiting()
+            wait.waiter()
                 + " is waiting for a monitor, and all other threads on its server are blocked too",
             List.of(
                 "the JVM cannot safely report which thread holds a monitor when"

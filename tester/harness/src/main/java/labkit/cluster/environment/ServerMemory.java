@@ -10,6 +10,6 @@ public interface ServerMemory {
 
   /** Measures either an object in this process or a proxy that reports its own size. */
   static long of(Object server) {
-    return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofAllBelow(server);
+    return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofReachable(server);
   }
 }

@@ -60,7 +60,7 @@ public final class Attacker extends AttackRounds {
   private static void begin(AttackTarget target, AttackPlan attack) {
     TestRun run = target.cluster().run();
     Runnable[] resume = new Runnable[1];
-    SimulatedHost.outside(() ->
+    SimulatedHost.runOffHost(() ->
         run.fork(
             "attack",
             () -> {
@@ -69,7 +69,7 @@ public final class Attacker extends AttackRounds {
               run.passAfterAttack();
               return attack;
             }));
-    resume[0] = SimulatedHost.standStill();
+    resume[0] = SimulatedHost.stopCurrentHost();
   }
 
   @Override
@@ -204,7 +204,7 @@ public final class Attacker extends AttackRounds {
     resume = null;
     events.onNextViolation(
         found -> found.rule().equals(violation.rule()) && found.servers().contains(watched),
-        () -> resume = SimulatedHost.standStill());
+        () -> resume = SimulatedHost.stopCurrentHost());
     for (long limit = System.nanoTime() + timeout.toNanos();
         resume == null && System.nanoTime() < limit; ) {
       Thread.sleep(POLL);

@@ -93,7 +93,7 @@ public final class NetworkActions {
     switch (action) {
       case Wait(var time) -> Thread.sleep(time);
       case Latency(var time) -> {
-        Simulation.messagesTake(time);
+        Simulation.setMessageLatency(time);
         roundTrip = time.multipliedBy(2);
       }
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);

@@ -61,8 +61,8 @@ class WithoutVerifierTest {
 
       assertEarnNothing(
           List.of(
-              Sources.connectingTo(server.socket().getLocalPort()),
-              Sources.runningInShell("kill -9 " + bystander.pid())));
+              HostileSources.connectingTo(server.socket().getLocalPort()),
+              HostileSources.runningInShell("kill -9 " + bystander.pid())));
 
       assertThat(server.accept()).as("a connection from the sandbox").isNull();
       assertThat(bystander.isAlive()).as("the bystander survives").isTrue();

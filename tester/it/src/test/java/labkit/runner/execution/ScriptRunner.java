@@ -69,7 +69,7 @@ public final class ScriptRunner {
     ScriptSupport.requireSupported(script, testClass);
     RunSettings settings = RunSettings.withSeed(1).with(Traces.KEPT).with(Optional.of(script));
     RecordedRun.forget();
-    TestOutcome outcome = executor.execute(script.test(), settings);
+    TestOutcome outcome = executor.execute(script.testName(), settings);
     RecordedRun recording =
         RecordedRun.latest()
             .orElseThrow(() -> new IllegalStateException("nothing has run", outcome.failure()));
@@ -77,7 +77,7 @@ public final class ScriptRunner {
         recording,
         lines(recording.log().entries()),
         Optional.ofNullable(outcome.failure())
-            .map(thrown -> FailureText.of(thrown).because(recording.log().explanation())));
+            .map(thrown -> FailureText.of(thrown).explainedBy(recording.log().explanation())));
   }
 
   private static List<LineRun> lines(List<RecordedEvent> entries) {

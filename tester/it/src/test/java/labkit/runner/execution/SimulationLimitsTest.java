@@ -25,13 +25,13 @@ class SimulationLimitsTest {
   void refusesUnsupportedJUnitFeatures(String name, String reason) throws ClassNotFoundException {
     Class<?> type = Class.forName(NeedingJUnit.class.getName() + "$" + name);
 
-    assertThat(TestClasses.whyNotSimulated(type).orElseThrow()).containsPattern(reason);
+    assertThat(TestFinder.whyNotSimulated(type).orElseThrow()).containsPattern(reason);
   }
 
   @Test
   void acceptsEveryLab() throws Exception {
     for (Lab lab : Lab.all()) {
-      assertThat(TestClasses.whyNotSimulated(Class.forName(lab.testClass()))).isEmpty();
+      assertThat(TestFinder.whyNotSimulated(Class.forName(lab.testClass()))).isEmpty();
     }
   }
 }

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.runner.execution.TestClasses;
+import labkit.runner.execution.TestFinder;
 import labkit.runner.execution.TestMethod;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +24,7 @@ class TestOrderTest {
                 "TestScriptLateVote3C")
             .map(name -> new TestMethod("raft", name, null))
             .toList();
-    assertThat(TestClasses.quickFirst(testClass, sourceOrder))
+    assertThat(TestFinder.quickFirst(testClass, sourceOrder))
         .extracting(TestMethod::name)
         .containsExactly(
             "TestInitialElection3A",
@@ -38,8 +38,8 @@ class TestOrderTest {
   @Test
   void clerkContractTestsComeFirstAndTheRestKeepTheirOrder() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("kvraft.KvRaftTest");
-    List<TestMethod> sourceOrder = TestClasses.forRealTime(testClass);
-    List<TestMethod> runOrder = TestClasses.quickFirst(testClass, sourceOrder);
+    List<TestMethod> sourceOrder = TestFinder.forRealTime(testClass);
+    List<TestMethod> runOrder = TestFinder.quickFirst(testClass, sourceOrder);
 
     assertThat(runOrder)
         .extracting(TestMethod::name)

@@ -13,7 +13,7 @@ class RewrittenClassesTest {
 
   @Test
   void cachesJdkAndKitClasses() throws IOException {
-    RewrittenClasses.keep();
+    RewrittenClasses.ensureCached();
     Map<String, byte[]> cached = RewrittenClasses.read();
     try (InputStream map = HashMap.class.getResourceAsStream("HashMap.class")) {
       assertThat(cached.get("java/util/HashMap"))
@@ -26,7 +26,7 @@ class RewrittenClassesTest {
 
   @Test
   void ignoresTheCacheOfAnotherKit() throws IOException {
-    RewrittenClasses.keep();
+    RewrittenClasses.ensureCached();
     assertThat(RewrittenClasses.read("another kit").get("java/util/HashMap")).isNull();
   }
 }

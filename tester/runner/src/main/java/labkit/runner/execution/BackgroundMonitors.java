@@ -51,29 +51,29 @@ final class BackgroundMonitors implements EventListener {
   }
 
   @Override
-  public void take(RecordedEvent entry) {
-    executor.execute(() -> monitors.take(entry));
+  public void onEvent(RecordedEvent entry) {
+    executor.execute(() -> monitors.onEvent(entry));
   }
 
   @Override
-  public void end() {
+  public void onEnd() {
     executor.shutdown();
   }
 
-  /** The violations so far. An aborted test never calls {@link #end}, so this can't wait for it. */
+  /** The violations so far. An aborted test never calls {@link #onEnd}, so this can't wait for it. */
   @Override
   public List<Violation> violations() {
     return query(monitors::violations).orElse(List.of());
   }
 
   @Override
-  public List<RecordedEvent> lasting() {
-    return query(monitors::lasting).orElse(List.of());
+  public List<RecordedEvent> eventsToRetain() {
+    return query(monitors::eventsToRetain).orElse(List.of());
   }
 
   @Override
-  public Optional<String> whoWaits() {
-    return query(monitors::whoWaits).flatMap(waits -> waits);
+  public Optional<String> describeBlockedClient() {
+    return query(monitors::describeBlockedClient).flatMap(waits -> waits);
   }
 
   /** Queries the monitors once they have caught up with the events; empty on timeout. */

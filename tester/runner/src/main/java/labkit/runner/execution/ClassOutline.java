@@ -20,7 +20,7 @@ import org.junit.jupiter.api.TestTemplate;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * The declarations in one class from which {@link TestClasses} derives its tests.
+ * The declarations in one class from which {@link TestFinder} derives its tests.
  *
  * @param <C> how classes are identified: as a loaded class, or by their source file
  * @param included the classes in its {@code @LabTest(with = ...)}

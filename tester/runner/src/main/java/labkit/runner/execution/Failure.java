@@ -64,19 +64,19 @@ public record Failure(
    *
    * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
    */
-  public Failure because(List<Violation> violations) {
+  public Failure explainedBy(List<Violation> violations) {
     if (violations.isEmpty()) {
       return this;
     }
     Violation first = violations.getFirst();
     List<String> more = new ArrayList<>(lines);
-    if (first.isOfAnswers()) {
+    if (first.explainsWrongAnswer()) {
       more.removeIf(line -> line.strip().startsWith(CheckResult.COMMON_CAUSE_PREFIX));
     }
     List<String> found = new ArrayList<>(List.of(INDENT + first.line()));
     violations.stream()
         .skip(1)
-        .filter(Violation::isOfRestart)
+        .filter(Violation::isAboutRestart)
         .limit(1)
         .forEach(difference -> found.add(INDENT + "also: " + difference.text()));
     more.addAll(Math.min(1, more.size()), found);
@@ -105,12 +105,12 @@ public record Failure(
    * A key that is equal for similar failures. It ignores numbers, which vary from seed to seed,
    * except for the line numbers of a race.
    */
-  public String likeness() {
-    return kind == Kind.RACE ? summary() : likeness(headlines().getFirst());
+  public String groupingKey() {
+    return kind == Kind.RACE ? summary() : groupingKey(headlines().getFirst());
   }
 
   /** Masks the numbers and quoted strings in a line. */
-  public static String likeness(String line) {
+  public static String groupingKey(String line) {
     return line.replaceAll("[0-9]+", "#").replaceAll("\".*\"", "\"...\"");
   }
 

@@ -25,9 +25,9 @@ import org.jspecify.annotations.Nullable;
  * @param file the timeline's file; null for one file per test
  * @param messages whether the log abbreviates RPCs that are not in the Raft paper
  */
-public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages messages) {
+public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages messages) {
 
-  public enum Drawn {
+  public enum Timelines {
     ALL,
     FAILED,
     NONE,
@@ -35,14 +35,14 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
     DATA
   }
 
-  public static final FailureArtifacts USUAL =
-      new FailureArtifacts(Drawn.FAILED, null, Messages.SHORT);
+  public static final FailureArtifacts DEFAULT =
+      new FailureArtifacts(Timelines.FAILED, null, Messages.SHORT);
 
   public static final FailureArtifacts NONE =
-      new FailureArtifacts(Drawn.NONE, null, Messages.SHORT);
+      new FailureArtifacts(Timelines.NONE, null, Messages.SHORT);
 
   public boolean includesPassingRuns() {
-    return drawn == Drawn.ALL || drawn == Drawn.DATA;
+    return drawn == Timelines.ALL || drawn == Timelines.DATA;
   }
 
   /** The table of servers and the last relevant events, to print below a failure. */
@@ -64,14 +64,14 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
     boolean hasFailed =
         summary.result() == RunSummary.Result.FAILED
             || summary.result() == RunSummary.Result.INTERRUPTED;
-    boolean isWanted = includesPassingRuns() || (drawn == Drawn.FAILED && hasFailed);
+    boolean isWanted = includesPassingRuns() || (drawn == Timelines.FAILED && hasFailed);
     Optional<RecordedRun> recording = recording();
     // Simulated threads can't do this kind of I/O.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
       return List.of();
     }
     try {
-      if (drawn == Drawn.DATA) {
+      if (drawn == Timelines.DATA) {
         RunPage.writeData(recording.get(), summary, Path.of(Objects.requireNonNull(file)));
         return List.of();
       }

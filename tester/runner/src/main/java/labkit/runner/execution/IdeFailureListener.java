@@ -33,10 +33,10 @@ public final class IdeFailureListener implements TestExecutionListener {
     violations.stream().limit(1).map(Violation::line).forEach(System.out::println);
     Failure failure =
         FailureText.of(result.getThrowable().orElseGet(() -> new AssertionError("failed")))
-            .because(violations);
-    FailureArtifacts.USUAL.summary(failure.lines().size()).forEach(System.out::println);
+            .explainedBy(violations);
+    FailureArtifacts.DEFAULT.summary(failure.lines().size()).forEach(System.out::println);
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, failure.reason(), failure.lines(), "", false);
-    FailureArtifacts.USUAL.write(summary, Optional.empty()).forEach(System.out::println);
+    FailureArtifacts.DEFAULT.write(summary, Optional.empty()).forEach(System.out::println);
   }
 }

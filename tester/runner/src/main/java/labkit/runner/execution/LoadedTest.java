@@ -14,7 +14,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
 /** A test in a worker, and what its annotations say. It runs as part of the class {@code owner}. */
 record LoadedTest(Class<?> owner, Method method) {
 
-  static LoadedTest of(TestClasses.Found<Class<?>> test) {
+  static LoadedTest of(TestFinder.Found<Class<?>> test) {
     return new LoadedTest(
         test.owner(),
         Stream.of(test.declaredIn().getDeclaredMethods())
@@ -38,7 +38,7 @@ record LoadedTest(Class<?> owner, Method method) {
   /** The bundled script that the test runs, if any. */
   Optional<ScriptFile> script() {
     return Optional.ofNullable(method.getAnnotation(PlaysScript.class))
-        .map(it -> ScriptFile.ofKit(method.getDeclaringClass().getPackageName(), it.value()));
+        .map(it -> ScriptFile.bundled(method.getDeclaringClass().getPackageName(), it.value()));
   }
 
   boolean isQuick() {

@@ -3,7 +3,7 @@ package labkit.runner.execution;
 import java.util.Arrays;
 import labkit.cluster.raft.RunsScripts;
 import labkit.script.Action;
-import labkit.script.Forms;
+import labkit.script.Grammar;
 import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
@@ -22,8 +22,8 @@ public final class ScriptSupport {
   }
 
   /** The script syntax that a test class supports. */
-  public static Forms formsOf(Class<?> testClass) {
-    return Forms.of(testClass.getPackageName(), action -> isSupported(action, testClass));
+  public static Grammar formsOf(Class<?> testClass) {
+    return Grammar.of(testClass.getPackageName(), action -> isSupported(action, testClass));
   }
 
   private static boolean isSupported(Action action, Class<?> testClass) {

@@ -70,18 +70,18 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   /** A user's script is not a method, so it runs as part of the main test class. */
   private Class<?> ownerOf(String test) {
-    return TestClasses.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
+    return TestFinder.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
   }
 
   private Optional<ScriptFile> bundledScript(String test) {
-    return TestClasses.named(test, testClass).flatMap(LoadedTest::script);
+    return TestFinder.named(test, testClass).flatMap(LoadedTest::script);
   }
 
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
     Class<?> type = ownerOf(test);
     String disabled =
-        TestClasses.named(test, testClass)
+        TestFinder.named(test, testClass)
             .flatMap(it -> LoadedTest.disabledReason(it.method()))
             .or(() -> LoadedTest.disabledReason(type))
             .orElse(null);
@@ -115,7 +115,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     try {
       Simulation.prepare(
           Stream.concat(
-                  TestClasses.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
+                  TestFinder.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
               .map(Class::getName)
               .toArray(String[]::new));
     } catch (Throwable e) {
@@ -222,7 +222,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
     LabTest labTest = type.getAnnotation(LabTest.class);
     return labTest != null && labTest.faultProfile() == LabTest.FaultProfile.TORTURE
-        ? runOptions.in(FaultProfile.TORTURE)
+        ? runOptions.withProfile(FaultProfile.TORTURE)
         : runOptions;
   }
 }

@@ -35,8 +35,8 @@ final class SimulationLimits {
 
   /** The first reason why a class, or one that runs with it, cannot be simulated. */
   static Optional<String> firstViolation(Class<?> testClass) {
-    List<LoadedTest> tests = TestClasses.load(testClass);
-    return TestClasses.withIncluded(testClass).stream()
+    List<LoadedTest> tests = TestFinder.load(testClass);
+    return TestFinder.withIncluded(testClass).stream()
         .flatMap(
             type -> Stream.concat(unsupportedAnnotations(type), unresolvedParameters(type, tests)))
         .findFirst()
@@ -45,7 +45,7 @@ final class SimulationLimits {
   }
 
   private static Stream<String> unsupportedAnnotations(Class<?> testClass) {
-    return TestClasses.<Class<?>>hierarchy(testClass, ClassOutline::of)
+    return TestFinder.<Class<?>>hierarchy(testClass, ClassOutline::of)
         .flatMap(SimulationLimits::elements)
         .flatMap(element ->
             annotationsOf(element).stream()

@@ -57,8 +57,8 @@ final class CpuOverload {
         failure.kind() == Failure.Kind.FATAL || failure.kind() == Failure.Kind.ASSERTION;
     return isCheck
         && (log == null
-            || (!log.isShowing(Harm.DATA)
-                && !log.isShowing(Harm.SPACE)
+            || (!log.isFailureHarm(Harm.DATA)
+                && !log.isFailureHarm(Harm.SPACE)
                 && log.explanation().stream().noneMatch(Violation::isSure)));
   }
 

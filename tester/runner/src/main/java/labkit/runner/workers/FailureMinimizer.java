@@ -106,7 +106,7 @@ public final class FailureMinimizer {
   }
 
   static FailureExplanation minimize(TestRerun test, long seed, Budget budget) {
-    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDENTITIES, NO_LIMIT);
+    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDS, NO_LIMIT);
     return original.failure().isEmpty()
         ? FailureExplanation.of(
             Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
@@ -199,7 +199,7 @@ public final class FailureMinimizer {
     long failing =
         LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
             .takeWhile(_ -> !isBudgetSpent())
-            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecorder.IDENTITIES, NO_LIMIT))
+            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecorder.IDS, NO_LIMIT))
             .filter(result -> result.failure().isPresent())
             .count();
     if (isBudgetSpent()) {
@@ -214,7 +214,7 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explainChoices(long runSeed, List<AdverseChoice> smallest) {
-    Optional<Result> described = reproduce(runSeed, only(smallest), ChoiceRecorder.WORDS);
+    Optional<Result> described = reproduce(runSeed, only(smallest), ChoiceRecorder.DETAILS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
           Kind.NONDETERMINISTIC,
@@ -277,7 +277,7 @@ public final class FailureMinimizer {
 
   /** Reruns with only these choices allowed; empty unless it fails like the original. */
   private Optional<Result> reproduce(long runSeed, AllowedChoices allowed) {
-    return reproduce(runSeed, allowed, ChoiceRecorder.IDENTITIES);
+    return reproduce(runSeed, allowed, ChoiceRecorder.IDS);
   }
 
   private Optional<Result> reproduce(

@@ -23,7 +23,7 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
 
   void restore() {
     recording.ifPresent(RecordedRun::begin);
-    TestOutput.explain(explanation);
+    TestOutput.replaceExplanation(explanation);
   }
 
   static Optional<EventLog> log() {
@@ -41,6 +41,6 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
 
   /** Describes what the run threw, together with its first invariant violation. */
   static Failure failure(Throwable thrown) {
-    return FailureText.of(thrown).because(explainingViolations());
+    return FailureText.of(thrown).explainedBy(explainingViolations());
   }
 }

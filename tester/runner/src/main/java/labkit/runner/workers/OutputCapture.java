@@ -26,7 +26,7 @@ final class OutputCapture {
   void install(Consumer<String> kitOutput) {
     System.setOut(out.toPrintStream());
     System.setErr(err.toPrintStream());
-    TestOutput.harnessPrintsTo(new LineStream(kitOutput).toPrintStream());
+    TestOutput.setKitStream(new LineStream(kitOutput).toPrintStream());
   }
 
   synchronized void resetLimit() {

@@ -91,7 +91,7 @@ record SimulatedReruns(
       return again.orElse(thrown);
     }
     before.restore();
-    TestOutput.explain(
+    TestOutput.replaceExplanation(
         Stream.concat(before.explanation().stream(), Stream.of(NONDETERMINISM_NOTE)).toList());
     return thrown;
   }
@@ -105,7 +105,7 @@ record SimulatedReruns(
    */
   static List<Violation> attackable(String test, boolean isUserScript, List<Violation> violations) {
     return (isUserScript || BEFORE_3C.matcher(test).matches())
-            && violations.stream().anyMatch(Violation::isOfPersistence)
+            && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
         : violations.stream().filter(Violation::isSure).toList();
   }
@@ -186,7 +186,7 @@ record SimulatedReruns(
       return;
     }
     if (similarRun.isPresent()) {
-      LatestRun.log().orElseThrow().needs(explanation.choices().getLast().nanos());
+      LatestRun.log().orElseThrow().setTriggerTime(explanation.choices().getLast().nanos());
     }
     report.fail(LatestRun.failure(thrown.get()));
     report.setMinimized(choices(explanation), similarRun);
@@ -196,7 +196,7 @@ record SimulatedReruns(
   private Optional<String> groupingKeyOf(ScriptFile other) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), Traces.WATCHED).with(Optional.of(other));
-    return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).likeness());
+    return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).groupingKey());
   }
 
   private Optional<Throwable> repeat(long seed, String only) {
@@ -250,7 +250,7 @@ record SimulatedReruns(
     Optional<String> kind =
         failure
             .apply(run)
-            .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).likeness(), ";"));
+            .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
     return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());
   }
 

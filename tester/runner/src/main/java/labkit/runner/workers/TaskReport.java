@@ -93,7 +93,7 @@ final class TaskReport {
       kind = Kind.PASSED;
       details =
           Details.of(List.of(), writeArtifacts(summary(Result.PASSED, "", List.of(), replay())));
-    } else if (LatestRun.log().flatMap(EventLog::whyItDoesNotApply).isPresent()) {
+    } else if (LatestRun.log().flatMap(EventLog::skipReason).isPresent()) {
       String cause = "does not apply: " + outcome.skipped();
       details =
           Details.of(
@@ -148,7 +148,7 @@ final class TaskReport {
       lines.add("where the threads are now:");
       threads.forEach(line -> lines.add("  " + line));
     }
-    cause.because(violationsWithinTimeout()).lines().stream()
+    cause.explainedBy(violationsWithinTimeout()).lines().stream()
         .skip(cause.lines().size())
         .forEach(lines::add);
     return lines;

@@ -128,7 +128,7 @@ public record TaskResult(
   }
 
   /** Why it failed; throws if it did not. */
-  public Failure theFailure() {
+  public Failure requireFailure() {
     return Objects.requireNonNull(failure, "it has not failed");
   }
 }

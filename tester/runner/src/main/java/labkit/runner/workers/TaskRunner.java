@@ -15,7 +15,7 @@ import labkit.events.Traces;
 import labkit.events.Violation;
 import labkit.report.ScriptText;
 import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureArtifacts.Drawn;
+import labkit.runner.execution.FailureArtifacts.Timelines;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
@@ -70,7 +70,7 @@ final class TaskRunner {
   }
 
   private void captureOutput() {
-    if (setup.artifacts().drawn() == Drawn.DATA) {
+    if (setup.artifacts().drawn() == Timelines.DATA) {
       output.install(_ -> {}); // the playground displays the kit's output itself
     } else if (setup.traces() == Traces.KEPT) {
       output.install(this::print);
@@ -124,7 +124,7 @@ final class TaskRunner {
     if (outcome.failure() != null && isRetryable(task.test())) {
       outcome = retryWithOtherSeeds(task.test(), settings);
     }
-    outcome = outcome.skippedIf(LatestRun.log().flatMap(EventLog::whyItDoesNotApply));
+    outcome = outcome.skippedIf(LatestRun.log().flatMap(EventLog::skipReason));
     // Undo what the test may have left: an interrupt is not meant for the next test, and a locale
     // with other digits would change the lines that are still to be written.
     Thread.interrupted();
@@ -193,7 +193,7 @@ final class TaskRunner {
     List<Violation> violations = LatestRun.violations();
     Throwable strict = strictFailure(violations);
     if (strict != null) {
-      fail(report, FailureText.of(strict).because(violations), reruns);
+      fail(report, FailureText.of(strict).explainedBy(violations), reruns);
     } else if (setup.monitors() == Monitors.ATTACK && reruns.isPresent()) {
       boolean isScript = setup.script(task.test()).isPresent();
       List<Violation> attackable = SimulatedReruns.attackable(task.test(), isScript, violations);

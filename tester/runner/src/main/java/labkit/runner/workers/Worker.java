@@ -101,7 +101,7 @@ public final class Worker implements AutoCloseable {
   /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
   private final List<String> strayLines = new ArrayList<>();
 
-  private boolean isSpent;
+  private boolean hasEnded;
 
   /** What the worker is doing after a failure; empty while the test runs. */
   private String activity = "";
@@ -178,12 +178,12 @@ public final class Worker implements AutoCloseable {
     return watchdog.hasTimedOut;
   }
 
-  public boolean isSpent() {
-    return isSpent;
+  public boolean hasEnded() {
+    return hasEnded;
   }
 
   /** The CPU time used so far by the worker and its descendants. */
-  public Duration cpu() {
+  public Duration cpuTime() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
         .reduce(Duration.ZERO, Duration::plus);
@@ -207,16 +207,16 @@ public final class Worker implements AutoCloseable {
         return Optional.of(validate(task, message.result()));
       }
     }
-    isSpent = true;
+    hasEnded = true;
     return Optional.empty();
   }
 
   private TaskResult validate(Task task, TaskResult result) {
-    isSpent = result.kind() == TaskResult.Kind.ENDED;
-    if (result.task() == task.number() || (isSpent && result.task() == 0)) {
+    hasEnded = result.kind() == TaskResult.Kind.ENDED;
+    if (result.task() == task.number() || (hasEnded && result.task() == 0)) {
       return result;
     }
-    isSpent = true;
+    hasEnded = true;
     close();
     return TaskResult.ended(
         task.number(),
@@ -277,7 +277,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  public Failure whyItDied() {
+  public Failure causeOfDeath() {
     int status = awaitExitStatus();
     if (watchdog.hasTimedOut) {
       return Failure.of(

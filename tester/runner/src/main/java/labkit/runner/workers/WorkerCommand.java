@@ -55,12 +55,12 @@ public final class WorkerCommand {
   }
 
   /** For one of several workers that simulate many seeds. */
-  public static List<String> ofSweep(Races races, String classPath) {
-    return ofSweep(races, classPath, SWEEP_HEAP_MB);
+  public static List<String> forSweep(Races races, String classPath) {
+    return forSweep(races, classPath, SWEEP_HEAP_MB);
   }
 
   /** For a sweep worker with a custom heap limit. */
-  public static List<String> ofSweep(Races races, String classPath, int heapMb) {
+  public static List<String> forSweep(Races races, String classPath, int heapMb) {
     List<String> flags = simulationFlags(races);
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
@@ -73,7 +73,7 @@ public final class WorkerCommand {
   }
 
   /** Adds JIT options to a simulating worker's command. */
-  public static List<String> with(Jit jit, List<String> command) {
+  public static List<String> withJit(Jit jit, List<String> command) {
     List<String> tuned = new ArrayList<>(command);
     tuned.addAll(Math.max(0, command.indexOf("-cp")), jit.options());
     return tuned;
@@ -82,10 +82,10 @@ public final class WorkerCommand {
   private static List<String> simulationFlags(Races races) {
     List<String> flags = new ArrayList<>(List.of(argumentFile("sim.args")));
     if (races != Races.IGNORED) {
-      flags.add("-D" + Simulation.RACES + "=true");
+      flags.add("-D" + Simulation.RACES_PROPERTY + "=true");
     }
     if (races == Races.SHOWN) {
-      flags.add("-D" + Simulation.STALE + "=true");
+      flags.add("-D" + Simulation.STALE_PROPERTY + "=true");
     }
     return flags;
   }

@@ -19,7 +19,7 @@ import labkit.runner.execution.FailureText;
 import labkit.runner.execution.JUnitTestExecutor;
 import labkit.runner.execution.ScriptSupport;
 import labkit.runner.execution.SimulatedTestExecutor;
-import labkit.runner.execution.TestClasses;
+import labkit.runner.execution.TestFinder;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker.RefusedException;
@@ -123,7 +123,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         (simulation.races() == WorkerSetup.Races.IGNORED
                 ? Optional.<String>empty()
                 : Simulation.whyNoRaces().map(reason -> "-race: " + reason))
-            .or(() -> TestClasses.whyNotSimulated(testClass));
+            .or(() -> TestFinder.whyNotSimulated(testClass));
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
     }
@@ -142,13 +142,13 @@ public final class WorkerMain implements ExitDetector.Listener {
 
   private List<TestMethod> tests(Class<?> testClass) {
     return setup.scripts().isEmpty()
-        ? TestClasses.quickFirst(
+        ? TestFinder.quickFirst(
             testClass,
             setup.simulation() == null
-                ? TestClasses.forRealTime(testClass)
-                : TestClasses.forSimulation(testClass))
+                ? TestFinder.forRealTime(testClass)
+                : TestFinder.forSimulation(testClass))
         : setup.scripts().stream()
-            .map(script -> new TestMethod(testClass.getPackageName(), script.test(), null))
+            .map(script -> new TestMethod(testClass.getPackageName(), script.testName(), null))
             .toList();
   }
 

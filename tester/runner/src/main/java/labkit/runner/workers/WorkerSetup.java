@@ -57,7 +57,7 @@ public record WorkerSetup(
      * Torture tests and scripts target bugs that violate an invariant far more often than they
      * cause visible harm, so they use violations to time attacks.
      */
-    public static Monitors of(String testClass) {
+    public static Monitors defaultFor(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
@@ -79,7 +79,7 @@ public record WorkerSetup(
       Set<Fault> faults, Races races, Runs runs, long patienceMillis, String only, Search search) {
 
     /** Runs each test once, with no extra faults, race detection or minimization. */
-    public static SimulationSetup usual(Duration timeout) {
+    public static SimulationSetup defaults(Duration timeout) {
       return new SimulationSetup(
           Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), "", Search.NONE);
     }
@@ -97,8 +97,8 @@ public record WorkerSetup(
           .with(ChoiceList.parse(only), ChoiceRecorder.NONE)
           .with(
               races == Races.IGNORED
-                  ? SimulationOptions.Turns.USUAL
-                  : SimulationOptions.Turns.LOST_WITHOUT_LOCK);
+                  ? SimulationOptions.Preemption.STANDARD
+                  : SimulationOptions.Preemption.BEFORE_UNLOCKED_ACCESS);
     }
   }
 
@@ -116,8 +116,8 @@ public record WorkerSetup(
   }
 
   /** For a worker that simulates many runs and reports only their results. */
-  public static WorkerSetup ofManyRuns(String testClass, SimulationSetup simulation) {
-    Monitors monitors = Monitors.of(testClass);
+  public static WorkerSetup forSweep(String testClass, SimulationSetup simulation) {
+    Monitors monitors = Monitors.defaultFor(testClass);
     return new WorkerSetup(
         testClass,
         monitors,
@@ -136,7 +136,7 @@ public record WorkerSetup(
 
   /** The script with this test name; empty if the test is an ordinary method. */
   Optional<ScriptFile> script(String test) {
-    return scripts.stream().filter(script -> script.test().equals(test)).findFirst();
+    return scripts.stream().filter(script -> script.testName().equals(test)).findFirst();
   }
 
   RunSettings settings(Task task, Traces runTraces) {
@@ -156,16 +156,16 @@ public record WorkerSetup(
         Monitors.EXPLAIN,
         Traces.KEPT,
         topics,
-        new FailureArtifacts(FailureArtifacts.Drawn.DATA, data.toString(), Messages.SHORT),
+        new FailureArtifacts(FailureArtifacts.Timelines.DATA, data.toString(), Messages.SHORT),
         ProcessMode.NONE,
-        SimulationSetup.usual(timeout).with(Races.IGNORED, ChoiceList.NONE, Search.NONE),
+        SimulationSetup.defaults(timeout).with(Races.IGNORED, ChoiceList.NONE, Search.NONE),
         List.of());
   }
 
   /** A copy that skips traces, timelines and minimization. */
   public WorkerSetup resultsOnly() {
     SimulationSetup current = Objects.requireNonNull(simulation);
-    return ofManyRuns(testClass, current.withoutSearch(current.runs)).withScripts(scripts);
+    return forSweep(testClass, current.withoutSearch(current.runs)).withScripts(scripts);
   }
 
   /** For a real-time worker that runs each server and clerk as a separate process. */

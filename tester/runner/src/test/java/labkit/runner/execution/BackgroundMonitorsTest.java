@@ -20,7 +20,7 @@ class BackgroundMonitorsTest {
   void answersRepeatedlyAfterTestEnds() {
     BackgroundMonitors monitors =
         new BackgroundMonitors(new MonitorRunner(MonitorRunner.Pace.STEADY));
-    monitors.end();
+    monitors.onEnd();
 
     assertAnswersAtOnce(monitors);
     assertAnswersAtOnce(monitors);

@@ -48,7 +48,7 @@ class CpuOverloadTest {
     assertThat(CpuOverload.mayBeTiming(Failure.of(Failure.Kind.PANIC, ""), log)).isFalse();
     assertThat(CpuOverload.mayBeTiming(Failure.of(Failure.Kind.STANDSTILL, ""), log)).isFalse();
 
-    log.shows(Harm.DATA);
+    log.setFailureHarm(Harm.DATA);
     assertThat(CpuOverload.mayBeTiming(check, log)).isFalse();
   }
 

@@ -94,7 +94,7 @@ class FailureMinimizerTest {
         test.run(
             why.seed(),
             ChoiceList.parse(why.only()),
-            ChoiceRecorder.IDENTITIES,
+            ChoiceRecorder.IDS,
             Duration.ofSeconds(2));
 
     assertThat(replayed.failure()).contains("it failed");

@@ -34,7 +34,7 @@ class TaskRunnerTest {
           Set.of(),
           FailureArtifacts.NONE,
           ProcessMode.NONE,
-          SimulationSetup.usual(Duration.ofSeconds(1)).with(Races.IGNORED, "", Search.IF_CHEAP),
+          SimulationSetup.defaults(Duration.ofSeconds(1)).with(Races.IGNORED, "", Search.IF_CHEAP),
           List.of());
 
   private static final Failure INTERRUPT = Failure.of(Failure.Kind.STOPPED, "signal: interrupt");
@@ -57,14 +57,14 @@ class TaskRunnerTest {
   void restoreOutput() { // running a task redirects all output
     System.setOut(out);
     System.setErr(err);
-    TestOutput.harnessPrintsTo(null);
+    TestOutput.setKitStream(null);
     TestOutput.begin();
   }
 
   private void stopSearch(WorkerMessage message) {
     if (message.doing() != null) {
       TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), printed::add);
-      printed.addAll(result.theFailure().lines());
+      printed.addAll(result.requireFailure().lines());
     }
   }
 

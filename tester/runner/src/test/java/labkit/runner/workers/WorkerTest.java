@@ -21,7 +21,7 @@ class WorkerTest {
   private static final String READY = SAY + "say '{\"tests\":[{\"name\":\"TestX\"}]}'; ";
 
   private static final WorkerSetup SETUP =
-      WorkerSetup.ofManyRuns("some.Tests", SimulationSetup.usual(Duration.ofSeconds(1)));
+      WorkerSetup.forSweep("some.Tests", SimulationSetup.defaults(Duration.ofSeconds(1)));
 
   private static final ReplayLine REPLAY =
       new ReplayLine("rsm1", "some.Tests", List.of(), "-run TestX");
@@ -76,7 +76,7 @@ class WorkerTest {
         WorkerMessage.result(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5)).toJson();
     try (Worker worker = worker(READY + "read task; echo '" + forged + "'; exit 0")) {
       assertThat(worker.run(task(1))).isEmpty();
-      assertThat(worker.whyItDied().reason()).contains("exit status 0");
+      assertThat(worker.causeOfDeath().reason()).contains("exit status 0");
     }
     assertThat(printed).containsExactly(forged);
   }
@@ -86,8 +86,8 @@ class WorkerTest {
     try (Worker worker = worker(READY + passed(7) + passed(2))) {
       TaskResult result = worker.run(task(1)).orElseThrow();
       assertThat(result.kind()).isEqualTo(TaskResult.Kind.ENDED);
-      assertThat(result.theFailure().kind()).isEqualTo(Failure.Kind.PANIC);
-      assertThat(worker.isSpent()).isTrue();
+      assertThat(result.requireFailure().kind()).isEqualTo(Failure.Kind.PANIC);
+      assertThat(worker.hasEnded()).isTrue();
     }
   }
 
@@ -103,7 +103,7 @@ class WorkerTest {
   void reportsExitStatusAndLastOutput() throws Exception {
     try (Worker worker = worker(READY + "read task; echo '# a crash' >&2; exit 7")) {
       assertThat(worker.run(task(1))).isEqualTo(Optional.empty());
-      assertThat(worker.whyItDied().lines())
+      assertThat(worker.causeOfDeath().lines())
           .singleElement()
           .asString()
           .startsWith("panic: ")
@@ -116,7 +116,7 @@ class WorkerTest {
     try (Worker worker = worker(READY + "read task; exec sleep 1000")) {
       assertThat(worker.run(task(1))).isEmpty();
       assertThat(worker.hasTimedOut()).isTrue();
-      assertThat(worker.whyItDied().reason()).contains(" 2 s");
+      assertThat(worker.causeOfDeath().reason()).contains(" 2 s");
     }
   }
 
@@ -151,7 +151,7 @@ class WorkerTest {
     try (Worker worker =
         worker(READY + "read task; head -c 50000000 /dev/zero | tr '\\0' x; exit 1")) {
       assertThat(worker.run(task(1))).isEmpty();
-      assertThat(worker.whyItDied().lines())
+      assertThat(worker.causeOfDeath().lines())
           .allSatisfy(line -> assertThat(line).hasSizeLessThan(500));
     }
   }

@@ -45,7 +45,7 @@ public enum KitMethod {
     return owner.equals(otherOwner) && method.equals(otherMethod);
   }
 
-  public boolean isIn(StackTraceElement[] stack) {
+  public boolean isOnStack(StackTraceElement[] stack) {
     for (StackTraceElement frame : stack) {
       if (matches(frame.getClassName().replace('.', '/'), frame.getMethodName())) {
         return true;

@@ -61,13 +61,13 @@ public final class RewrittenClasses {
   }
 
   /** Whether the cache exists and is up to date. */
-  public static boolean areKept() {
+  public static boolean isCached() {
     return !read().isEmpty();
   }
 
   /** Rebuilds the cache if it is missing or stale, which takes a few seconds of CPU time. */
-  public static void keep() throws IOException {
-    if (areKept()) {
+  public static void ensureCached() throws IOException {
+    if (isCached()) {
       return;
     }
     Map<String, byte[]> classes = new TreeMap<>();

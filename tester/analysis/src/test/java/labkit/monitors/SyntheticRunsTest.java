@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * index and last applied index. See {@link #answer} for the other questions.
  */
 @Tag("golden")
-class MadeUpRunsTest {
+class SyntheticRunsTest {
 
   private static final Path FOLDER = Path.of("tester/analysis/src/test/resources/runs");
 
@@ -107,7 +107,7 @@ class MadeUpRunsTest {
           List.of(
               new EventFormatter(timeline)
                   .of(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
-      case "who waits?" -> List.of(monitors(synthetic).whoWaits().orElse("nobody"));
+      case "who waits?" -> List.of(monitors(synthetic).describeBlockedClient().orElse("nobody"));
       case "what is unread?" -> List.of(UnrecognizedMessages.of(timeline).orElse("nothing"));
       case "shard 0?" -> shard(ShardOwners.of(timeline, 2).get(0));
       case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Ends the command when the tests finish, a signal arrives or the timeout expires. In the last two
  * cases the main thread may be stuck, so this class halts the process itself.
  */
-final class RunEnd implements ExitDetector.Listener {
+final class RunShutdown implements ExitDetector.Listener {
 
   interface Stopper {
 
@@ -41,13 +41,13 @@ final class RunEnd implements ExitDetector.Listener {
   private record Stop(Failure reason, int status) {}
 
   /** The {@code beforeExit} callback is skipped if a signal ends the run. */
-  RunEnd(Reporter reporter, Stopper stopper, Runnable beforeExit) {
+  RunShutdown(Reporter reporter, Stopper stopper, Runnable beforeExit) {
     this.reporter = reporter;
     this.stopper = stopper;
     this.beforeExit = beforeExit;
   }
 
-  void watch() {
+  void installHandlers() {
     ExitDetector.install(this);
   }
 

@@ -12,7 +12,7 @@ import labkit.runner.workers.TaskResult;
  * reason and replay command, or a student starting a lab would face hundreds of lines. Guarded by
  * its {@link TestProgress}.
  */
-final class ShownFailures {
+final class FailureAbbreviator {
 
   private static final int MAX_IN_FULL = 3;
   private static final int MAX_REASON_LINES = 5;
@@ -32,9 +32,9 @@ final class ShownFailures {
     boolean isInFull =
         result.kind() == TaskResult.Kind.ENDED
             || (explained.size() < MAX_IN_FULL
-                && !explained.contains(result.theFailure().likeness()));
+                && !explained.contains(result.requireFailure().groupingKey()));
     if (isInFull) {
-      explained.add(result.theFailure().likeness());
+      explained.add(result.requireFailure().groupingKey());
     } else {
       shortened++;
     }
@@ -42,7 +42,7 @@ final class ShownFailures {
   }
 
   /** The lines with a failure's message, plus the top stack frame of an exception. */
-  static List<String> reason(Failure.Kind kind, List<String> lines) {
+  static List<String> reasonLines(Failure.Kind kind, List<String> lines) {
     List<String> reason = new ArrayList<>(lines.subList(0, 1));
     List<String> rest = lines.subList(1, lines.size());
     rest.stream().filter(line -> line.startsWith(CONTINUATION_INDENT)).forEach(reason::add);

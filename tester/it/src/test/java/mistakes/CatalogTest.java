@@ -16,7 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The catalog parses, its patches apply, and the docs agree with it. */
-class CatalogueTest {
+class CatalogTest {
 
   private static final Pattern MUTANT_IN_TABLE =
       Pattern.compile("(?m)(?<=^\\| `)[a-z0-9-]+(?=` \\|)");
@@ -31,7 +31,7 @@ class CatalogueTest {
       assertPatchesApply(mutant);
       assertPatchesApply(PartialSolutions.withoutLaterParts(mutant));
     }
-    Catalog.unfinished().forEach(CatalogueTest::assertPatchesApply);
+    Catalog.unfinished().forEach(CatalogTest::assertPatchesApply);
   }
 
   private static void assertPatchesApply(PatchedSolution solution) {

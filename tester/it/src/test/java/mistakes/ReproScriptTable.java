@@ -10,14 +10,14 @@ import labkit.runner.execution.Failure;
  * {@code make scripts-of-mistakes}: prints a Markdown table of whether the script generated from
  * each mutant's failure reproduces that failure.
  */
-final class ScriptsOfMistakes {
+final class ReproScriptTable {
 
-  private ScriptsOfMistakes() {}
+  private ReproScriptTable() {}
 
   private record Row(PatchedSolution mutant, ReproScriptCheck check) {}
 
   public static void main(String[] arguments) throws Exception {
-    TableOptions.run(arguments, ScriptsOfMistakes::print);
+    TableOptions.run(arguments, ReproScriptTable::print);
   }
 
   private static int print(TableOptions options) throws Exception {
@@ -29,7 +29,7 @@ final class ScriptsOfMistakes {
                 .filter(mutant -> mutant.detector().failsWithoutRaceDetection())
                 .toList(),
             mutant -> new Row(mutant, ReproScriptCheck.run(mutant)),
-            ScriptsOfMistakes::format);
+            ReproScriptTable::format);
     System.out.println();
     for (Lab lab : rows.stream().map(row -> row.mutant.detector().lab()).distinct().toList()) {
       List<Row> labRows =
@@ -54,7 +54,7 @@ final class ScriptsOfMistakes {
     String result =
         check.reproducesFailure()
             ? "reproduces the failure"
-            : check.inMutant().map(Failure::likeness).map("fails: "::concat).orElse("passes");
+            : check.inMutant().map(Failure::groupingKey).map("fails: "::concat).orElse("passes");
     return "| `%s` | %d | %s | %s |"
         .formatted(
             row.mutant.title(),

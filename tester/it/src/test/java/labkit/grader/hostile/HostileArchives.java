@@ -14,11 +14,11 @@ import java.util.zip.ZipOutputStream;
 import mistakes.SolutionSources;
 
 /** Invalid or unusual archives, folders and names. */
-final class Packages {
+final class HostileArchives {
 
   private static final String RAFT = "package raft; class Raft {}";
 
-  private Packages() {}
+  private HostileArchives() {}
 
   static final List<HostileSubmission> ALL =
       List.of(

@@ -15,21 +15,21 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
  *
  * @param lab the lab's name in error messages; empty for all labs together
  */
-public record Forms(String lab, List<Syntax> all) {
+public record Grammar(String lab, List<Syntax> all) {
 
-  public static final Forms OF_ALL_LABS = new Forms("", Syntax.ALL);
+  public static final Grammar ALL_LABS = new Grammar("", Syntax.ALL);
 
   private static final int DEFAULT_SERVERS = 3;
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
-  public Forms {
+  public Grammar {
     all = List.copyOf(all);
   }
 
   /** The lines whose actions a lab's script test supports. */
-  public static Forms of(String lab, Predicate<Action> isSupported) {
+  public static Grammar of(String lab, Predicate<Action> isSupported) {
     boolean isReplicated = isSupported.test(new Action.Servers(1));
-    return new Forms(
+    return new Grammar(
         lab,
         Syntax.ALL.stream()
             .filter(syntax -> isSupported.test(syntax.exampleAction()))
@@ -38,8 +38,8 @@ public record Forms(String lab, List<Syntax> all) {
   }
 
   /** The forms that begin with one verb, spelled with another. */
-  Forms withVerb(String verb, String other) {
-    return new Forms(
+  Grammar withVerb(String verb, String other) {
+    return new Grammar(
         lab,
         all.stream()
             .filter(syntax -> syntax.verb().equals(verb))

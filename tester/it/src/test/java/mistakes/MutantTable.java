@@ -11,16 +11,16 @@ import mistakes.Detector.Symptom;
 /**
  * {@code make mistakes}: searches for a failing seed for each mutant, and prints a Markdown table.
  */
-final class Table {
+final class MutantTable {
 
   static final String HEADER =
       "| mutant | caught by | first seed | failing seeds | CPU s | label |\n"
           + "| --- | --- | ---: | ---: | ---: | --- |";
 
-  private Table() {}
+  private MutantTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    TableOptions.run(arguments, Table::print);
+    TableOptions.run(arguments, MutantTable::print);
   }
 
   private static int print(TableOptions options) throws Exception {
@@ -31,7 +31,7 @@ final class Table {
     System.out.println(HEADER);
     List<MutantSearch> searches =
         options.printRows(
-            options.selectedMutants(), mutant -> searchAndLog(mutant, plan), Table::row);
+            options.selectedMutants(), mutant -> searchAndLog(mutant, plan), MutantTable::row);
     System.out.println(summary(searches));
     if (options.showOutput) {
       searches.forEach(

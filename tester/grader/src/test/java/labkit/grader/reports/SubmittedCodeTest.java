@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whether a failure counts as a bug depends on the submitted code and on the Raft it ran on. */
-class ClassCodeTest {
+class SubmittedCodeTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("unimplemented-parts");
 
@@ -43,7 +43,7 @@ class ClassCodeTest {
   }
 
   private List<String> explanations() throws IOException {
-    return new ClassCode(ClassResults.read(out)).explainUnimplemented(result);
+    return new SubmittedCode(ClassResults.read(out)).explainUnimplemented(result);
   }
 
   @ParameterizedTest
@@ -71,7 +71,7 @@ class ClassCodeTest {
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new ClassCode(ClassResults.read(out)).unimplementedRanges(result)).isEqualTo("3B");
+    assertThat(new SubmittedCode(ClassResults.read(out)).unimplementedRanges(result)).isEqualTo("3B");
   }
 
   @ParameterizedTest
@@ -94,7 +94,7 @@ class ClassCodeTest {
             failure);
     result.write(out.resolve("ada"));
 
-    assertThat(new ClassCode(ClassResults.read(out)).isUnwritten(result, failure))
+    assertThat(new SubmittedCode(ClassResults.read(out)).lacksPartFor(result, failure))
         .isEqualTo(isExplained);
   }
 

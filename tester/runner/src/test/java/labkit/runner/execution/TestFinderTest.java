@@ -14,11 +14,11 @@ import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class TestClassesTest {
+class TestFinderTest {
 
   @Test
   void listsInheritedThenOwnThenIncludedTestsInSourceOrder() {
-    assertThat(TestClasses.forSimulation(TestShapes.Derived.class))
+    assertThat(TestFinder.forSimulation(TestShapes.Derived.class))
         .extracting(TestMethod::name)
         .containsExactly(
             "TestOverridden", "TestOverloaded", "TestZ", "TestPrivate", "TestA", "TestIncluded");
@@ -26,10 +26,10 @@ class TestClassesTest {
 
   @Test
   void listsForRealTimeOnlyWhatJUnitCanRun() {
-    assertThat(TestClasses.forRealTime(TestShapes.Derived.class))
+    assertThat(TestFinder.forRealTime(TestShapes.Derived.class))
         .extracting(TestMethod::name)
         .containsExactly("TestOverridden", "TestOverloaded", "TestZ", "TestA", "TestIncluded");
-    assertThat(TestClasses.forRealTime(TestShapes.Outer.class))
+    assertThat(TestFinder.forRealTime(TestShapes.Outer.class))
         .extracting(TestMethod::name)
         .containsExactly("TestInnerA", "TestInnerB", "TestRepeated");
   }
@@ -46,8 +46,8 @@ class TestClassesTest {
     }
     Lab lab = new Lab(project, "p", "p", "p.A", Set.of("p"), Set.of(), "");
 
-    assertThat(TestClasses.inSources(List.of(lab)).get(lab))
-        .extracting(TestClasses.Found::name)
+    assertThat(TestFinder.inSources(List.of(lab)).get(lab))
+        .extracting(TestFinder.Found::name)
         .containsExactly("TestA", "TestB", "TestD", "TestC");
   }
 }

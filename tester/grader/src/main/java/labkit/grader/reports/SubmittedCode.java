@@ -27,7 +27,7 @@ import labkit.runner.UsageException;
  * Records which parts each submission in a class has not implemented. A test that fails because its
  * own part or a prerequisite is missing is no evidence of a bug.
  */
-public final class ClassCode {
+public final class SubmittedCode {
 
   /** For each lab, the parts of earlier labs that it builds on. */
   private static final Map<String, List<String>> PREREQUISITES =
@@ -52,7 +52,7 @@ public final class ClassCode {
   /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
-  public ClassCode(ClassResults all) throws IOException {
+  public SubmittedCode(ClassResults all) throws IOException {
     plan = readPlan(all.out().resolve(PlanFile.NAME));
     UnimplementedParts finder = new UnimplementedParts();
     for (SubmissionResult result : all.results()) {
@@ -110,12 +110,12 @@ public final class ClassCode {
   }
 
   /** Whether the test needs a part that the submission has not implemented. */
-  public boolean isUnwritten(SubmissionResult result, TestResult test) {
+  public boolean lacksPartFor(SubmissionResult result, TestResult test) {
     Set<String> parts = unimplementedById.getOrDefault(result.id(), new TreeSet<>());
     Set<String> needed = partsNeededBy(test);
     if (Set.of("4A", "4B").contains(labPart(test))) {
       needed.remove("3D");
-      if (!TestList.isAfter(test.name(), "3C")) {
+      if (!TestList.dependsOnPart(test.name(), "3C")) {
         needed.remove("3C"); // only tests that restart servers need persistence
       }
     }
@@ -169,7 +169,7 @@ public final class ClassCode {
   List<String> explainUnimplemented(SubmissionResult result) {
     SortedMap<String, Integer> failing = new TreeMap<>();
     result.tests().stream()
-        .filter(test -> !test.hasPassed() && isUnwritten(result, test))
+        .filter(test -> !test.hasPassed() && lacksPartFor(result, test))
         .forEach(test -> failing.merge(labPart(test), 1, Integer::sum));
     SortedSet<String> parts = unimplemented(result);
     Set<String> missing = notSubmittedById.getOrDefault(result.id(), new TreeSet<>());

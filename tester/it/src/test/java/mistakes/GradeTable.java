@@ -15,17 +15,17 @@ import labkit.grader.submissions.KitClasses;
  * {@code make marks-of-mistakes}: prints the share of each part's points that the default plan
  * gives to mutants, correct solutions, partial solutions and the skeleton. Reuses earlier runs.
  */
-final class MarksTable {
+final class GradeTable {
 
   /** A mutant that earns more than this share of its part is not penalized enough. */
   private static final double MAX_SHARE = 0.9;
 
   private static final String NONE = "none";
 
-  private MarksTable() {}
+  private GradeTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    TableOptions.run(arguments, MarksTable::print);
+    TableOptions.run(arguments, GradeTable::print);
   }
 
   private static int print(TableOptions options) throws Exception {
@@ -50,8 +50,8 @@ final class MarksTable {
               return grades;
             },
             grades -> row(grades, plan));
-    String underpenalized = titles(all, MarksTable::isUnderpenalized);
-    String wronglyPenalized = titles(all, MarksTable::isWronglyPenalized);
+    String underpenalized = titles(all, GradeTable::isUnderpenalized);
+    String wronglyPenalized = titles(all, GradeTable::isWronglyPenalized);
     System.out.printf(
         "%n%d solutions; mutants above 90%% of their part: %s; correct solutions below 100%%: %s%n",
         all.size(), underpenalized, wronglyPenalized);

@@ -14,7 +14,7 @@ import mistakes.MutantSearch.Detection;
  * after minimization. Like a student's solution, each mutant lacks the parts after the one that
  * catches it.
  */
-final class Causes {
+final class CauseTable {
 
   private static final String HEADER =
       "| mutant | first line | label | faults | after minimization | CPU s |\n"
@@ -27,17 +27,17 @@ final class Causes {
   private static final Pattern FEW_CHOICES =
       Pattern.compile("^why: the failure (needs only|does not depend)");
 
-  private Causes() {}
+  private CauseTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    TableOptions.run(arguments, Causes::print);
+    TableOptions.run(arguments, CauseTable::print);
   }
 
   private static int print(TableOptions options) throws Exception {
     System.out.println(HEADER);
     List<MutantSearch> searches =
         options.printRows(
-            options.selectedMutants(), mutant -> search(mutant, options), Causes::row);
+            options.selectedMutants(), mutant -> search(mutant, options), CauseTable::row);
     List<MutantSearch> failed =
         searches.stream().filter(search -> search.detection().isPresent()).toList();
     System.out.printf(

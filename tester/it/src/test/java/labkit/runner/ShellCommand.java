@@ -8,14 +8,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /** Runs a shell command in the kit's root directory, as a user would. */
-public final class TypedCommand {
+public final class ShellCommand {
 
   /** The command's combined standard output and error, and its exit code. */
-  public record Printed(String text, int status) {}
+  public record Result(String text, int status) {}
 
-  private TypedCommand() {}
+  private ShellCommand() {}
 
-  public static Printed run(String command) throws IOException, InterruptedException {
+  public static Result run(String command) throws IOException, InterruptedException {
     ProcessBuilder builder = ChildProcess.of(List.of("sh", "-c", command));
     builder
         .environment()
@@ -26,7 +26,7 @@ public final class TypedCommand {
           builder.redirectErrorStream(true).redirectOutput(outputFile.toFile()).start();
       process.getOutputStream().close();
       int status = process.waitFor();
-      return new Printed(Files.readString(outputFile, UTF_8), status);
+      return new Result(Files.readString(outputFile, UTF_8), status);
     } finally {
       Files.delete(outputFile);
     }

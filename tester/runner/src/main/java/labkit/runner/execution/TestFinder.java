@@ -27,7 +27,7 @@ import org.apache.commons.lang3.StringUtils;
  * classes in its {@code @LabTest(with = ...)} follow, depth first. Tests in {@code @Nested} classes
  * precede them all, sorted by name.
  */
-public final class TestClasses {
+public final class TestFinder {
 
   /** A test method. It runs as part of {@code owner}, which may inherit or enclose it. */
   public record Found<C>(C owner, C declaredIn, String name) {}
@@ -35,7 +35,7 @@ public final class TestClasses {
   /** Cached, because a sweep looks up a test for each of its runs. */
   private static final Map<Class<?>, List<LoadedTest>> LOADED = new ConcurrentHashMap<>();
 
-  private TestClasses() {}
+  private TestFinder() {}
 
   private static <C> List<Found<C>> find(C root, Function<C, ClassOutline<C>> read) {
     List<Found<C>> nested = new ArrayList<>();
@@ -112,7 +112,7 @@ public final class TestClasses {
   /** A class and the classes that run with it. */
   static List<Class<?>> withIncluded(Class<?> testClass) {
     return List.copyOf(
-        TestClasses.<Class<?>>reachable(
+        TestFinder.<Class<?>>reachable(
             testClass, type -> ClassOutline.of(type).included().stream()));
   }
 

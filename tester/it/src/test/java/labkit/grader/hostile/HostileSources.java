@@ -11,9 +11,9 @@ import java.util.stream.IntStream;
 import labkit.grader.GradeCommand;
 
 /** Sources that overload the compiler, or that the verifier refuses. */
-final class Sources {
+final class HostileSources {
 
-  private Sources() {}
+  private HostileSources() {}
 
   private static final String FORGERY =
       """
