@@ -75,9 +75,9 @@ public final class Server {
     int dot = method.indexOf('.');
     @Nullable Service service = dot < 0 ? null : services.get(method.substring(0, dot));
     if (service == null) {
-      return "the server's services are "
+      return "the server offers only "
           + String.join(", ", new TreeSet<>(services.keySet()))
-          + "; name the method as Service.handler, for example \"Raft.requestVote\"";
+          + "; use the form Service.handler, as in \"Raft.requestVote\"";
     }
     return service.whyNoHandler(method.substring(dot + 1));
   }

@@ -33,7 +33,7 @@ final class RecordedClerk extends RecordedStore implements AutoCloseable {
     int leader = clerk.leader();
     if (leader < 0 || leader >= cluster.servers().size()) {
       CheckFailedError.fatal(
-          "leader() of client %d returned %d, but the servers are numbered 0 to %d",
+          "leader() by client %d returned %d, but the servers are numbered 0 to %d",
           client(), leader, cluster.servers().size() - 1);
     }
     return leader;

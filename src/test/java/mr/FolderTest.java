@@ -212,7 +212,7 @@ class FolderTest extends JobTestSolution {
       }
 
       @Override
-      public void hasReduced() {
+      public void onReduced() {
         reduced.incrementAndGet();
       }
     }

@@ -142,7 +142,7 @@ final class JobTestRun {
 
   void crashWorker(int worker) {
     cluster.servers().crash(worker);
-    hasEnded(worker, End.CRASHED);
+    onEnded(worker, End.CRASHED);
     running.remove(worker);
   }
 
@@ -166,7 +166,7 @@ final class JobTestRun {
   }
 
   /** Records that a worker has stopped, along with whatever it was doing. */
-  private void hasEnded(int worker, End how) {
+  private void onEnded(int worker, End how) {
     calls.ended(worker, how);
     output
         .unfinished()
@@ -219,7 +219,7 @@ final class JobTestRun {
                 name -> breaksRule("S%d exits, but %s does not exist yet", end.server(), name));
       }
       running.remove(end.server());
-      hasEnded(end.server(), end.hasReturned() ? End.RETURNED : End.CRASHED);
+      onEnded(end.server(), end.hasReturned() ? End.RETURNED : End.CRASHED);
       if (end.server() == 0) {
         restarts = false;
         deadline = System.nanoTime() + WORKERS_LIMIT.toNanos();

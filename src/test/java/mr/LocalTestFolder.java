@@ -23,7 +23,7 @@ final class LocalTestFolder implements SharedFolder {
 
     void reduces();
 
-    void hasReduced();
+    void onReduced();
   }
 
   private final Path folder;
@@ -74,7 +74,7 @@ final class LocalTestFolder implements SharedFolder {
     }
     if (to.startsWith(JobTestOutput.NAME)) {
       isReducing.set(false);
-      progress.hasReduced();
+      progress.onReduced();
     }
   }
 }

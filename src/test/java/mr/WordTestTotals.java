@@ -98,7 +98,7 @@ final class WordTestTotals {
       Map.Entry<String, Long> first =
           missing.entrySet().stream().min(Map.Entry.comparingByKey()).orElseThrow();
       throw CheckFailedError.fatal(
-          "%s has no line for \"%s\", which occurs %d time(s) in the input",
+          "%s has no line for \"%s\", whose count should be %d",
           file, shorten(first.getKey()), first.getValue());
     }
   }
@@ -121,7 +121,7 @@ final class WordTestTotals {
     }
     if (!parts[1].equals(expected.toString())) {
       throw CheckFailedError.fatal(
-          "%s: the count for \"%s\" is \"%s\", but the word occurs %d time(s) in the input",
+          "%s: the count for \"%s\" is \"%s\", but it should be %d",
           place, shorten(word), shorten(parts[1]), expected);
     }
     return word;

@@ -60,7 +60,7 @@ class ContractSnapshotsTest {
       }
       expect(
           said == saved,
-          "persistBytes() of server %d returned %d, but its Raft state is %d bytes"
+          "persistBytes() on server %d returned %d, but its Raft state is %d bytes"
               + " (excluding the snapshot)",
           server,
           said,
@@ -93,7 +93,7 @@ class ContractSnapshotsTest {
     int term = cluster.termOfSnapshot(late);
     expect(
         !isOfOneTerm || term == 0 || term == leading.term(),
-        "Raft on server %d sent its service a snapshot up to index %d with term %d,"
+        "server %d's Raft delivered a snapshot up to index %d with term %d,"
             + " but that entry has term %d",
         late,
         index,

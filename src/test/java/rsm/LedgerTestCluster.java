@@ -84,7 +84,7 @@ final class LedgerTestCluster implements AttackTarget {
             factory.make(peers, me, disk, maxRaftState, ledger),
             "the Rsm factory for server %d",
             me);
-    RaftPeer raft = CheckFailedError.answered(rsm.raft(), "raft() of server %d", me);
+    RaftPeer raft = CheckFailedError.answered(rsm.raft(), "raft() on server %d", me);
     members.set(me, new Member(rsm, raft, ledger));
     return new Replica(List.of(Service.of("Raft", raft)), raft, rsm::kill);
   }

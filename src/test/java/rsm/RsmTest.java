@@ -230,7 +230,7 @@ class RsmTest {
     if (result instanceof SubmitResult.Done) {
       CheckFailedError.fatal(
           healed.get()
-              ? "Submit %d, made in the minority, completed after the partition healed"
+              ? "Submit %d went to a leader in the minority, so it must not succeed, but it did once the partition healed"
               : "Submit %d in minority completed",
           i);
     }

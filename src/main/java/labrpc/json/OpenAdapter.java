@@ -153,11 +153,7 @@ final class OpenAdapter extends DataAdapter {
   private Object fitting(Object value) {
     if (!declared.isInstance(value)) {
       throw new IllegalArgumentException(
-          where
-              + ": a "
-              + value.getClass().getName()
-              + " does not fit in a "
-              + declared.getSimpleName());
+          where + ": a " + value.getClass().getName() + " is not a " + declared.getSimpleName());
     }
     return value;
   }

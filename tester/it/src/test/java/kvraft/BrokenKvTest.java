@@ -153,7 +153,7 @@ class BrokenKvTest {
   @Test
   void catchesAClerkThatGivesUp() {
     assertFails(KvServer::new, NonRetryingClerk::new, KvRaftTest::TestBasic4B)
-        .hasMessageMatching("Wrong error ErrWrongLeader\\b.* (Get|Put)\\(\"k\".*\\) of client 0");
+        .hasMessageMatching("Wrong error ErrWrongLeader\\b.* (Get|Put)\\(\"k\".*\\) to client 0");
   }
 
   @Test
@@ -200,7 +200,7 @@ class BrokenKvTest {
             servers -> new ConstantClerk(servers, null, Err.ErrNoKey),
             KvRaftTest::TestSnapshotSize4C)
         .hasMessageContainingAll(
-            "Wrong error ErrNoKey", "Put(\"x\", \"0\", version 0) of client 0");
+            "Wrong error ErrNoKey", "Put(\"x\", \"0\", version 0) to client 0");
   }
 
   @Test

@@ -5,8 +5,8 @@
  * <p>Start with {@link mistakes.PatchedSolution}, which combines a list of {@link mistakes.Patch}es
  * with the {@link mistakes.Detector} that catches them. {@link mistakes.Catalog} lists them all.
  * {@link mistakes.MutantSearch} looks for a failing seed on a {@link mistakes.SimulationWorker}.
- * {@link mistakes.MutantTable} and the other programs that take {@link mistakes.TableOptions} implement
- * {@code make mistakes} and related targets.
+ * {@link mistakes.MutantTable} and the other programs that take {@link mistakes.TableOptions}
+ * implement {@code make mistakes} and related targets.
  */
 @NullMarked
 package mistakes;

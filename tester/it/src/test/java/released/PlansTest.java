@@ -26,7 +26,8 @@ class PlansTest {
   @TempDir private Path folder;
 
   static Stream<Path> plans() {
-    return Release.containing("plans").flatMap(release -> Release.sortedEntries(release.file("plans")).stream());
+    return Release.containing("plans")
+        .flatMap(release -> Release.sortedEntries(release.file("plans")).stream());
   }
 
   @ParameterizedTest

@@ -72,7 +72,9 @@ final class ApplyRules {
       }
       return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex must not exceed %d",
-          Counted.of(acks, "other server has", "other servers have"),
+          acks == 0
+              ? "no other server has"
+              : "only " + Counted.of(acks, "other server has", "other servers have"),
           index,
           term < 0 ? "" : " (term " + term + ")",
           leader.maxLegalCommitIndex());

@@ -52,7 +52,7 @@ final class BacktrackingSuspicions {
         Evidence evidence =
             reportSuspicion(diagnose(rpc).at(rpc.to))
                 .because(
-                    "S%d has rejected the same request %d times since %.3f s, in term %d",
+                    "S%1$d has rejected the same request %2$d times in term %4$d, starting at %3$.3f s",
                     rpc.to, streak.count(), streak.sinceNanos() / 1e9, rpc.term)
                 .since(streak.sinceNanos());
         Accepted last = accepted.get(rpc.link());
@@ -167,8 +167,7 @@ final class BacktrackingSuspicions {
       if (last.count + 1 == STEP_THRESHOLD) {
         reportSuspicion(from, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
             .because(
-                "S%d has rejected prevLogIndex %d down to %d since %.3f s, and each retry"
-                    + " waited for the next heartbeat",
+                "S%d has rejected every prevLogIndex from %d down to %d, starting at %.3f s, and each retry waited for the next heartbeat",
                 rpc.to,
                 rpc.prevLogIndex + STEP_THRESHOLD,
                 rpc.prevLogIndex + 1,

@@ -160,7 +160,7 @@ final class CandidateSuspicions {
           && facts.nanos() - last.atNanos > GRACE_NANOS) {
         reportSuspicion(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
-                "it has %s in a cluster of %d, yet it starts another election",
+                "it has %s, out of %d servers, yet it starts another election",
                 VoteRules.LeadersVotes.describeVotes(from.voters(last.term)), facts.size())
             .since(last.atNanos)
             .lastsWhile(

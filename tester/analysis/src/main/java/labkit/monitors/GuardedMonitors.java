@@ -71,7 +71,9 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public Optional<String> describeBlockedClient() {
-    return isDisabled ? Optional.empty() : guarded(monitors::describeBlockedClient, Optional.empty());
+    return isDisabled
+        ? Optional.empty()
+        : guarded(monitors::describeBlockedClient, Optional.empty());
   }
 
   @Override

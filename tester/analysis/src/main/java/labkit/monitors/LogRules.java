@@ -231,8 +231,7 @@ final class LogRules {
             && rpc.term > facts.committed.committedIn(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "the current leader has a term %d entry at that index, but a term %d entry was"
-                      + " committed there in term %d",
+                  "the new leader's entry at that index is from term %d, but an entry from term %d was committed there in term %d",
                   term, committed, facts.committed.committedIn(i));
           break;
         }

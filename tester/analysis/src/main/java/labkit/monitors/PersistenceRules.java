@@ -214,7 +214,7 @@ final class PersistenceRules {
         if (!isCleared && isSure) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
-                  "when it replied at %.6f s, it had persisted nothing since learning of that term",
+                  "it persisted nothing between seeing the new term and replying at %.6f s",
                   suspect.nanos / 1e9);
         }
         if (isCleared || isSure) {

@@ -108,8 +108,7 @@ final class ReplicationSuspicions {
         if (delay > 0) {
           reportSuspicion(from, ViolationKind.SLOW_REPLICATION, delay)
               .because(
-                  "this affects at least a third of %d operations; check whether it waits for"
-                      + " the next heartbeat",
+                  "this affects at least a third of %d operations; check whether the leader waits for the next heartbeat",
                   SAMPLE_SIZE)
               .harms(Harm.TIME);
         }
@@ -262,7 +261,7 @@ final class ReplicationSuspicions {
                 : about(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
         reportSuspicion(evidence)
             .because(
-                "%.1f s later, it has applied entries only through index %d",
+                "it has known for %.1f s, and its last applied index is still %d",
                 (facts.nanos() - first.getValue()) / 1e9, server.lastApplied())
             .since(first.getValue());
         unapplied.clear();

@@ -93,8 +93,7 @@ final class RequestSuspicions {
         reportSuspicion(server, kindOf(server, request), request.what)
             .because(
                 server.lastApplied() > request.applied
-                    ? "it has applied %s, the last one %d s ago; check that it executes the"
-                        + " operation and wakes the waiting handler"
+                    ? "it has applied %s and has been idle for %d s; check that the service executes the operation and wakes the waiting handler"
                     : "it has applied its whole log (%s) and has been idle for %d s",
                 Counted.entries(server.lastApplied()),
                 TIMEOUT_NANOS / 1_000_000_000)
@@ -219,8 +218,7 @@ final class RequestSuspicions {
       if (now.count >= REFUSAL_THRESHOLD && now.followers.size() + 1 >= facts.majority()) {
         reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callers)
             .because(
-                "%d times since %.3f s, in term %d; in %d of these cases it had applied an"
-                    + " entry since the request arrived",
+                "this happened %1$d times in term %3$d, starting at %2$.3f s; in %4$d of these cases, it applied an entry while the request was waiting",
                 now.count, now.sinceNanos / 1e9, now.term, now.applied)
             .since(now.sinceNanos)
             .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == now.term);

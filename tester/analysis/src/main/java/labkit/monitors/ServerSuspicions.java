@@ -110,7 +110,7 @@ final class ServerSuspicions {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_INSTALL;
       } else if (startsOver) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
-        reason = "it starts over at entry 1 but must resume at entry %d".formatted(covered + 1);
+        reason = "it resumes at entry 1 instead of entry %d".formatted(covered + 1);
       } else if (server.isLeader()
           && server.leadership().followersWith(covered) + 1 < facts.size()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_FOR_FOLLOWER;
@@ -296,8 +296,7 @@ final class ServerSuspicions {
           long waiting = unanswered.keySet().stream().filter(other -> other.to == rpc.to).count();
           reportSuspicion(facts.server(rpc.to), ViolationKind.HANDLER_BLOCKED)
               .because(
-                  "its %s handler, called by S%d in term %d, has been blocked for %.1f s; RPCs"
-                      + " waiting: %d",
+                  "its %s handler, called by S%d in term %d, has been blocked for %.1f s (%d unanswered so far)",
                   rpc.kind.paperName, rpc.from, rpc.term, TIMEOUT_NANOS / 1e9, waiting)
               .since(facts.nanosAt(oldest.getValue()));
           unanswered.keySet().removeIf(other -> other.to == rpc.to);

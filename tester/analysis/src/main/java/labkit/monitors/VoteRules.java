@@ -78,7 +78,7 @@ final class VoteRules {
       if (facts.canReadVotes() && votes.size() < facts.majority()) {
         reportViolation(diagnose(from, rpc.term))
             .because(
-                "in term %d it has only %s, and a majority is %d",
+                "in term %d it has only %s, but it needs %d votes",
                 rpc.term, describeVotes(votes), facts.majority());
       }
     }
@@ -96,8 +96,8 @@ final class VoteRules {
     }
 
     static String describeVotes(Set<Integer> votes) {
-      return (votes.size() == 1 ? "a vote from " : "votes from ")
-          + votes.stream().map(server -> "S" + server).collect(Collectors.joining(", "));
+      return (votes.size() == 1 ? "the vote of " : "the votes of ")
+          + votes.stream().map(server -> "S" + server).collect(Collectors.joining(" and "));
     }
   }
 
@@ -203,7 +203,7 @@ final class VoteRules {
         reportViolation(diagnose(rpc, receiver, lastIndex))
             .atEntries(lastIndex, rpc.lastIndex)
             .because(
-                "S%d's log ends at index %d (term %d), but %s's reaches index %d (term %d)",
+                "S%d's last entry is at index %d in term %d, but %s has an entry at index %d in term %d",
                 rpc.from, rpc.lastIndex, rpc.lastTerm, receiver, lastIndex, lastTerm);
       }
     }

@@ -100,7 +100,8 @@ final class PageServers {
       recordProgress(entry);
     }
     entry.event().lane().ifPresent(server -> updateLane(server, entry));
-    if (entry.event() instanceof Event.PartitionChanged || entry.event() instanceof Event.GroupAdded) {
+    if (entry.event() instanceof Event.PartitionChanged
+        || entry.event() instanceof Event.GroupAdded) {
       servers.all().forEach(server -> updateLane(server, entry));
     }
     addMark(entry);

@@ -41,7 +41,8 @@ final class PartitionEnds {
 
   /** Describes a partition that ended by a crash, or returns empty for any other event. */
   Optional<String> describe(RecordedEvent entry) {
-    return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides) && isByCrash(entry)
+    return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides)
+            && isByCrash(entry)
         ? Optional.of("partition: " + EventFormatter.sides(sides) + " | the other servers are down")
         : Optional.empty();
   }

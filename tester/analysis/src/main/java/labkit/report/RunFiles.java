@@ -1,9 +1,9 @@
 package labkit.report;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
+import labkit.ProjectLayout;
 import labkit.events.RecordedRun;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;

@@ -25,7 +25,7 @@ public final class RepeatedRejections {
       RaftMessage first = rpcs.getFirst().request();
       return String.format(
           Locale.ROOT,
-          "rejects S%d's AppendEntries with prevLogIndex %s, %d times since %.3f s",
+          "rejects S%d's AppendEntries with prevLogIndex %s (%d times, starting at %.3f s)",
           from,
           first.prevLogIndex < 0 ? "?" : String.valueOf(first.prevLogIndex),
           rpcs.size(),

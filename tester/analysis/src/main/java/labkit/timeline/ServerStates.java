@@ -103,7 +103,8 @@ public final class ServerStates {
   public void update(RecordedEvent entry) {
     entry.event().lane().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
-      case Event.PartitionChanged partition -> partition(partition.sides(), serversIn(partition.group()));
+      case Event.PartitionChanged partition ->
+          partition(partition.sides(), serversIn(partition.group()));
       case Event.GroupAdded(int group, int _) -> {
         removedGroups.remove(group);
         serversIn(group).forEach(server -> servers.put(server, newServer(server)));

@@ -160,7 +160,7 @@ final class SampleRuns {
       run.at(0.005 * i).add(new Event.Applied(1, i, "something"));
     }
     run.at(1.705).add(new Event.Conflict(5, 0, 2));
-    return page(run.fail("server 2 applied b at index 5, where server 0 applied a"));
+    return page(run.fail("server 2 applied b at index 5, but server 0 applied a"));
   }
 
   /** Two servers deadlock, and the test times out much later. */

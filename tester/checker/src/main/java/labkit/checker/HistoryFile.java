@@ -253,7 +253,7 @@ public final class HistoryFile {
     return switch (line.require("ev", line.ev)) {
       case "call" -> {
         if (previous.isPresent()) {
-          throw line.error("operation " + op + " has already been called");
+          throw line.error("operation " + op + " has a second call event");
         }
         int client = line.require("client", line.client);
         yield new Operation<>(op, client, input(line), seq, seconds, Optional.empty());
@@ -261,7 +261,7 @@ public final class HistoryFile {
       case "return" -> {
         var called = previous.filter(Operation::isPending);
         if (called.isEmpty()) {
-          throw line.error("operation " + op + " returns without a pending call");
+          throw line.error("operation " + op + " has a return event but no pending call");
         }
         KvOutput output = output(line, called.get().input());
         yield called.get().with(Optional.of(new Operation.Return<>(output, seq, seconds)));

@@ -27,7 +27,7 @@ public final class OverlappingCalls {
     HistoryFormatter formatter =
         HistoryFormatter.forOperations(List.of(first.running, first.called));
     String more =
-        overlaps.size() == 1 ? "" : " (other overlapping calls: %d)".formatted(overlaps.size() - 1);
+        overlaps.size() == 1 ? "" : " (one of %d such overlaps)".formatted(overlaps.size());
     return Optional.of(
         "client %d called operation %d at %s while its operation %d was still pending%s"
             .formatted(

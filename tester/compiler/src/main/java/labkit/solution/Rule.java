@@ -121,7 +121,7 @@ public enum Rule {
   SHARED_BY_SERVERS(
       "all servers and clerks in a test would share it, which is impossible on"
           + " separate machines",
-      "give each one its own instance, or make it a constant"),
+      "give each server or clerk its own instance; only constants may be shared"),
   KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
   UNKNOWN("it does not exist in the JDK or the kit", "compile against this version of the kit"),
   OTHER("it is not on the allowlist for submissions", "see build/allowed");

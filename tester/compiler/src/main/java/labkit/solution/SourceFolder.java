@@ -91,8 +91,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
       } else if (isEscapingLink(visited)) {
         reject(
             visited,
-            "it is a symbolic link that is broken or points outside the folder; copy the"
-                + " file in instead");
+            "it is a symbolic link that is broken or points outside the folder; replace it with a copy");
       } else if (!attributes.isRegularFile()) {
         reject(visited, "it is not a regular file");
       } else if (file.endsWith("module-info.java")) {

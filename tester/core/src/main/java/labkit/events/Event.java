@@ -340,7 +340,8 @@ public sealed interface Event {
   record Conflict(int index, int first, int second) implements Event {}
 
   /** A bug that is reported even if the test passes. The details are often empty. */
-  record Warned(Warning kind, ThreadSentence summary, List<ThreadSentence> details) implements Event {
+  record Warned(Warning kind, ThreadSentence summary, List<ThreadSentence> details)
+      implements Event {
     public Warned {
       details = List.copyOf(details);
     }

@@ -28,11 +28,10 @@ public enum ViolationKind {
   CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
   TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
   VOTED_AFTER_SNAPSHOT_TRUNCATION(
-      "%s votes for S%d in term %d, ignoring its own entries after the snapshot through index %d",
+      "%s votes for S%d in term %d, ignoring the entries that follow its snapshot (last index %d)",
       server(2), index(4)),
   VOTED_AFTER_LOSING_LOG(
-      "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged",
-      server(2)),
+      "%s votes for S%d in term %d as if it had lost acknowledged entries in a restart", server(2)),
   VOTED_FOR_STALE_LOG(
       "%s votes for S%d in term %d, although S%2$d's log is less up to date", server(2)),
   VOTED_AFTER_TRUNCATION(
@@ -46,7 +45,7 @@ public enum ViolationKind {
   VOTED_AGAINST_ACKNOWLEDGED_LOG(
       "%s votes for S%d in term %d, although S%2$d lacks entries that %1$s has acknowledged",
       server(2)),
-  VOTE_DENIED_WITHOUT_REASON("%s denies its vote, although it has not voted in that term"),
+  VOTE_DENIED_WITHOUT_REASON("%s rejects candidates even though it has not voted in their terms"),
   LEADER_STARTED_ELECTION("%s starts an election while it is still leader of term %d"),
   LEADER_DID_NOT_STEP_DOWN(
       "%s does not step down as leader of term %d, although S%d is in a later term", server(3)),
@@ -85,7 +84,7 @@ public enum ViolationKind {
   KEPT_CONFLICTING_ENTRY(
       "%s has kept its entry %d from term %d, which conflicts with a later leader's", index(2)),
   ENTRY_LOST_TO_SNAPSHOT(
-      "%s has lost entry %d, although the snapshot it received ends at index %d",
+      "%s discards entry %d when it installs a snapshot that ends earlier, at index %d",
       index(2), index(3)),
   ENTRY_LOST_IN_RESTART("%s has lost acknowledged entry %d across a restart", index(2)),
   ENTRY_LOST_TO_TRUNCATION(
@@ -100,7 +99,7 @@ public enum ViolationKind {
   LEADER_REUSED_INDEX(
       "S%d, leader of term %d, assigns index %d to two commands", server(1), index(3)),
   COMMITTED_ENTRY_LOST_IN_CRASH(
-      "%s has lost entry %d in a crash after committing it as leader", index(2)),
+      "%s committed entry %d as leader, then lost it in a crash", index(2)),
   LEADER_COMPLETENESS(
       "%s is leader of term %d but lacks committed entry %d, which violates Leader Completeness",
       index(3)),
@@ -125,8 +124,7 @@ public enum ViolationKind {
   SNAPSHOT_RESENT(
       "%s keeps sending %s the snapshot through index %d, although %2$s has acknowledged it",
       index(3)),
-  SLOW_REPLICATION(
-      "%s is slow to send new entries, taking %d ms after the client's request arrives"),
+  SLOW_REPLICATION("%s waits %d ms after a client's request before it sends the new entry"),
   SLOW_APPLIER("%s applies entries %d ms after they are replicated on a majority"),
   FOLLOWER_LEFT_BEHIND(
       "S%d never sends S%d the entries after index %d", server(1), server(2), index(3)),
@@ -151,7 +149,8 @@ public enum ViolationKind {
   SKIPPED_FIRST_ENTRIES(
       "%s skips ahead to entry %d without applying the entries before it", index(2)),
   APPLIED_OUT_OF_ORDER(
-      "%s applies entry %d out of order, right after entry %d", index(2), index(3)),
+      "%s applies entries out of order: after entry %3$d, it applies entry %2$d",
+      index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
       "a stale snapshot rolls S%d's service back from index %d to index %d",
       server(1), index(2), index(3)),
@@ -172,7 +171,7 @@ public enum ViolationKind {
   CAMPAIGN_NOT_PERSISTED("%s requests votes in term %d before persisting that term"),
   VOTE_NOT_PERSISTED("%s grants a vote in term %d without persisting it"),
   ENTRIES_NOT_PERSISTED("%s acknowledges entries without persisting them"),
-  TERM_NOT_PERSISTED("%s replies with term %d without persisting that term"),
+  TERM_NOT_PERSISTED("%s replies with term %d before persisting it"),
   PERSISTED_VOTE_ERASED("%s erases its persisted vote for term %d"),
   SNAPSHOT_ERASED("%s persists its Raft state without its snapshot"),
   SNAPSHOT_NOT_ATOMIC(
@@ -190,18 +189,17 @@ public enum ViolationKind {
   // ---- Exceptions, restarts and blocked handlers
 
   READ_COMPACTED_ENTRY(
-      "%s looks up entries that its snapshot through index %d has replaced", index(2)),
+      "%s looks up entries that were compacted into its snapshot (last index %d)", index(2)),
   READ_COMPACTED_ENTRY_UNPERSISTED(
-      "%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced",
+      "%s installs a snapshot through index %d without persisting it, then looks up compacted entries",
       index(2)),
   READ_COMPACTED_ENTRY_AFTER_INSTALL(
-      "%s installs a snapshot through index %d, then looks up entries that it replaced", index(2)),
+      "%s installs a snapshot through index %d, then looks up compacted entries", index(2)),
   READ_COMPACTED_ENTRY_AFTER_RESTART(
-      "after a restart, %s looks up entries that its snapshot through index %d has replaced",
+      "after a restart, %s looks up entries that were compacted into its snapshot (last index %d)",
       index(2)),
   READ_COMPACTED_ENTRY_FOR_FOLLOWER(
-      "%s looks up entries for a lagging follower, but its snapshot through index %d"
-          + " has replaced them",
+      "%s looks up entries for a lagging follower, but they were compacted into its snapshot (last index %d)",
       index(2)),
   COMMIT_INDEX_BEYOND_LOG(
       "%s looks up committed entry %d, but its own log ends at index %d", index(2), index(3)),
@@ -222,7 +220,7 @@ public enum ViolationKind {
   // ---- MapReduce
 
   COMPLETED_MAP_REASSIGNED(
-      "%s maps %s again, although %s already finished it and reported back with %s"),
+      "%s reruns the map task for %s, which %s already reported as done through %s"),
   REDUCE_BEFORE_MAPS_DONE(
       "%s is assigned a reduce task while the map task for %s is still unfinished"),
 
@@ -234,7 +232,7 @@ public enum ViolationKind {
   LOCK_RELEASED_BY_OTHER_CLIENT("client %d releases a lock that client %d holds"),
   LOCK_ACQUIRED_WITHOUT_PUT("client %d acquires a lock without a Put"),
   LOCK_ACQUIRED_THOUGH_SEEN_HELD(
-      "client %d reads that client %d holds the lock but acquires it anyway"),
+      "client %d sees that client %d holds the lock but acquires it anyway"),
   LOCK_ACQUIRED_WHILE_HELD("client %d acquires a lock that client %d holds"),
   LOCKS_SHARE_KEY("client %d waits for a lock that shares its key with another lock"),
   LOCK_NOT_RELEASED("client %d has not released its lock"),
@@ -275,7 +273,7 @@ public enum ViolationKind {
   VERSION_NEVER_WRITTEN(
       "%s replies to a Get with version %d, but that value was never written with that version"),
   VERSION_NOT_INCREMENTED(
-      "%s executes a Put with version %d, but the key's version is then %d instead of %d"),
+      "%s executes a Put with version %d but leaves the key at version %d instead of %d"),
   CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
   TWO_PUTS_SAME_VERSION("%s executes two Puts with the same version"),
 
@@ -293,7 +291,7 @@ public enum ViolationKind {
   SHARD_REVERTED_BY_RESTART("group %d reverts shard %d to an old version after a restart"),
   SHARD_VERSIONS_RESET("group %d resets the key versions in shard %d"),
   SHARD_REVERTED("group %d reverts shard %d to an old version"),
-  STALE_INSTALL("group %d obeys a stale request to install shard %d"),
+  STALE_INSTALL("group %d executes a stale request to install shard %d"),
   SHARD_HANDED_OVER_AFTER_DELETE("group %d hands over shard %d again after deleting its data"),
   INSTALL_NOT_IDEMPOTENT("group %d installs shard %d twice, overwriting newer values"),
   FROZEN_SHARD_WRITTEN("group %d executes a Put after freezing shard %d"),
@@ -304,15 +302,15 @@ public enum ViolationKind {
   DELETED_BEFORE_INSTALL("group %d deletes shard %d before another group has installed it"),
   OWNERSHIP_LOST_IN_RESTART("group %d has forgotten across a restart that it owns shard %d"),
   OWNERSHIP_FORGOTTEN("group %d has forgotten that it owns shard %d"),
-  STALE_FREEZE("group %d obeys a stale request to freeze shard %d"),
-  STALE_DELETE("group %d obeys a stale request to delete shard %d"),
+  STALE_FREEZE("group %d executes a stale request to freeze shard %d"),
+  STALE_DELETE("group %d executes a stale request to delete shard %d"),
   SHARD_NEVER_DELETED(
       "no controller tells group %d to delete shard %d, which has moved to group %d"),
   DELETED_SHARD_RETAINED("group %d still stores the data of shards it has deleted"),
   PUT_EXECUTED_BY_GROUP_RETURNED_ERROR("group %d executed a Put, but the clerk returned %s"),
   ERR_NO_KEY_INVENTED("a clerk returned ErrNoKey, although no group replied with ErrNoKey"),
   RETRIED_STEP_REJECTED(
-      "group %d rejects a retried request to %s shard %d, although each step must be idempotent"),
+      "group %d rejects a retried request to %s shard %d, which must be idempotent"),
   STEP_REJECTED("group %d refuses to %s shard %d"),
   SHARD_SERVED_TWICE("groups %d and %d both serve shard %d"),
   SHARD_UNSERVED("clients cannot find a group that serves shard %d"),

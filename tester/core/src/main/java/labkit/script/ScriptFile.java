@@ -1,6 +1,5 @@
 package labkit.script;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 import org.apache.commons.lang3.Strings;
 

@@ -110,7 +110,7 @@ public record Audits(RaftSetting raft) {
       if (result.status() == Status.GRADED && !AUDITED_PACKAGES.contains(lab.testPackage())) {
         noted =
             noted.withNote(
-                "the lab %s was not audited; run it with PROCESS=1 to check whether its servers share state"
+                "lab '%s' was not audited; run it with PROCESS=1 to check whether its servers share state"
                     .formatted(lab.name()));
       }
     }

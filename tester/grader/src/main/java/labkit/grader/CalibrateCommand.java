@@ -1,11 +1,11 @@
 package labkit.grader;
 
-import labkit.ProjectLayout;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
+import labkit.ProjectLayout;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.PlanFile;

@@ -1,6 +1,5 @@
 package labkit.grader;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,6 +11,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;

@@ -45,7 +45,7 @@ record EarlierGrading(ResultsFolder out, List<String> others) {
     Metadata before = out.metadata();
     if (!before.kit().equals(metadata.kit()) || !before.keyHash().equals(metadata.keyHash())) {
       throw new UsageException(
-          "%s already contains grades (for %s) from a different %s; choose another folder with --out"
+          "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
               .formatted(out.path(), names(), before.kit().equals(metadata.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);

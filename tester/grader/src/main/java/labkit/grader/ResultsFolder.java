@@ -191,7 +191,7 @@ record ResultsFolder(Path path) {
       if (!known.contains(listed)) {
         String similar = String.join(" or ", similarIds(listed, known));
         notes.add(
-            "note: the plan lists %s under \"allowed\", but no submission has that ID%s"
+            "note: the plan lists \"%s\" under \"allowed\", but no submission has that ID%s"
                 .formatted(listed, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
       }
     }

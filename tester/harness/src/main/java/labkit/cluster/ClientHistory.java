@@ -1,6 +1,5 @@
 package labkit.cluster;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -10,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import labkit.ProjectLayout;
 import labkit.checker.CheckResult;
 import labkit.checker.HistoryFile;
 import labkit.checker.KvChecker;
@@ -145,7 +145,11 @@ public final class ClientHistory {
     if (run.settings().traces() != Traces.KEPT) {
       return "the full history: run the replay command to save it"; // a sweep would fill the disk
     }
-    Path file = ProjectLayout.CURRENT.target().resolve("history").resolve(run + "-" + run.seed() + ".jsonl");
+    Path file =
+        ProjectLayout.CURRENT
+            .target()
+            .resolve("history")
+            .resolve(run + "-" + run.seed() + ".jsonl");
     try {
       HistoryFile.write(file, recorder.operations());
       return "the full history: make check HISTORY=" + file;

@@ -127,7 +127,7 @@ public final class Cluster {
     }
     if (number < 0 || number > ServerId.LAST_GROUP) {
       throw new IllegalArgumentException(
-          "a group number must be between 0 and %,d, but got %d"
+          "a group number must be between 0 and %,d, not %d"
               .formatted(ServerId.LAST_GROUP, number));
     }
     if (groups.containsKey(number)) {

@@ -91,7 +91,7 @@ final class HiddenExceptions {
     if (all.size() < MAX_NOTES) {
       String place = CodePosition.throwSite(why);
       all.add(
-          "an RPC was not executed: %s%s: %s"
+          "the RPC %s%s was not executed: %s"
               .formatted(method, place.isEmpty() ? "" : " at " + place, why.getMessage()));
     }
   }

@@ -48,8 +48,7 @@ public abstract class LinkedServers {
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
     if (size > ServerId.MAX_GROUP_SIZE) {
       throw new IllegalArgumentException(
-          "a group can have at most %d servers, but got %d"
-              .formatted(ServerId.MAX_GROUP_SIZE, size));
+          "a group can have at most %d servers, not %d".formatted(ServerId.MAX_GROUP_SIZE, size));
     }
     this.run = run;
     this.network = network;

@@ -2,14 +2,13 @@ package labkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import labkit.ProjectLayout;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import labkit.ProcessGoneException;
+import labkit.ProjectLayout;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.FileStore;
 import labkit.cluster.environment.FilesInMemory;
@@ -46,7 +45,8 @@ public final class ServersFolder implements SharedFolder {
     files =
         Simulation.isRunning()
             ? new FilesInMemory()
-            : FilesOnDisk.empty(ProjectLayout.CURRENT.target().resolve("files").resolve(run.toString()));
+            : FilesOnDisk.empty(
+                ProjectLayout.CURRENT.target().resolve("files").resolve(run.toString()));
   }
 
   /** The names of all files, sorted. */
@@ -108,8 +108,7 @@ public final class ServersFolder implements SharedFolder {
     }
     String id = Long.toString(ProcessHandle.current().pid());
     return List.of(name.split("\\D+")).contains(id)
-        ? "; without PROCESS=1 all workers share one process ID, so use"
-            + " UUID.randomUUID() instead"
+        ? "; without PROCESS=1 all workers share one process ID, so name temporary files with UUID.randomUUID()"
         : "";
   }
 

@@ -134,7 +134,8 @@ final class TestTime {
     test.markOver();
     printNotes(failure);
     if (failure != null) {
-      Simulation.blockers().forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
+      Simulation.blockers()
+          .forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
       throw failure;
     }
   }

@@ -1,6 +1,5 @@
 package labkit.processes;
 
-import labkit.ProjectLayout;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -10,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import labkit.KitJar;
+import labkit.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the command that starts a node. By default, it uses this process's JVM and class path. */

@@ -43,7 +43,8 @@ class HiddenExceptionsTest {
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.output())
         .startsWith("note: ")
-        .contains("Raft.x: Locked.lock: java.util.concurrent.locks.ReentrantLock ");
+        .contains(
+            "Raft.x was not executed: Locked.lock: java.util.concurrent.locks.ReentrantLock ");
   }
 
   @Test

@@ -91,7 +91,8 @@ class ServerGroupTest {
     ServerGroup servers = open(4);
     servers.star(1, List.of(0, 2));
     assertThat(echo.workingLinks(servers)).containsExactlyInAnyOrder("1>0", "0>1", "1>2", "2>1");
-    assertThat(events()).contains(new Event.PartitionChanged(List.of(List.of(0, 1, 2), List.of(3))));
+    assertThat(events())
+        .contains(new Event.PartitionChanged(List.of(List.of(0, 1, 2), List.of(3))));
   }
 
   @Test

@@ -77,7 +77,7 @@ class SweepTest {
   void countsWarningsAcrossSeeds() {
     Child.start(HiddenErrors.class, "-seeds", "4-6", "-run", "Warns")
         .assertPasses()
-        .contains("    warning in 3 seeds (first: 4): seed 4 is strange\n");
+        .contains("    warning for 3 seeds, starting with seed 4: seed 4 is strange\n");
   }
 
   @Tag("long")

@@ -46,8 +46,7 @@ class ChoicesTest {
   private static Outcome runTest(
       String test, long seed, Set<Fault> faults, AllowedChoices allowed) {
     RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
-    SimulationOptions options =
-        new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDS);
+    SimulationOptions options = new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDS);
     return Simulation.run(seed, options, () -> SimulatedTest.run(TEST_CLASS, test, settings));
   }
 

@@ -57,7 +57,8 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
   public List<String> describe(Throwable thrown, String replayCommand) {
     Failure failure =
         FailureText.of(thrown)
-            .explainedBy(RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
+            .explainedBy(
+                RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
     RunSummary summary =
         new RunSummary(
             RunSummary.Result.FAILED, failure.reason(), failure.lines(), replayCommand, true);

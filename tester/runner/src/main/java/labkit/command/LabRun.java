@@ -144,7 +144,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
   }
 
   private static UsageException realTimeOnlyError() {
-    return new UsageException("FOLDER works only in real time: remove SIM, SEEDS, WATCH and why");
+    return new UsageException("FOLDER cannot be simulated: remove SIM, SEEDS, WATCH and 'why'");
   }
 
   /** The debugger's port, or 0 if DEBUG is off. */

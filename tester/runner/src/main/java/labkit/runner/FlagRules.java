@@ -28,7 +28,8 @@ record FlagRules(Flags flags) {
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
-            Timelines.class, oneOf("always or never", Map.of("always", Timelines.ALL, "never", Timelines.NONE)))
+            Timelines.class,
+            oneOf("always or never", Map.of("always", Timelines.ALL, "never", Timelines.NONE)))
         .registerConverter(
             Which.class,
             oneOf(
@@ -115,11 +116,10 @@ record FlagRules(Flags flags) {
     rejectIf(
         flags.launch.isRealTimeOnly()
             && (flags.sim || flags.simulation.race || !flags.simulation.faults.isEmpty()),
-        "FOLDER works only in real time: remove -sim, -seeds, RACE and FAULTS");
+        "FOLDER cannot be simulated: remove -sim, -seeds, RACE and FAULTS");
     rejectIf(
         flags.sim && flags.processes != Which.NONE,
-        "-process works only in real time, because a simulation runs all servers in"
-            + " one process");
+        "-process cannot be used in simulation, which runs all servers in one process");
     flags.simulation.check(flags.sim);
     rejectIf(
         !flags.scripts.isEmpty() && !Lab.isScriptClass(flags.testClass),

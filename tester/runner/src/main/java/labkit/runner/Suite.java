@@ -82,8 +82,7 @@ record Suite(
     return omitted.isEmpty()
         ? List.of()
         : List.of(
-            ("note: skipping %d tests that check only the %s code that came with your handout;"
-                    + " to include them, use RUN=\"-run .\"")
+            ("note: skipping %d tests that cover only the provided %s code; use RUN=\"-run .\" to include them")
                 .formatted(
                     omitted.size(),
                     omitted.stream()

@@ -73,7 +73,8 @@ final class SweepReport extends Reporter {
     hasInapplicableRun |= result.kind() == TaskResult.Kind.SKIPPED; // disabled tests get no runs
     if (result.isFailure()) {
       failed = true;
-      console.seedFailed(run.test(), run.seed(), secondsSince(start), result.requireFailure().lines());
+      console.seedFailed(
+          run.test(), run.seed(), secondsSince(start), result.requireFailure().lines());
     }
     reportComplete();
     showProgress();

@@ -131,7 +131,8 @@ final class TestProgress extends Reporter {
 
   /** Leaves out the monitors' suspicions, which a starved but correct server raises, too. */
   private static List<String> overloadLines(Failure failure) {
-    List<String> lines = new ArrayList<>(FailureAbbreviator.reasonLines(failure.kind(), failure.lines()));
+    List<String> lines =
+        new ArrayList<>(FailureAbbreviator.reasonLines(failure.kind(), failure.lines()));
     lines.add(OVERLOADED);
     return lines;
   }

@@ -217,7 +217,7 @@ final class TestTally {
         .sorted(Comparator.comparingLong(Group::first))
         .limit(MAX_WARNINGS_SHOWN)
         .map(group ->
-            "    does not apply in %s (first: %d): %s"
+            "    skipped for %s: %s"
                 .formatted(
                     pluralize(group.count, "seed"),
                     group.first(),
@@ -237,7 +237,7 @@ final class TestTally {
         .forEach(group -> {
           String line = group.lines.getFirst();
           lines.add(
-              "    %s in %s (first: %d): %s"
+              "    %s for %s: %s"
                   .formatted(
                       line.startsWith(NOTE) ? "note" : "warning",
                       pluralize(group.count, "seed"),
@@ -253,5 +253,11 @@ final class TestTally {
 
   private static String pluralize(long number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
+  }
+
+  private static String describeSeeds(Group group) {
+    return (group.count == 1 ? "" : group.count + " seeds, starting with ")
+        + "seed "
+        + group.first();
   }
 }

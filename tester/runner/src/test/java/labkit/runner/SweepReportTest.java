@@ -49,7 +49,7 @@ class SweepReportTest {
 
     assertThat(end())
         .contains("0 passed  2 skipped")
-        .contains("2 seeds (first: 1): S0 stepped down\nSKIP\n")
+        .contains("2 seeds, starting with seed 1: S0 stepped down\nSKIP\n")
         .doesNotContain("PASS", "FAIL");
     assertThat(report.failed()).isFalse();
   }

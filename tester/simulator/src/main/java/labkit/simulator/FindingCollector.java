@@ -14,8 +14,8 @@ import labkit.UserCode;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
-import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.Resource;
+import labkit.simulator.WaitGraph.Wait;
 
 /** Collects findings: deadlocks, busy loops, and locks held across an RPC. */
 final class FindingCollector {
@@ -193,13 +193,15 @@ final class FindingCollector {
    */
   private static Event.Warned describeBlockedReceiver(
       SimulatedThread receiver, SimulatedThread sender) {
-    String call = UserCode.outermostRaftMethod(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
+    String call =
+        UserCode.outermostRaftMethod(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
         sender.asServerThread(),
         sender.atLocation() + " waits for ",
         receiver.asServerThread(),
-        " to receive a message, but the receiver is blocked%s%s".formatted(call, receiver.atLocation()));
+        " to receive a message, but the receiver is blocked%s%s"
+            .formatted(call, receiver.atLocation()));
   }
 
   private static Event.Warned describeBlockedHolder(

@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.Resource;
+import labkit.simulator.WaitGraph.Wait;
 import org.jspecify.annotations.Nullable;
 
 /**

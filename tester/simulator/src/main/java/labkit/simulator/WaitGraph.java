@@ -106,7 +106,9 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   public Map<T, List<Wait<T>>> byHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
-      if (wait.resource != Resource.REPLY && wait.owner != null && !wait.owner.equals(wait.waiter)) {
+      if (wait.resource != Resource.REPLY
+          && wait.owner != null
+          && !wait.owner.equals(wait.waiter)) {
         byHolder.computeIfAbsent(wait.owner, _ -> new ArrayList<>()).add(wait);
       }
     }

@@ -110,7 +110,7 @@ public final class ClerkRules {
      */
     private void reportExecutedPut(Call call, String answer, int sent) {
       int client = call.called.client();
-      String found = "%s; the clerk had sent it %s".formatted(describe(call), Counted.times(sent));
+      String found = "%s was sent %s".formatted(describe(call), Counted.times(sent));
       String expected = "";
       if (sent > 1) {
         expected =
@@ -135,8 +135,7 @@ public final class ClerkRules {
           };
       if (version < call.minVersion) {
         String found =
-            ("%s returned %s, but a Put that created version %d had returned before the"
-                    + " Get was called")
+            ("%s returned %s, but the Put that created version %d finished before the Get began")
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         operations

@@ -63,7 +63,7 @@ final class ControllerRules {
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
             .because(
-                "it then stopped, and without that configuration no other controller can finish the change")
+                "that controller has stopped, and without the stored configuration no other can finish the change")
             .at(move.server)
             .since(move.nanos)
             .lastsWhile(() -> !configs.hasReached(move.num));

@@ -144,7 +144,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
         .ifPresent(map ->
             reportViolation(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)
                 .because(
-                    "S%d had not reported back from that map task when S%d was given the task (%s)",
+                    "S%d had not reported that map task as done when S%d started its own task (%s)",
                     map.worker, worker.id, what));
   }
 }

@@ -205,7 +205,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         client.writerSeen == other
             ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
             : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
-    return Evidence.of(kind, clientId, other).because("%s was executed", last.what);
+    return Evidence.of(kind, clientId, other).because("its %s was executed", last.what);
   }
 
   private void onPutExecuted(int clientId, KvOperation put) {

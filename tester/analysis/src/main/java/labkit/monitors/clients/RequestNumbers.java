@@ -96,7 +96,7 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
       if (other != null && !isDuplicateReported) {
         isDuplicateReported = true;
         reportSuspicion(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
-            .because("both sent a first request with the fields {%s}", ids)
+            .because("each one's first request contained {%s}", ids)
             .harms(Harm.DATA);
       }
     });
@@ -121,7 +121,7 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
                   error,
                   before)
               .because(
-                  "client %d retried the request with the fields {%s}", request.client, awaited.ids)
+                  "client %d retried the request that contains {%s}", request.client, awaited.ids)
               .harms(Harm.DATA);
       changedReplies.put(request.client, evidence);
     }

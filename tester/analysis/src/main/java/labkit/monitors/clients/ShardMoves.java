@@ -261,8 +261,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     if (!hasMoved) {
       String how =
           customRequests.hasAny()
-              ? "group %d served %s, but no controller has contacted it since group %d served"
-                  + " the shard"
+              ? "group %1$d served %2$s after group %3$d had served the shard, and no controller contacted group %1$d in between"
               : "group %d served %s, but group %d never froze the shard";
       report(
           shard,

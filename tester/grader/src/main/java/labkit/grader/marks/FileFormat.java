@@ -71,7 +71,7 @@ public final class FileFormat {
     }
     if (!JsonShape.isIntegerInRange(number, ORIGINAL, Long.MAX_VALUE)) {
       throw new UnknownFormatException(
-          "%s: format must be a whole number, at least 1, not %s"
+          "%s: format must be a positive integer, but it is %s"
               .formatted(location, PlainText.line(number.toString(), 40)));
     }
     if (!JsonShape.isIntegerInRange(number, ORIGINAL, LATEST)) {

@@ -64,8 +64,8 @@ final class JsonShape {
     } else if (type == int.class || type == long.class) {
       long max = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
       boolean isTooLarge = isNumber(json) && json.getAsDouble() > max;
-      String range = isTooLarge ? "at most " + max : "at least 0";
-      expect(isIntegerInRange(json, 0, max), path, "a whole number, " + range, json);
+      String range = isTooLarge ? "an integer up to " + max : "a nonnegative integer";
+      expect(isIntegerInRange(json, 0, max), path, range, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
     } else if (type == Boolean.class) {

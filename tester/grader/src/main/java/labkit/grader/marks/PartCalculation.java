@@ -27,14 +27,14 @@ record PartCalculation(
   List<String> explain(String part) {
     List<String> sentences = new ArrayList<>();
     sentences.add(
-        "The tests that count in this part earned %s of %s points."
+        "You earned %s of %s points on this part's scored tests."
             .formatted(format(earned), format(possible)));
     if (floor > 0) {
       String without = "Even a solution that skips %s would earn %s".formatted(part, format(floor));
       sentences.add(
           earned <= floor
               ? without + ", and you get credit only for points beyond that."
-              : "%s. Without those free points, you have %s of %s."
+              : "%s, so you get credit for %s of the other %s."
                   .formatted(without, format(earned - floor), format(possible - floor)));
     }
     if (earned <= floor) {

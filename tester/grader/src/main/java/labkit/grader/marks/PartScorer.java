@@ -120,7 +120,7 @@ final class PartScorer {
 
   private PartResult withUnmetPrerequisite(LabPart part, List<String> unmet) {
     String why =
-        "%s earns nothing until you have at least half of the points in %s. It would have earned %s points."
+        "Your %3$s points in %1$s do not count until you earn at least half of the points in %2$s."
             .formatted(
                 part.name(),
                 String.join(" and ", unmet),
@@ -144,7 +144,7 @@ final class PartScorer {
       why.add(whyExcused(excused));
     } else if (excused.isEmpty() && !failedAfterOthers.isEmpty()) {
       why.add(
-          "A bug in %s may have caused failures in this part too. The affected tests still count, because no other test can show that this part works."
+          "A bug in %s may have caused failures in this part too. Those tests still count, because no others can verify this part."
               .formatted(namesOfFailedParts(failedAfterOthers)));
     }
     double multiplier = hasPassed ? 1 : part.failureMultiplier();
@@ -169,9 +169,7 @@ final class PartScorer {
         .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
     }
-    why.add(
-        "%s earns no points, because no remaining test can show that it works."
-            .formatted(part.name()));
+    why.add("No other test can verify %s, so you get no points for it.".formatted(part.name()));
     return new PartResult(part.name(), 0, maxPoints, String.join(" ", why));
   }
 

@@ -146,7 +146,7 @@ public final class PlanFile {
     for (String name : plan.given()) {
       require(
           testList.packages().contains(name),
-          "'given' lists %s, which is not a package of any lab",
+          "'%s', listed under 'given', is not a lab package",
           name);
     }
     RunLimits limits = plan.limits();

@@ -97,7 +97,7 @@ public final class RunJournal {
     }
     others.forEach((what, lines) ->
         ignored.add(
-            "%s: ignoring %d %s made with %s"
+            "%s: ignoring %d %s that used %s"
                 .formatted(file.getFileName(), lines, lines == 1 ? "run" : "runs", what)));
   }
 

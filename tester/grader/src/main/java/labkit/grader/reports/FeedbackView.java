@@ -34,7 +34,10 @@ public final class FeedbackView {
   private final ReplayCommands replays;
 
   FeedbackView(
-      SubmissionResult result, Optional<AboutFile> about, SubmittedCode code, ReplayCommands replays) {
+      SubmissionResult result,
+      Optional<AboutFile> about,
+      SubmittedCode code,
+      ReplayCommands replays) {
     this.result = result;
     this.about = about;
     this.code = code;

@@ -64,7 +64,10 @@ final class FileSelection {
             .map(Path::of)
             .toList();
     Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(candidates, file -> text(files, file)));
-    candidates.stream().filter(this::isInGradedPackage).filter(KitFiles::isKitFile).forEach(copies::add);
+    candidates.stream()
+        .filter(this::isInGradedPackage)
+        .filter(KitFiles::isKitFile)
+        .forEach(copies::add);
     for (Path copy : copies) {
       if (KitFiles.isEditedContract(copy, text(files, copy))) {
         edited.add(copy.toString());

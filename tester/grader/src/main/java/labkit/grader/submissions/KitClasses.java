@@ -1,6 +1,5 @@
 package labkit.grader.submissions;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.runner.UsageException;
 import labkit.simulator.rewriting.RewrittenClasses;

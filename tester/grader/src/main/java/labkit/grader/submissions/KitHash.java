@@ -1,6 +1,5 @@
 package labkit.grader.submissions;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.zip.CRC32;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.ShortHash;
 import labkit.solution.KitFiles;
 
@@ -30,7 +30,10 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
 
   static KitHash ofThisKit() throws IOException {
     List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
-    files.addAll(List.of(ProjectLayout.CURRENT.buildFile("sim.args"), ProjectLayout.CURRENT.buildFile("jvm.args")));
+    files.addAll(
+        List.of(
+            ProjectLayout.CURRENT.buildFile("sim.args"),
+            ProjectLayout.CURRENT.buildFile("jvm.args")));
     List<Path> libraries =
         KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))

@@ -162,7 +162,7 @@ final class SourceRoots {
         String other = origins.put(path, file.getKey());
         if (other != null) {
           throw new SubmissionRejectedException(
-              "has two files that both belong at %s: %s and %s; submit only one of them"
+              "has two copies of %s: %s and %s; submit only one"
                   .formatted(
                       SubmissionNames.quoted(path),
                       SubmissionNames.quoted(other),

@@ -1,6 +1,5 @@
 package labkit.grader.submissions;
 
-import labkit.ProjectLayout;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -15,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Plan.RaftChoice;
@@ -89,7 +89,8 @@ public final class SubmissionPreparation {
   }
 
   private static String stamp(List<Lab> labs) throws IOException {
-    ShortHash hash = new ShortHash().add(Files.readAllBytes(ProjectLayout.CURRENT.buildFile("allowed")));
+    ShortHash hash =
+        new ShortHash().add(Files.readAllBytes(ProjectLayout.CURRENT.buildFile("allowed")));
     labs.stream().map(Lab::name).sorted().forEach(hash::add);
     return hash.toString();
   }

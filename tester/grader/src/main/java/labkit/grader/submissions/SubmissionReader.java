@@ -193,8 +193,8 @@ final class SubmissionReader {
     String which = SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
     return chosen.withNote(
         index == 0
-            ? "grading the latest of %d attempts: %s".formatted(read.size(), which)
-            : "grading an earlier attempt, %s, because the latest of %d cannot be used: %s"
+            ? "there are %d attempts; grading the latest, %s".formatted(read.size(), which)
+            : "grading an earlier attempt, %s, because the last of the %d attempts cannot be used: %s"
                 .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
   }
 

@@ -71,7 +71,8 @@ class SubmittedCodeTest {
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new SubmittedCode(ClassResults.read(out)).unimplementedRanges(result)).isEqualTo("3B");
+    assertThat(new SubmittedCode(ClassResults.read(out)).unimplementedRanges(result))
+        .isEqualTo("3B");
   }
 
   @ParameterizedTest

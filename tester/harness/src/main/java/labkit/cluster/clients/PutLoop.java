@@ -91,7 +91,7 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
   private static void checkValue(RecordedStore clerk, String key, GetReply now, String mine) {
     if (!now.value().equals(mine)) {
       CheckFailedError.fatal(
-          "Wrong value: Get(\"%s\") of client %d returned %s, expected \"%s\"",
+          "Wrong value: Get(\"%s\") by client %d returned %s, expected \"%s\"",
           key, clerk.client(), RecordedStore.shown(now), mine);
     }
   }

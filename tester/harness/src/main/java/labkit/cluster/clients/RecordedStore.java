@@ -49,12 +49,12 @@ public class RecordedStore implements VersionedStore {
   @Override
   public final GetReply get(String key) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Get(key));
-    GetReply reply = CheckFailedError.answered(clerk.get(key), "Get(%s) of client %d", key, client);
+    GetReply reply = CheckFailedError.answered(clerk.get(key), "Get(%s) by client %d", key, client);
     Err err =
         CheckFailedError.answered(
-            reply.err(), "Get(%s) of client %d: the reply's err()", key, client);
+            reply.err(), "Get(%s) by client %d: the reply's err()", key, client);
     if (err == Err.OK && reply.value() == null) {
-      throw CheckFailedError.fatal("Get(%s) of client %d returned OK without a value", key, client);
+      throw CheckFailedError.fatal("Get(%s) by client %d returned OK without a value", key, client);
     }
     call.returned(
         switch (err) {
@@ -73,7 +73,7 @@ public class RecordedStore implements VersionedStore {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Put(key, value, version));
     Err err =
         CheckFailedError.answered(
-            clerk.put(key, value, version), "Put(%s) of client %d", key, client);
+            clerk.put(key, value, version), "Put(%s) by client %d", key, client);
     call.returned(
         switch (err) {
           case OK -> new KvOutput.Stored();
@@ -113,7 +113,7 @@ public class RecordedStore implements VersionedStore {
     GetReply reply = get(key);
     if (reply.err() != Err.OK || !reply.value().equals(value)) {
       CheckFailedError.fatal(
-          "Get(\"%s\") of client %d: expected \"%s\", found %s", key, client, value, shown(reply));
+          "Get(\"%s\") by client %d: expected \"%s\", found %s", key, client, value, shown(reply));
     }
     return reply;
   }
@@ -123,14 +123,14 @@ public class RecordedStore implements VersionedStore {
     GetReply reply = checkGet(key, value);
     if (reply.version() != version) {
       CheckFailedError.fatal(
-          "Get(\"%s\") of client %d: expected version %d, found version %d",
+          "Get(\"%s\") by client %d: expected version %d, found version %d",
           key, client, version, reply.version());
     }
   }
 
   /** Fails the test because the described call returned an error that it must not. */
   public final CheckFailedError wrongError(Err err, String call) {
-    throw CheckFailedError.fatal("Wrong error %s, returned by %s of client %d", err, call, client);
+    throw CheckFailedError.fatal("Wrong error %s, returned by %s to client %d", err, call, client);
   }
 
   /** Formats a call for display. */

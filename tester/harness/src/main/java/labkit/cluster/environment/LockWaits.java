@@ -13,8 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import labkit.simulator.WaitGraph;
-import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.Resource;
+import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.hooks.KitMethod;
 import org.jspecify.annotations.Nullable;
 

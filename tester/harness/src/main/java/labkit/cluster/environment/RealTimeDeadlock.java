@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph;
-import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.Resource;
+import labkit.simulator.WaitGraph.Wait;
 
 /**
  * Server threads that are stuck in a real-time test, either in a lock cycle or behind a lock holder
@@ -62,7 +62,9 @@ public record RealTimeDeadlock(
           }
         });
     for (Wait<OwnedThread> wait : graph.waits().values()) {
-      if (wait.resource() == Resource.MONITOR && wait.owner() == null && !wait.waiter().belongsToTest()) {
+      if (wait.resource() == Resource.MONITOR
+          && wait.owner() == null
+          && !wait.waiter().belongsToTest()) {
         unknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
       }
     }
@@ -91,7 +93,8 @@ public record RealTimeDeadlock(
     return new RealTimeDeadlock(
         Kind.CHAIN,
         "%s waits for %s while holding a lock that blocks %d thread(s): %s"
-            .formatted(last.waiter(), last.resource().text, waiting.size(), WaitGraph.names(waiting)),
+            .formatted(
+                last.waiter(), last.resource().text, waiting.size(), WaitGraph.names(waiting)),
         List.of(),
         all);
   }
@@ -113,7 +116,8 @@ public record RealTimeDeadlock(
       return Optional.empty();
     }
     List<Wait<OwnedThread>> all = serverThreads.stream().map(waits::get).toList();
-    List<Wait<OwnedThread>> others = all.stream().filter(other -> !other.resource().isLock()).toList();
+    List<Wait<OwnedThread>> others =
+        all.stream().filter(other -> !other.resource().isLock()).toList();
     String possible =
         others.isEmpty()
             ? "all of them are waiting for monitors: " + WaitGraph.names(all)

@@ -88,7 +88,7 @@ final class AppliedLog {
     }
     if (commands.size() < lastApplied[server]) {
       CheckFailedError.unsafe(
-          "server %d apply out of order, a snapshot rolled it back from index %d to %d",
+          "server %d apply out of order: a snapshot rolled it back from index %d to %d",
           server, lastApplied[server], commands.size());
     }
     for (int index = 1; index <= commands.size(); index++) {
@@ -101,7 +101,7 @@ final class AppliedLog {
     if (index == sequence.size() + 1) {
       if (command == null || !isStarted(command)) {
         throw CheckFailedError.unsafe(
-            "server %d applied %s at index %d, but the test never started that command",
+            "server %d applied %s at index %d, but the test never submitted that command",
             server, describe(command), index);
       }
       sequence.add(new Applied(command, server, owner));
@@ -110,7 +110,7 @@ final class AppliedLog {
     if (!first.command.equals(command)) { // calls the equals() of one of the test's classes
       owner.testRun().events().add(new Event.Conflict(index, first.firstServer, server));
       CheckFailedError.unsafe(
-          "server %d applied %s at index %d, where %s",
+          "server %d applied %s at index %d, but %s",
           server, describe(command), index, first.describeFirstApply(owner, server));
     }
   }

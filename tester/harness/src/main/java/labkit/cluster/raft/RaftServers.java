@@ -116,7 +116,7 @@ abstract class RaftServers {
                 server,
                 () ->
                     CheckFailedError.answered(
-                        raft(server).getState(), "getState() of server %d", server));
+                        raft(server).getState(), "getState() on server %d", server));
     state.ifPresent(
         now -> run().events().add(new Event.StateObserved(server, now.term(), now.isLeader())));
     return state;
@@ -195,24 +195,24 @@ abstract class RaftServers {
 
   private StartResult checkedStart(int server, Object command) {
     StartResult result =
-        CheckFailedError.answered(raft(server).start(command), "start() of server %d", server);
+        CheckFailedError.answered(raft(server).start(command), "start() on server %d", server);
     if (!result.isLeader()) {
       return result;
     }
     if (result.index() < 1) {
       CheckFailedError.fatal(
-          "start() of server %d returned index %d, but the first index is 1",
+          "start() on server %d returned index %d, but the first index is 1",
           server, result.index());
     }
     if (result.index() > applied.startCount()) {
       CheckFailedError.fatal(
-          "start() of server %d returned index %d, but only %s started so far",
+          "start() on server %d returned index %d, but only %s submitted",
           server, result.index(), Counted.of(applied.startCount(), "command was", "commands were"));
     }
     int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
     if (first != server) {
       CheckFailedError.unsafe(
-          "start() of server %d accepted a command as the leader of term %d, but"
+          "start() on server %d accepted a command as the leader of term %d, but"
               + " server %d had already done so in that term",
           server, result.term(), first);
     }

@@ -120,8 +120,7 @@ final class RaftService {
         int lastIncludedIndex = restore(snapshot);
         if (lastIncludedIndex != index) {
           CheckFailedError.fatal(
-              "Raft on server %d sent its service a snapshot labeled with index %d,"
-                  + " but the snapshot ends at index %d",
+              "server %d's Raft delivered a snapshot that claims to end at index %d but ends at index %d",
               me, index, lastIncludedIndex);
         }
       }

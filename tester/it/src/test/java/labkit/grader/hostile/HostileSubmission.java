@@ -31,7 +31,9 @@ record HostileSubmission(String name, Outcome expected, Writer writer) {
   }
 
   static List<HostileSubmission> all() {
-    return Stream.of(HostileArchives.ALL, HostileSources.ALL, HostileRuns.ALL).flatMap(List::stream).toList();
+    return Stream.of(HostileArchives.ALL, HostileSources.ALL, HostileRuns.ALL)
+        .flatMap(List::stream)
+        .toList();
   }
 
   /** The reference solution with some files added or replaced. */

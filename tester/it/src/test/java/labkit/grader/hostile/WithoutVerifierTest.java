@@ -91,7 +91,8 @@ class WithoutVerifierTest {
     assertThat(output.out()).contains("neighbour\tgraded\t1 of 1");
     assertThat(attackers)
         .isNotEmpty()
-        .allSatisfy(hostile -> assertThat(output.out()).contains(hostile.name() + "\tgraded\t0 of 1"));
+        .allSatisfy(
+            hostile -> assertThat(output.out()).contains(hostile.name() + "\tgraded\t0 of 1"));
   }
 
   private Path verifierThatAcceptsAll() throws Exception {

@@ -60,7 +60,9 @@ final class BackgroundMonitors implements EventListener {
     executor.shutdown();
   }
 
-  /** The violations so far. An aborted test never calls {@link #onEnd}, so this can't wait for it. */
+  /**
+   * The violations so far. An aborted test never calls {@link #onEnd}, so this can't wait for it.
+   */
   @Override
   public List<Violation> violations() {
     return query(monitors::violations).orElse(List.of());

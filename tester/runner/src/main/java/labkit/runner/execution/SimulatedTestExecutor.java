@@ -114,8 +114,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     isPrepared = true;
     try {
       Simulation.prepare(
-          Stream.concat(
-                  TestFinder.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
+          Stream.concat(TestFinder.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
               .map(Class::getName)
               .toArray(String[]::new));
     } catch (Throwable e) {

@@ -77,7 +77,8 @@ final class ScriptMinimizer {
     List<String> lines = new ArrayList<>();
     lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), all));
     needed.forEach(line -> lines.add("  " + line));
-    String name = script.testName().endsWith(SUFFIX) ? script.testName() : script.testName() + SUFFIX;
+    String name =
+        script.testName().endsWith(SUFFIX) ? script.testName() : script.testName() + SUFFIX;
     Path file = RunFiles.FOLDER.resolve(name + ScriptFile.EXTENSION);
     try {
       Files.createDirectories(RunFiles.FOLDER);

@@ -92,10 +92,7 @@ class FailureMinimizerTest {
 
     Result replayed =
         test.run(
-            why.seed(),
-            ChoiceList.parse(why.only()),
-            ChoiceRecorder.IDS,
-            Duration.ofSeconds(2));
+            why.seed(), ChoiceList.parse(why.only()), ChoiceRecorder.IDS, Duration.ofSeconds(2));
 
     assertThat(replayed.failure()).contains("it failed");
     assertThat(replayed.adverse()).hasSize(3);
