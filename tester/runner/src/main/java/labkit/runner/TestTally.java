@@ -219,8 +219,7 @@ final class TestTally {
         .map(group ->
             "    skipped for %s: %s"
                 .formatted(
-                    pluralize(group.count, "seed"),
-                    group.first(),
+                    describeSeeds(group),
                     StringUtils.abbreviate(group.lines.getFirst(), MAX_NOTE_LENGTH)))
         .toList();
   }
@@ -240,8 +239,7 @@ final class TestTally {
               "    %s for %s: %s"
                   .formatted(
                       line.startsWith(NOTE) ? "note" : "warning",
-                      pluralize(group.count, "seed"),
-                      group.first(),
+                      describeSeeds(group),
                       StringUtils.abbreviate(
                           Strings.CS.removeStart(line, NOTE), MAX_WARNING_LENGTH)));
         });
