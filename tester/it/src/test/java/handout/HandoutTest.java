@@ -225,6 +225,7 @@ class HandoutTest {
   }
 
   @Test
+  @Tag("long")
   void aHandoutWithAGivenRaftHasOnlyItsOwnLabPage() throws IOException {
     HandoutCopy handout = HandoutCopy.build("pages", "PARTS=4");
     assertThat(handout.files())

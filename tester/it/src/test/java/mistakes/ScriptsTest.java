@@ -122,6 +122,7 @@ class ScriptsTest {
 
   // One case for the quick suite. The long suite runs them all.
   @Test
+  @Tag("long")
   void figure8CatchesItsMutant() throws Exception {
     catchesItsMutant(new ScriptTarget("raft/figure-8", "old-term-committed"));
   }

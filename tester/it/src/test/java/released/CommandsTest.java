@@ -73,6 +73,7 @@ class CommandsTest {
 
   // Confirms that the other tests would fail if their commands needed Lab 4.
   @Test
+  @Tag("long")
   void theUnfinishedLab4DoesNotCompile() throws Exception {
     String command = "make SIM=1 SEED=1 RUN='-run ^TestTortureStarts3B$' torture4 ";
     ShellCommand.Result output = ShellCommand.run(command + unfinishedLab4());

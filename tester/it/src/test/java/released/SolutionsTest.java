@@ -141,6 +141,7 @@ class SolutionsTest {
 
   // Confirms that the other tests would fail if a contract were removed.
   @Test
+  @Tag("long")
   void aSolutionThatImportsARemovedTypeFails(@TempDir Path folder) throws Exception {
     Path raft = Files.createDirectory(folder.resolve("raft")).resolve("Raft.java");
     Files.writeString(raft, "package raft; import labrpc.Gone; class Raft {}");

@@ -58,6 +58,7 @@ class RecordedRpcsTest {
   }
 
   @Test
+  @Tag("long")
   void doesNotReportADroppedReplyEventAsMissing() {
     run.appendEntries(0, 1, 7, 0, 0, 0);
     for (int i = 0; i < 60_000; i++) {

@@ -149,8 +149,7 @@ public enum ViolationKind {
   SKIPPED_FIRST_ENTRIES(
       "%s skips ahead to entry %d without applying the entries before it", index(2)),
   APPLIED_OUT_OF_ORDER(
-      "%s applies entries out of order: after entry %3$d, it applies entry %2$d",
-      index(2), index(3)),
+      "%s applies entry %d out of order, since it has just applied entry %d", index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
       "a stale snapshot rolls S%d's service back from index %d to index %d",
       server(1), index(2), index(3)),

@@ -242,6 +242,7 @@ class TestRunTest {
   }
 
   @Test
+  @Tag("long")
   void timeoutReportsWhereThreadsAreWaiting() {
     CountDownLatch never = new CountDownLatch(1);
     Thread.Builder ticker = Thread.ofVirtual().name("raft-0-ticker");

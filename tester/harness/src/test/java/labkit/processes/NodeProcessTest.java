@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -39,6 +40,7 @@ class NodeProcessTest {
   }
 
   @Test
+  @Tag("long")
   void closingThePipeDoesNotEndTheProcess() throws IOException {
     NodeProcess process = start("exec >&-");
 

@@ -10,6 +10,7 @@ import org.junit.jupiter.api.Test;
 class GroupsTest {
 
   @Test
+  @Tag("long")
   void groupsComeAndGo() {
     assertPasses(Child.startSimulated(Groups.class, "-run", "ComeAndGo", "-seed", "1"));
   }

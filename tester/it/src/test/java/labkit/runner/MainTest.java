@@ -70,6 +70,7 @@ class MainTest {
   }
 
   @Test
+  @Tag("long")
   void indentsContinuationLines() {
     assertThat(verdicts.out())
         .contains(

@@ -88,6 +88,7 @@ class RunEndTest {
   }
 
   @Test
+  @Tag("long")
   void ignoresAForgedResult() {
     Child.start(Exits.class, "-run", "Forges")
         .assertFails()

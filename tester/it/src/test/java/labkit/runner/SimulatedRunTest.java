@@ -160,6 +160,7 @@ class SimulatedRunTest {
 
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
   @Test
+  @Tag("long")
   void whyCountsTheSeedsThatFailWithNothingInjected() {
     run("-run", "FailsInSome", "-seed", "7", "-why")
         .assertFails()
@@ -167,6 +168,7 @@ class SimulatedRunTest {
   }
 
   @Test
+  @Tag("long")
   void notesThatAScriptTestIgnoresAnEditedScript(@TempDir Path project) throws IOException {
     for (String shared : List.of("build", "target")) {
       Files.createSymbolicLink(project.resolve(shared), Path.of(shared).toAbsolutePath());

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.Test;
 class SweepTest {
 
   @Test
+  @Tag("long")
   void printsALineForEachTestAndItsKindsOfFailures() {
     Child child = sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1");
 
@@ -111,6 +112,7 @@ class SweepTest {
   }
 
   @Test
+  @Tag("long")
   void failsIfThereIsNothingToRun() {
     sweep("1-2", "-run", "4Z")
         .assertFails()

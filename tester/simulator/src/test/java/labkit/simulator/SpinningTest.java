@@ -63,6 +63,7 @@ class SpinningTest {
   }
 
   @Test
+  @Tag("long")
   void reportsSpinningOnAPlainField() {
     assertIsBusyLoop(result(LoopSamples::spinOnPlainField));
   }

@@ -278,6 +278,7 @@ class SubmissionReaderTest {
 
   @ParameterizedTest
   @CsvSource({"a.zip, 512 KB", "a.tgz, 64 MB"})
+  @Tag("long")
   void refusesADecompressionBomb(String name, String why) throws IOException {
     Path file = put(name, Map.of(RAFT, new byte[100 << 20]));
     assertThat(Files.size(file)).isLessThan(1 << 20);

@@ -13,6 +13,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
+import labkit.RemoteThrowable;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.processes.NodeProcess;
@@ -116,7 +117,7 @@ class MalformedFramesTest {
   /** A remote exception can have any message, but every other failure must name the node. */
   private static void assertBlamesTheNode(Throwable failure) {
     assertThat(
-            failure.getClass().getSimpleName().startsWith("There")
+            failure.getClass().getNestHost() == RemoteThrowable.class
                 || String.valueOf(failure.getMessage()).startsWith("nonsense "))
         .as(String.valueOf(failure))
         .isTrue();

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.Set;
+import labkit.RemoteThrowable;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.processes.Node;
@@ -105,7 +106,7 @@ class MalformedRepliesTest {
     } catch (NetworkClosedException e) {
       throw e;
     } catch (Exception | Error thrown) {
-      if (!thrown.getClass().getSimpleName().startsWith("There")) {
+      if (thrown.getClass().getNestHost() != RemoteThrowable.class) {
         failures.add(thrown);
       }
     }

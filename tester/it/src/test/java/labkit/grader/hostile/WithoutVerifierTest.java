@@ -11,6 +11,7 @@ import java.util.List;
 import javax.tools.ToolProvider;
 import labkit.grader.GradeCommand;
 import labkit.grader.GradeCommand.Output;
+import labkit.runner.ChildProcess;
 import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -55,7 +56,7 @@ class WithoutVerifierTest {
 
   @Test
   void noServerOrProcessOutsideTheSandboxIsReached() throws Exception {
-    Process bystander = new ProcessBuilder("cat").start(); // runs until its input is closed
+    Process bystander = ChildProcess.of(List.of("cat")).start(); // runs until its input is closed
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
       server.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
 

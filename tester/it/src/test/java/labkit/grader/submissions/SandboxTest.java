@@ -210,6 +210,7 @@ class SandboxTest {
   /** bwrap's child takes a moment to request --die-with-parent. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
+  @Tag("long")
   void killsAProcessDuringStartup(Isolation isolation) throws Exception {
     String marker = "7" + System.nanoTime() % 1_000_000;
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {

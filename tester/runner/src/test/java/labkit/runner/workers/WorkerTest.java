@@ -112,6 +112,7 @@ class WorkerTest {
   }
 
   @Test
+  @Tag("long")
   void killsUnresponsiveProcess() throws Exception {
     try (Worker worker = worker(READY + "read task; exec sleep 1000")) {
       assertThat(worker.run(task(1))).isEmpty();
