@@ -23,7 +23,7 @@ final class TextTestNotes {
     GUESSED_ENCODING("not UTF-8, so read as Windows-1252 (if that is wrong, convert to UTF-8)"),
     GUESSED_UNICODE("no byte-order mark, but read as UTF-16 or UTF-32"),
     INVALID_BYTES("invalid bytes were read as spaces (save the file again as UTF-8)"),
-    ENDLESS_WORD("a word with millions of letters was split");
+    ENDLESS_WORD("a word with millions of letters was counted as several words");
 
     private final String text;
 

@@ -138,7 +138,13 @@ public final class Json {
     String excerpt =
         text.length() <= EXCERPT_CHARACTERS ? text : text.substring(0, EXCERPT_CHARACTERS) + "...";
     return new IllegalArgumentException(
-        "cannot decode " + Shapes.nameOf(type) + ": " + cause.getMessage() + "; in " + excerpt,
+        "cannot decode "
+            + Shapes.nameOf(type)
+            + ": "
+            + cause.getMessage()
+            + " (data: "
+            + excerpt
+            + ")",
         cause);
   }
 }

@@ -15,7 +15,8 @@ enum KeyViolationKind {
       "wrong value",
       "replicas applied different operations, or the same operations in a different order"),
   LOST_UPDATE(
-      "lost update", "an entry was acknowledged before a majority had it, or was deleted later"),
+      "lost update",
+      "a leader replied before a majority had the entry, or a committed entry was deleted"),
   VALUE_FROM_NOWHERE("value from nowhere", ""),
   VERSION_FROM_NOWHERE("version from nowhere", ""),
   EXECUTED_TWICE("executed twice?", "the version is not checked when the entry is applied"),

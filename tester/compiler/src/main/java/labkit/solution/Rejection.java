@@ -39,7 +39,7 @@ public record Rejection(String file, int line, Rule rule, Kind kind, String what
       case NAME -> what;
       case SHARED_LOCK -> "the lock on a class or constant";
       case STATIC_FIELD -> "the static field " + what;
-      case STATIC_SYNCHRONIZED_METHOD -> "the static synchronized method " + what;
+      case STATIC_SYNCHRONIZED_METHOD -> "the lock of the static synchronized method " + what;
     };
   }
 

@@ -62,7 +62,8 @@ public record Grammar(String lab, List<Syntax> all) {
   Action parse(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
       if (word.startsWith("\"")) { // reserved for a later format
-        throw new ScriptException("arguments cannot be quoted or contain spaces: " + word);
+        throw new ScriptException(
+            "remove the quotes at " + word + "...; arguments cannot be quoted or contain spaces");
       }
     }
     for (Syntax syntax : all) {

@@ -65,7 +65,8 @@ public final class ServersFolder implements SharedFolder {
     ThreadOwner reader = caller();
     ThreadOwner writer = partialWriters.get(name);
     if (writer != null && reader != run && reader != writer) {
-      recordViolation("S%d reads %s, which S%d has only partially written", reader, name, writer);
+      recordViolation(
+          "S%d reads the file %s, which S%d has only partially written", reader, name, writer);
     }
     return files.read(name);
   }

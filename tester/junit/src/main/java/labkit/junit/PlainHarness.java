@@ -59,8 +59,8 @@ final class PlainHarness implements Harness {
 
   private static Throwable timeout(Thread test, Duration limit) {
     String cause = Simulation.stallCause().map(why -> "; " + why.summary().text()).orElse("");
-    String title = "the test did not finish in %d s of virtual time (limitSeconds)%s";
-    List<String> lines = new ArrayList<>(List.of(title.formatted(limit.toSeconds(), cause)));
+    String title = "the test did not finish in " + limit.toSeconds() + " s of virtual time";
+    List<String> lines = new ArrayList<>(List.of(title + " (limitSeconds)" + cause));
     Simulation.threads()
         .flatMap(thread ->
             UserCode.innermostIn(thread.getStackTrace())

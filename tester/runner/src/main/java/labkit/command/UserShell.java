@@ -2,6 +2,7 @@ package labkit.command;
 
 import java.io.Console;
 import java.util.Map;
+import java.util.Optional;
 import labkit.KitJar;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +31,6 @@ record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
     if (scriptAnswer != null) {
       return scriptAnswer.equals("1");
     }
-    Console console = System.console();
-    return console != null && console.isTerminal();
+    return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }
 }

@@ -82,7 +82,7 @@ record Suite(
     return omitted.isEmpty()
         ? List.of()
         : List.of(
-            ("note: skipping %d tests that cover only the provided %s code; use RUN=\"-run .\" to include them")
+            "note: skipping %d tests that cover only the provided %s code; use RUN=\"-run .\" to include them"
                 .formatted(
                     omitted.size(),
                     omitted.stream()

@@ -119,7 +119,7 @@ class FlagsTest {
     Set<ClassDesc> owners =
         Set.of(ClassDesc.of(Flags.class.getName()), ClassDesc.of(SimulationFlags.class.getName()));
     Set<ClassDesc> writers = new HashSet<>();
-    for (Path file : FileTree.files(folder)) {
+    for (Path file : FileTree.files(Objects.requireNonNull(folder))) {
       if (file.toString().endsWith(".class")) {
         ClassModel type = ClassFile.of().parse(file);
         type.methods().stream()

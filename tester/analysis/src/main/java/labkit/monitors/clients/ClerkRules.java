@@ -135,7 +135,7 @@ public final class ClerkRules {
           };
       if (version < call.minVersion) {
         String found =
-            ("%s returned %s, but the Put that created version %d finished before the Get began")
+            "%s returned %s, but the Put that created version %d finished before the Get began"
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         operations

@@ -53,7 +53,7 @@ final class LockStarvation {
     if (put == null) {
       return evidence(
           Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId),
-          ("client %d released it with %s, but the waiting client, %d, has not sent a Put")
+          "client %d released it with %s, but the waiting client, %d, has not sent a Put"
               .formatted(last.client(), last.what(), clientId));
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version

@@ -111,7 +111,6 @@ final class MoveFaults {
                     group,
                     old.step().shard())
                 .because(
-                    "it had installed the shard for a later configuration, yet now replies"
-                        + " ErrWrongGroup"));
+                    "it owns the shard in a later configuration, but now gives clients ErrWrongGroup"));
   }
 }

@@ -33,7 +33,7 @@ record PartCalculation(
       String without = "Even a solution that skips %s would earn %s".formatted(part, format(floor));
       sentences.add(
           earned <= floor
-              ? without + ", and you get credit only for points beyond that."
+              ? without + ", and only points beyond that count, so your score is 0."
               : "%s, so you get credit for %s of the other %s."
                   .formatted(without, format(earned - floor), format(possible - floor)));
     }

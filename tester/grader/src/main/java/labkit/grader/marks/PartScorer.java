@@ -208,7 +208,8 @@ final class PartScorer {
     for (PlannedTest test : part.tests()) {
       scored(test)
           .whyItDoesNotApply()
-          .ifPresent(reason -> why.add("%s does not count: %s.".formatted(test.name(), reason)));
+          .ifPresent(
+              reason -> why.add("%s could not be scored: %s.".formatted(test.name(), reason)));
     }
     return why;
   }

@@ -3,6 +3,7 @@ package labkit.grader.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
@@ -58,7 +59,9 @@ class WithoutVerifierTest {
   void noServerOrProcessOutsideTheSandboxIsReached() throws Exception {
     Process bystander = ChildProcess.of(List.of("cat")).start(); // runs until its input is closed
     try (ServerSocketChannel server = ServerSocketChannel.open()) {
-      server.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+      server
+          .bind(new InetSocketAddress(InetAddress.ofLiteral("127.0.0.1"), 0))
+          .configureBlocking(false);
 
       assertEarnNothing(
           List.of(

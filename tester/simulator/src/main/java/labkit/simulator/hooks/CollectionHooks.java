@@ -32,7 +32,7 @@ public final class CollectionHooks {
     TrackedCollections.leave(thread, monitor);
   }
 
-  /** Before a call that depends only on the structure, such as {@code size}. */
+  /** Before a call that depends only on the structure, such as {@code size()}. */
   public static void readStructure(@Nullable Object object, int site) {
     access(object, null, site, Access.Kind.READ);
   }
