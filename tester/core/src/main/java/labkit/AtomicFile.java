@@ -31,7 +31,7 @@ public final class AtomicFile {
     write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** The file gets the permissions of any new file. Its folder must exist. */
+  /** Writes a file, with default permissions, into an existing folder. */
   public static void write(Path file, Contents contents) throws IOException {
     replace(file, contents, StandardOpenOption.CREATE_NEW);
   }

@@ -16,12 +16,12 @@ public enum CodeOrigin {
   /** A library that the kit uses. */
   LIBRARY,
 
-  /** The kit's code that observes a run from outside: not simulated. */
+  /** Kit code that observes a run from outside, and is not simulated. */
   KIT,
 
   /**
-   * The kit's code that servers share during a run. It is simulated, but a crash never stops it
-   * mid-method, which would leave the other servers with half-updated state.
+   * Kit code that servers share during a run, such as the network. It is simulated, but a crash
+   * never stops it mid-method, which would leave the other servers with half-updated state.
    */
   SIMULATED_KIT,
 
@@ -77,7 +77,7 @@ public enum CodeOrigin {
           "org.objenesis.",
           "org.opentest4j.");
 
-  /** A standalone project that uses the harness leaves the harness's libraries unsimulated too. */
+  /** The lab harness's libraries, which also stay unsimulated if a standalone project uses it. */
   private static final List<String> HARNESS_LIBRARIES =
       List.of("com.google.gson.", "org.apache.commons.lang3.", "org.apache.commons.text.");
 
@@ -88,16 +88,16 @@ public enum CodeOrigin {
   private static final List<String> LOGGING =
       List.of("ch.qos.logback.", "org.apache.log4j.", "org.apache.logging.", "org.slf4j.");
 
-  /** The prefix of all the tester's packages. */
-  private static final String TESTER = "labkit.";
+  /** The prefix of the kit's internal packages. */
+  private static final String KIT_PREFIX = "labkit.";
 
-  private static final List<String> SIMULATED =
+  private static final List<String> SIMULATED_PACKAGES =
       List.of("labkit.cluster.", "labkit.processes.remote.", "labrpc.");
 
   /** Helpers for lab tests, which are simulated and reported as part of the tests. */
-  private static final String SHARED_BY_TESTS = "labkit.cluster.clients.";
+  private static final String TEST_HELPERS_PACKAGE = "labkit.cluster.clients.";
 
-  /** Classes that only observe a run, and are exceptions to the other lists. */
+  /** Prefixes that count as {@link #KIT}, even inside a simulated package. */
   private static final List<String> OBSERVERS =
       List.of("labkit.cluster.raft.RetainedObjects", "labrpc.json.MemberHandles", "runner.");
 
@@ -107,7 +107,8 @@ public enum CodeOrigin {
           "codec.Codec",
           "raft.ApplyChannel",
           "raft.Persister",
-          // The monitors call it, and as user code its loops would advance virtual time.
+          // The invariant monitors call ShardConfig. As user code, its loops would advance virtual
+          // time.
           "shardkv.ShardConfig",
           "trace.Probe",
           "trace.Trace");
@@ -121,18 +122,19 @@ public enum CodeOrigin {
       return LIBRARY;
     }
     if (!Standalone.hasHarness()) {
-      return className.startsWith(TESTER) ? KIT : USER;
+      return className.startsWith(KIT_PREFIX) ? KIT : USER;
     }
     if (isInAny(OBSERVERS, className)) {
       return KIT;
     }
-    if (className.startsWith(SHARED_BY_TESTS)) {
+    if (className.startsWith(TEST_HELPERS_PACKAGE)) {
       return USER;
     }
-    if (isInAny(SIMULATED, className) || SIMULATED_CLASSES.contains(outermost(className))) {
+    if (isInAny(SIMULATED_PACKAGES, className)
+        || SIMULATED_CLASSES.contains(topLevelClass(className))) {
       return SIMULATED_KIT;
     }
-    return className.startsWith(TESTER) ? KIT : USER;
+    return className.startsWith(KIT_PREFIX) ? KIT : USER;
   }
 
   private static boolean isLibrary(String className) {
@@ -156,7 +158,7 @@ public enum CodeOrigin {
     return packages.stream().anyMatch(className::startsWith);
   }
 
-  private static String outermost(String className) {
+  private static String topLevelClass(String className) {
     int nested = className.indexOf('$');
     return nested < 0 ? className : className.substring(0, nested);
   }

@@ -17,9 +17,9 @@ public final class FileTree {
   private FileTree() {}
 
   /** The regular files under a folder, sorted. Each path starts with the folder's. */
-  public static List<Path> files(Path folder, LinkOption... links) throws IOException {
+  public static List<Path> files(Path folder, LinkOption... linkOptions) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(file -> Files.isRegularFile(file, links)).sorted().toList();
+      return files.filter(file -> Files.isRegularFile(file, linkOptions)).sorted().toList();
     }
   }
 
@@ -62,17 +62,17 @@ public final class FileTree {
     if (Files.isDirectory(folder)) {
       return;
     }
-    Path fresh =
+    Path staging =
         Files.createTempDirectory(withParents(folder.toAbsolutePath()).getParent(), "new-");
     try {
-      contents.writeInto(fresh);
-      Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+      contents.writeInto(staging);
+      Files.move(staging, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileSystemException e) {
       if (!Files.isDirectory(folder)) { // otherwise another process won the race
         throw e;
       }
     } finally {
-      delete(fresh);
+      delete(staging);
     }
   }
 }

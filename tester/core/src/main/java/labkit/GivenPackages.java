@@ -10,13 +10,13 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Packages that a handout provides precompiled, such as {@code lib/raft.jar}, because its labs
- * build on a lab that the students do not write. A solution's own package takes precedence.
+ * Packages that a student handout provides precompiled, such as {@code lib/raft.jar}, because its
+ * labs build on a lab that the students do not write. A solution's own package takes precedence.
  */
 public final class GivenPackages {
 
   private static final String RAFT = "raft";
-  private static final String CLASS = ".class";
+  private static final String CLASS_SUFFIX = ".class";
 
   private GivenPackages() {}
 
@@ -33,7 +33,7 @@ public final class GivenPackages {
   /**
    * The given packages that a solution uses, with their jars.
    *
-   * @param variables SOLUTION selects the solution, and RAFT overrides its Raft
+   * @param variables make variables; SOLUTION selects the solution, and RAFT overrides its Raft
    */
   public static Map<String, Path> usedBy(ProjectLayout project, Map<String, String> variables) {
     Path solution =
@@ -52,14 +52,17 @@ public final class GivenPackages {
     return used;
   }
 
-  /** Whether a solution has the source of a class in the jar. The kit's contracts do not count. */
+  /**
+   * Whether a solution has its own source for a class in the jar. Classes that the kit itself
+   * provides, such as the lab's interfaces, are ignored.
+   */
   private static boolean hasSourceFor(Path jar, Path solution, String packageName) {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream()
           .map(ZipEntry::getName)
-          .filter(name -> name.startsWith(packageName + "/") && name.endsWith(CLASS))
+          .filter(name -> name.startsWith(packageName + "/") && name.endsWith(CLASS_SUFFIX))
           .filter(name -> GivenPackages.class.getResource("/" + name) == null)
-          .map(name -> name.substring(0, name.length() - CLASS.length()) + ".java")
+          .map(name -> name.substring(0, name.length() - CLASS_SUFFIX.length()) + ".java")
           .anyMatch(name -> Files.exists(solution.resolve(name)));
     } catch (IOException e) {
       throw new UncheckedIOException("cannot read " + jar, e);

@@ -11,18 +11,21 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
-/** Locates kit.jar, which is shipped in a handout and built in the kit's own repository. */
+/**
+ * Locates kit.jar, which is shipped in a student handout, and built from source in the kit's own
+ * repository.
+ */
 public final class KitJar {
 
   private static final Path IN_HANDOUT = ProjectLayout.CURRENT.lib().resolve("kit.jar");
   private static final Path BUILT = ProjectLayout.CURRENT.target().resolve("kit.jar");
 
-  /** Other jars of a handout that are not libraries. */
+  /** The kit's other jars in a handout, which must not be mistaken for a student's libraries. */
   private static final List<String> OTHER_KIT_JARS = List.of("hooks.jar", "kit-sources.jar");
 
   private KitJar() {}
 
-  /** Whether this folder is a handout. */
+  /** Whether the working directory is a student handout rather than the kit's repository. */
   public static boolean isInHandout() {
     return Files.exists(IN_HANDOUT);
   }
@@ -32,7 +35,7 @@ public final class KitJar {
     return isInHandout() ? IN_HANDOUT : BUILT;
   }
 
-  /** Whether a cache file exists and is newer than the kit, so that it is safe to use. */
+  /** Whether a cache file exists and was written after kit.jar, so that it is safe to use. */
   public static boolean isOlderThan(Path cache) {
     try {
       return Files.getLastModifiedTime(path()).compareTo(Files.getLastModifiedTime(cache)) < 0;

@@ -13,9 +13,12 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A lab: one line of {@code build/labs}, which explains the columns.
+ * A lab, as defined by one line of {@code build/labs}.
  *
  * @param project the project that lists this lab
+ * @param name its make target, such as {@code raft1}
+ * @param part the unit by which a handout selects labs, such as {@code 3}
+ * @param packages the solution packages that its tests need
  * @param otherPackages the packages of other labs, which this one does not need
  */
 public record Lab(
@@ -29,14 +32,16 @@ public record Lab(
 
   /**
    * The packages of labs added after the first release. A solution may contain them even if this
-   * handout does not list those labs.
+   * handout does not list those labs, and an older solution may use their names for something else.
    */
   public static final Set<String> LATER_PACKAGES = Set.of("kvsrv", "mr", "shardkv");
 
-  /** The suffix of a test class that runs scripts. */
+  /** The suffix of a test class that runs scenario scripts ({@code .play} files). */
   public static final String SCRIPT_TEST = ".ScriptTest";
 
-  /** The suffix of a test class that runs a solution on the files in FOLDER. */
+  /**
+   * The suffix of a test class that runs a solution on the user's files ({@code make FOLDER=...}).
+   */
   private static final String FOLDER_TEST = ".FolderTest";
 
   // The current project's source roots.
@@ -64,7 +69,7 @@ public record Lab(
 
   /** The labs whose tests are present. A handout may include only some. */
   public static List<Lab> all(ProjectLayout project) throws IOException {
-    List<List<String>> lines = new ArrayList<>();
+    List<List<String>> rows = new ArrayList<>();
     Set<String> packages = new TreeSet<>(LATER_PACKAGES);
     for (String rawLine : Files.readAllLines(project.labList())) {
       String line = rawLine.replace(BYTE_ORDER_MARK, ""); // which some editors write
@@ -80,10 +85,10 @@ public record Lab(
                 + " columns in this line: "
                 + line);
       }
-      lines.add(columns);
-      packages.addAll(packages(columns));
+      rows.add(columns);
+      packages.addAll(packagesColumn(columns));
     }
-    return lines.stream()
+    return rows.stream()
         .map(columns -> of(project, columns, packages))
         .filter(Lab::hasTestSource)
         .toList();
@@ -112,24 +117,24 @@ public record Lab(
     return packages;
   }
 
-  private static Set<String> packages(List<String> columns) {
+  private static Set<String> packagesColumn(List<String> columns) {
     return new LinkedHashSet<>(List.of(columns.get(3).split(",")));
   }
 
   private static Lab of(ProjectLayout project, List<String> columns, Set<String> allPackages) {
-    Set<String> packages = packages(columns);
+    Set<String> packages = packagesColumn(columns);
     Set<String> others = new TreeSet<>(allPackages);
     others.removeAll(packages);
     return new Lab(
         project, columns.get(0), columns.get(1), columns.get(2), packages, others, columns.get(4));
   }
 
-  /** This lab with its script-running test class; empty if it has none. */
+  /** A copy whose test class is the one that runs scripts; empty if the lab has no such class. */
   public Optional<Lab> forScripts() {
     return withTestClass(SCRIPT_TEST);
   }
 
-  /** This lab with its test class for FOLDER; empty if it has none. */
+  /** A copy whose test class is the one for {@code make FOLDER=...}; empty if there is none. */
   public Optional<Lab> forFolder() {
     return withTestClass(FOLDER_TEST);
   }
@@ -140,7 +145,7 @@ public record Lab(
     return variant.hasTestSource() ? Optional.of(variant) : Optional.empty();
   }
 
-  /** The package of its tests, and of what students write for it. */
+  /** The package that holds both this lab's tests and the code that students write for it. */
   public String testPackage() {
     return testClass.substring(0, testClass.indexOf('.'));
   }
@@ -150,12 +155,12 @@ public record Lab(
     return isTortureClass(testClass);
   }
 
-  /** Goes by name, because callers must know before the class has been compiled. */
+  /** Recognizes a torture test class by its name, since callers ask before it is compiled. */
   public static boolean isTortureClass(String testClass) {
     return testClass.contains(".Torture");
   }
 
-  /** Whether a test class runs its lab's scripts, by the same kind of convention. */
+  /** Whether a test class runs its lab's scripts, judging by its name. */
   public static boolean isScriptClass(String testClass) {
     return testClass.endsWith(SCRIPT_TEST);
   }
@@ -171,7 +176,7 @@ public record Lab(
     return Files.exists(project.testSource(testClass));
   }
 
-  /** Whether a test runs one of the kit's scripts. */
+  /** Whether a test method runs one of the kit's scripts, judging by its name. */
   public static boolean isScriptTest(String test) {
     return test.startsWith("TestScript");
   }

@@ -29,7 +29,7 @@ import java.util.function.Function;
  */
 public final class MethodReferences {
 
-  private static final int FLAGS =
+  private static final int BRIDGE_FLAGS =
       ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
   /** Generates the body of a bridge method. */
@@ -48,25 +48,28 @@ public final class MethodReferences {
       String name, MethodTypeDesc type, DirectMethodHandleDesc target, int line, Body body) {}
 
   private final ClassModel model;
-  private final String prefix;
+  private final String namePrefix;
   private final List<Bridge> bridges = new ArrayList<>();
 
-  /** The bridge methods' names start with the prefix. */
-  public MethodReferences(ClassModel model, String prefix) {
+  /** Prepares to rewrite one class, naming its bridge methods with a prefix and a number. */
+  public MethodReferences(ClassModel model, String namePrefix) {
     this.model = model;
-    this.prefix = prefix;
+    this.namePrefix = namePrefix;
   }
 
-  /** Emits the instruction, redirecting each method reference for which a body is supplied. */
+  /**
+   * Emits an invokedynamic instruction. If {@code bodyFor} supplies a body for the method that it
+   * refers to, the reference is redirected to a new bridge method with that body.
+   */
   public void write(
       CodeBuilder code,
       InvokeDynamicInstruction reference,
       int line,
-      Function<DirectMethodHandleDesc, Optional<Body>> bodies) {
+      Function<DirectMethodHandleDesc, Optional<Body>> bodyFor) {
     ConstantDesc[] arguments = reference.bootstrapArgs().toArray(ConstantDesc[]::new);
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof DirectMethodHandleDesc called) {
-        Optional<Body> body = bodies.apply(called);
+        Optional<Body> body = bodyFor.apply(called);
         if (body.isPresent()) {
           arguments[i] = addBridge(called, reference.typeSymbol(), line, body.get());
         }
@@ -81,14 +84,14 @@ public final class MethodReferences {
   }
 
   private DirectMethodHandleDesc addBridge(
-      DirectMethodHandleDesc called, MethodTypeDesc captured, int line, Body body) {
+      DirectMethodHandleDesc called, MethodTypeDesc callSiteType, int line, Body body) {
     MethodTypeDesc type = called.invocationType();
     boolean isStatic = called.kind() == Kind.STATIC || called.kind() == Kind.INTERFACE_STATIC;
-    if (!isStatic && captured.parameterCount() > 0) {
+    if (!isStatic && callSiteType.parameterCount() > 0) {
       // A captured receiver must have exactly the parameter's type.
-      type = type.changeParameterType(0, captured.parameterType(0));
+      type = type.changeParameterType(0, callSiteType.parameterType(0));
     }
-    String name = prefix + bridges.size();
+    String name = namePrefix + bridges.size();
     bridges.add(new Bridge(name, type, called, line, body));
     Kind kind = model.flags().has(AccessFlag.INTERFACE) ? Kind.INTERFACE_STATIC : Kind.STATIC;
     return MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), name, type);
@@ -97,11 +100,11 @@ public final class MethodReferences {
   /** Adds the bridge methods to the class. */
   public void addMethods(ClassBuilder builder) {
     for (Bridge each : bridges) {
-      builder.withMethodBody(each.name, each.type, FLAGS, code -> write(code, each));
+      builder.withMethodBody(each.name, each.type, BRIDGE_FLAGS, code -> emitBridge(code, each));
     }
   }
 
-  private static void write(CodeBuilder code, Bridge bridge) {
+  private static void emitBridge(CodeBuilder code, Bridge bridge) {
     int slot = 0;
     code.lineNumber(bridge.line);
     for (ClassDesc parameter : bridge.type.parameterList()) {
@@ -109,11 +112,12 @@ public final class MethodReferences {
       code.loadLocal(kind.asLoadable(), slot);
       slot += kind.slotSize();
     }
-    bridge.body.write(code, call(code.constantPool(), bridge.target), slot);
+    bridge.body.write(code, instructionFor(code.constantPool(), bridge.target), slot);
     code.return_(TypeKind.from(bridge.type.returnType()));
   }
 
-  private static InvokeInstruction call(ConstantPoolBuilder pool, DirectMethodHandleDesc method) {
+  private static InvokeInstruction instructionFor(
+      ConstantPoolBuilder pool, DirectMethodHandleDesc method) {
     MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
     MemberRefEntry member =
         method.isOwnerInterface()

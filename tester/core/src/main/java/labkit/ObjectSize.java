@@ -21,11 +21,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ObjectSize {
 
-  private static final int HEADER = 16;
-  private static final int REFERENCE = 8;
+  private static final int HEADER_BYTES = 16;
+  private static final int REFERENCE_BYTES = 8;
 
   /** A map entry plus its slot in the table. */
-  private static final int ENTRY = 40;
+  private static final int MAP_ENTRY_BYTES = 40;
 
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
   private final Deque<Object> pending = new ArrayDeque<>();
@@ -33,24 +33,24 @@ public final class ObjectSize {
 
   private ObjectSize() {}
 
-  /** Includes the static fields of the solution's classes. */
+  /** The estimate in bytes, including the static fields of the solution's classes. */
   public static long ofReachable(Object root) {
     ObjectSize size = new ObjectSize();
-    size.add(root);
+    size.enqueue(root);
     while (!size.pending.isEmpty()) {
       size.count(size.pending.pop());
     }
     return size.bytes;
   }
 
-  private void add(@Nullable Object object) {
-    if (object != null && !isShared(object) && seen.add(object)) {
+  private void enqueue(@Nullable Object object) {
+    if (object != null && !isOutsideSolution(object) && seen.add(object)) {
       pending.push(object);
     }
   }
 
   /** Whether an object belongs to the JVM, the network or the test. */
-  private static boolean isShared(Object object) {
+  private static boolean isOutsideSolution(Object object) {
     return switch (CodeOrigin.of(object.getClass().getName())) {
       case KIT, SIMULATED_KIT, LIBRARY -> true;
       case JDK -> object instanceof Thread || object instanceof ClassLoader;
@@ -59,21 +59,21 @@ public final class ObjectSize {
   }
 
   private void count(Object object) {
-    bytes += HEADER;
+    bytes += HEADER_BYTES;
     switch (object) {
       case String text -> bytes += text.length();
       case Map<?, ?> map ->
           map.forEach((key, value) -> {
-            bytes += ENTRY;
-            add(key);
-            add(value);
+            bytes += MAP_ENTRY_BYTES;
+            enqueue(key);
+            enqueue(value);
           });
       case Collection<?> collection ->
           collection.forEach(element -> {
-            bytes += REFERENCE;
-            add(element);
+            bytes += REFERENCE_BYTES;
+            enqueue(element);
           });
-      case AtomicReference<?> reference -> add(reference.get());
+      case AtomicReference<?> reference -> enqueue(reference.get());
       case Class<?> type -> countFields(type, null);
       default -> {
         Class<?> type = object.getClass();
@@ -81,7 +81,7 @@ public final class ObjectSize {
           countArray(object, type.componentType());
         } else if (CodeOrigin.of(type.getName()) == CodeOrigin.USER) {
           countFields(type, object);
-          add(type);
+          enqueue(type);
         }
       }
     }
@@ -89,10 +89,10 @@ public final class ObjectSize {
 
   private void countArray(Object array, Class<?> component) {
     int length = Array.getLength(array);
-    bytes += (long) length * (component == byte.class ? 1 : REFERENCE);
+    bytes += (long) length * (component == byte.class ? 1 : REFERENCE_BYTES);
     if (!component.isPrimitive()) {
       for (int i = 0; i < length; i++) {
-        add(Array.get(array, i));
+        enqueue(Array.get(array, i));
       }
     }
   }
@@ -104,9 +104,9 @@ public final class ObjectSize {
     }
     for (Field field : type.getDeclaredFields()) {
       if (Modifier.isStatic(field.getModifiers()) == (object == null)) {
-        bytes += REFERENCE;
+        bytes += REFERENCE_BYTES;
         if (!field.getType().isPrimitive()) {
-          add(valueOf(field, object));
+          enqueue(valueOf(field, object));
         }
       }
     }

@@ -2,16 +2,18 @@ package labkit;
 
 import java.nio.file.Path;
 
-/** Where things are in a project: the kit's repository, a handout or an autograder export. */
+/**
+ * Where things are in a project: the kit's repository, a student handout or an exported autograder.
+ */
 public record ProjectLayout(Path root) {
 
   /** The project in the working directory. Its paths are relative, as messages show them. */
   public static final ProjectLayout CURRENT = new ProjectLayout(Path.of(""));
 
-  /** The default value of SOLUTION, as users and replay commands spell it. */
+  /** The default for the make variable SOLUTION, as users and replay commands spell it. */
   public static final String DEFAULT_SOLUTION = "src/main/java";
 
-  /** The source root of the contracts and the default solution. */
+  /** The source root of the labs' interfaces and the default solution. */
   public Path mainSources() {
     return root.resolve(DEFAULT_SOLUTION);
   }
@@ -24,6 +26,7 @@ public record ProjectLayout(Path root) {
     return testSources().resolve(className.replace('.', '/') + ".java");
   }
 
+  /** The source root of the starter code that students fill in. */
   public Path skeletons() {
     return root.resolve("src/skeleton/java");
   }

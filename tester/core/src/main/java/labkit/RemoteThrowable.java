@@ -50,8 +50,8 @@ public record RemoteThrowable(
     return of(thrown, MAX_CAUSES);
   }
 
-  private static RemoteThrowable of(Throwable thrown, int causes) {
-    Throwable cause = causes == 0 ? null : getOrDefault(thrown::getCause, null);
+  private static RemoteThrowable of(Throwable thrown, int causesLeft) {
+    Throwable cause = causesLeft == 0 ? null : getOrDefault(thrown::getCause, null);
     String text = truncate(getOrDefault(thrown::toString, null));
     return new RemoteThrowable(
         text == null ? thrown.getClass().getName() : text,
@@ -61,7 +61,7 @@ public record RemoteThrowable(
             .limit(MAX_FRAMES)
             .map(Frame::of)
             .toList(),
-        cause == null ? null : of(cause, causes - 1));
+        cause == null ? null : of(cause, causesLeft - 1));
   }
 
   /**
@@ -74,14 +74,14 @@ public record RemoteThrowable(
     return isWellBehaved(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
   }
 
-  private static boolean isWellBehaved(@Nullable Throwable thrown, int causes) {
+  private static boolean isWellBehaved(@Nullable Throwable thrown, int causesLeft) {
     return thrown == null
         || getOrDefault(
             () ->
                 thrown.toString().length() <= MAX_TEXT_LENGTH
                     && String.valueOf(thrown.getMessage()).length() <= MAX_TEXT_LENGTH
                     && Stream.of(thrown.getStackTrace()).allMatch(Objects::nonNull)
-                    && (causes == 0 || isWellBehaved(thrown.getCause(), causes - 1)),
+                    && (causesLeft == 0 || isWellBehaved(thrown.getCause(), causesLeft - 1)),
             false);
   }
 
@@ -116,7 +116,7 @@ public record RemoteThrowable(
     return throwable;
   }
 
-  /** Returns an exception for the caller to throw, or throws directly if this is an assertion. */
+  /** Returns an exception for the caller to throw, but throws an assertion error itself. */
   public RuntimeException toUnchecked() {
     Throwable thrown = toThrowable();
     if (thrown instanceof Error error) {

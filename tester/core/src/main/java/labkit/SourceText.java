@@ -12,12 +12,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A source file decoded however an editor saved it: UTF-8 or UTF-16, with or without a byte order
- * mark, or Windows-1252.
+ * A source file's text, decoded from whichever encoding an editor used: UTF-8 or UTF-16, with or
+ * without a byte order mark, or Windows-1252.
  *
  * @param text without a byte order mark
- * @param isUtf whether the encoding is certain; if not, non-ASCII characters are a guess
- * @param isPlain whether javac can read the file as it is
+ * @param isUtf whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
+ * @param isPlain whether the file is UTF-8 without a byte order mark, which javac can read directly
  */
 public record SourceText(String text, boolean isUtf, boolean isPlain) {
 
@@ -32,11 +32,11 @@ public record SourceText(String text, boolean isUtf, boolean isPlain) {
   }
 
   public static SourceText of(byte[] bytes) {
-    String start = HexFormat.of().formatHex(bytes, 0, Math.min(3, bytes.length));
-    if (start.equals("efbbbf")) {
+    String prefixHex = HexFormat.of().formatHex(bytes, 0, Math.min(3, bytes.length));
+    if (prefixHex.equals("efbbbf")) { // the UTF-8 byte order mark
       return new SourceText(of(Arrays.copyOfRange(bytes, 3, bytes.length)).text, true, false);
     }
-    if (start.startsWith("feff") || start.startsWith("fffe")) {
+    if (prefixHex.startsWith("feff") || prefixHex.startsWith("fffe")) { // the UTF-16 marks
       return new SourceText(new String(bytes, StandardCharsets.UTF_16), true, false);
     }
     try {

@@ -3,8 +3,8 @@ package labkit;
 /**
  * Standalone mode, in which the simulator runs a {@code @SimulatedTest} of an arbitrary project.
  *
- * <p>Lab runs are graded, so they must be identical on every machine. A standalone run has to
- * tolerate ordinary libraries instead. The mode is fixed when the JVM starts.
+ * <p>Lab runs are graded, so they must be identical on every machine. A standalone run puts
+ * compatibility with ordinary libraries first. The mode is fixed when the JVM starts.
  */
 public final class Standalone {
 
@@ -22,7 +22,10 @@ public final class Standalone {
     return IS_ON;
   }
 
-  /** Whether the lab harness is present. If not, names like {@code raft.Persister} are free. */
+  /**
+   * Whether the labs' test harness is on the class path. If not, a class named like one of the
+   * kit's, such as {@code raft.Persister}, belongs to the user.
+   */
   public static boolean hasHarness() {
     return HAS_HARNESS;
   }

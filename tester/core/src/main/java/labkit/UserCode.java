@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the user's own code in stack traces. Frames in precompiled parts of a solution, such as a
- * given Raft, are reported only if the stack has no frame whose source the user has.
+ * Raft supplied as a jar, are reported only if the stack has no frame whose source the user has.
  */
 public final class UserCode {
 
@@ -29,24 +29,25 @@ public final class UserCode {
   private static final String KIT_JAR = "kit.jar";
 
   /** Caches {@link #jarOf}. */
-  private static final Map<String, String> JARS = new ConcurrentHashMap<>();
+  private static final Map<String, String> JAR_BY_CLASS = new ConcurrentHashMap<>();
 
   private UserCode() {}
 
   /**
-   * File and line of the innermost call that is neither in the JDK nor in the kit. A standalone
-   * test may well be testing a library, so the library's line is named as well.
+   * The file and line of the innermost call in the user's code. In {@link Standalone} mode, the
+   * project's libraries count as user code too, so a call inside one is described as {@code
+   * Pool.java:10 of pool.jar via MyTest.java:20}.
    */
   public static Optional<String> innermostIn(StackTraceElement[] frames) {
-    Optional<String> own = innermostIn(frames, 1).stream().findFirst();
-    if (!Standalone.isOn() || own.isEmpty()) {
-      return own;
+    Optional<String> ownLine = innermostIn(frames, 1).stream().findFirst();
+    if (!Standalone.isOn() || ownLine.isEmpty()) {
+      return ownLine;
     }
     return Arrays.stream(frames)
         .filter(UserCode::isUserFrame)
         .findFirst()
         .map(UserCode::place)
-        .map(place -> place.equals(own.get()) ? place : place + " via " + own.get());
+        .map(line -> line.equals(ownLine.get()) ? line : line + " via " + ownLine.get());
   }
 
   /** The Raft method through which the service or a test entered the user's Raft. */
@@ -77,9 +78,9 @@ public final class UserCode {
 
   /** The frames whose source the user has, or all frames if there are no such frames. */
   public static List<StackTraceElement> withSource(List<StackTraceElement> userFrames) {
-    List<StackTraceElement> own =
+    List<StackTraceElement> sourceFrames =
         userFrames.stream().filter(frame -> jarOf(frame.getClassName()).isEmpty()).toList();
-    return own.isEmpty() ? userFrames : own;
+    return sourceFrames.isEmpty() ? userFrames : sourceFrames;
   }
 
   /** A frame's file and line, plus its jar if it is precompiled. */
@@ -97,22 +98,22 @@ public final class UserCode {
    *
    * @param className a class outside the JDK and the kit's libraries
    */
-  // Avoids computeIfAbsent, which may lock even on a hit.
+  // Avoids computeIfAbsent, which may take a lock even if the class is already cached.
   public static String jarOf(String className) {
-    String known = JARS.get(className);
+    String known = JAR_BY_CLASS.get(className);
     if (known == null) {
       String file = className.replace('.', '/') + ".class";
-      known = jarIn(file, UserCode.class.getClassLoader().getResource(file));
-      JARS.put(className, known);
+      known = findJar(file, UserCode.class.getClassLoader().getResource(file));
+      JAR_BY_CLASS.put(className, known);
     }
     return known;
   }
 
-  private static String jarIn(String file, @Nullable URL place) {
-    if (place == null || !place.getProtocol().equals("jar")) {
-      return CompiledRaft.IN_USE.files.contains(file) ? CompiledRaft.IN_USE.jarName : "";
+  private static String findJar(String file, @Nullable URL classUrl) {
+    if (classUrl == null || !classUrl.getProtocol().equals("jar")) {
+      return PrecompiledRaft.IN_USE.files.contains(file) ? PrecompiledRaft.IN_USE.jarName : "";
     }
-    String jar = place.getPath().substring(0, place.getPath().indexOf('!'));
+    String jar = classUrl.getPath().substring(0, classUrl.getPath().indexOf('!'));
     String name = jar.substring(jar.lastIndexOf('/') + 1);
     return name.equals(KIT_JAR) ? "" : name;
   }
@@ -121,23 +122,23 @@ public final class UserCode {
    * A precompiled Raft. Its classes are extracted next to the solution's, so their location does
    * not reveal the jar.
    */
-  private record CompiledRaft(String jarName, Set<String> files) {
+  private record PrecompiledRaft(String jarName, Set<String> files) {
 
-    static final CompiledRaft IN_USE = read();
+    static final PrecompiledRaft IN_USE = read();
 
-    private static CompiledRaft read() {
+    private static PrecompiledRaft read() {
       try (InputStream in = UserCode.class.getResourceAsStream("/" + RAFT_JAR_RESOURCE)) {
         if (in != null) {
           File jar = new File(new String(in.readAllBytes(), StandardCharsets.UTF_8));
           try (ZipFile zip = new ZipFile(jar)) {
-            return new CompiledRaft(
+            return new PrecompiledRaft(
                 jar.getName(), zip.stream().map(ZipEntry::getName).collect(Collectors.toSet()));
           }
         }
       } catch (IOException _) {
         // The jar was deleted since the build, so messages won't name it.
       }
-      return new CompiledRaft("", Set.of());
+      return new PrecompiledRaft("", Set.of());
     }
   }
 }

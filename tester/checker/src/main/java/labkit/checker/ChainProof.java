@@ -9,8 +9,9 @@ import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains the violations that {@link PairProof} cannot: a chain of deductions from replies, the
- * last of which another reply contradicts. The chain always includes rejected Puts.
+ * Explains the violations that {@link PairProof} cannot, as a chain of deductions: one reply proves
+ * that a version existed, each rejected Put then proves that the next version did, and another
+ * reply contradicts the result.
  */
 final class ChainProof {
 
@@ -28,15 +29,17 @@ final class ChainProof {
   static Proof of(Contradiction chain, KeyOperation culprit, List<KeyOperation> fullHistory) {
     List<KeyOperation> rejectedPuts = chain.rejectedPuts();
     KeyOperation evidence = Objects.requireNonNull(chain.proven().evidence);
-    KeyOperation effect =
+    // A Get that saw the rejected Put's value, which suggests that the Put was executed after all.
+    KeyOperation confirmingGet =
         isSoleRejectedPut(culprit, rejectedPuts)
             ? culprit.findGetThatSawEffect(fullHistory).orElse(null)
             : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
     used.addAll(rejectedPuts);
-    used.add(lowerBoundWitness(chain.createdTooLate()));
-    used.add(effect);
-    Proof proof = new Proof(kind(rejectedPuts, culprit, effect), used.toArray(new KeyOperation[0]));
+    used.add(earliestCreationWitness(chain.createdTooLate()));
+    used.add(confirmingGet);
+    Proof proof =
+        new Proof(kind(rejectedPuts, culprit, confirmingGet), used.toArray(new KeyOperation[0]));
     proof.lines.add(headline(rejectedPuts));
     String existed =
         "version %d existed by %s".formatted(chain.proven().number, proof.returnTime(evidence));
@@ -52,9 +55,9 @@ final class ChainProof {
       addStep(proof, conclusion, put);
     }
     addContradiction(proof, chain.createdTooLate());
-    if (effect != null) {
+    if (confirmingGet != null) {
       proof.lines.add("a Get later saw the value that this Put would have written:");
-      proof.lines.add(proof.line(effect));
+      proof.lines.add(proof.line(confirmingGet));
     }
     return proof;
   }
@@ -66,9 +69,9 @@ final class ChainProof {
   }
 
   private static KeyViolationKind kind(
-      List<KeyOperation> rejectedPuts, KeyOperation culprit, @Nullable KeyOperation effect) {
+      List<KeyOperation> rejectedPuts, KeyOperation culprit, @Nullable KeyOperation confirmingGet) {
     if (isSoleRejectedPut(culprit, rejectedPuts)) {
-      return effect != null
+      return confirmingGet != null
           ? KeyViolationKind.FAILED_PUT_TOOK_EFFECT
           : KeyViolationKind.SPURIOUS_ERR_VERSION;
     }
@@ -90,15 +93,18 @@ final class ChainProof {
         .formatted(put.version(), put.describeResult(), put.version());
   }
 
-  /** The operation whose call time is the version's lower bound; null if it never existed. */
-  private static @Nullable KeyOperation lowerBoundWitness(Version version) {
+  /**
+   * The operation whose call marks the earliest time at which the version could have been created;
+   * null if no Put could have created the version.
+   */
+  private static @Nullable KeyOperation earliestCreationWitness(Version version) {
     return version.firstCandidatePut == null
         ? null
         : KeyOperation.laterCalled(version.firstCandidatePut, version.previousVersionReader);
   }
 
   private static void addContradiction(Proof proof, Version version) {
-    KeyOperation witness = lowerBoundWitness(version);
+    KeyOperation witness = earliestCreationWitness(version);
     if (witness == null) {
       proof.lines.add(
           "  but version %d never existed: no Put could have created it".formatted(version.number));

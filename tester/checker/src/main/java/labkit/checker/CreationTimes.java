@@ -22,43 +22,43 @@ final class CreationTimes {
   /**
    * A minimal set of replies that contradict each other.
    *
-   * @param proven a version that must have existed when its evidence returned
-   * @param rejectedPuts Puts for that version and its successors; each proves that one more version
-   *     existed when it returned
-   * @param createdTooLate one of those versions, or an earlier one, that cannot have existed by
-   *     then
+   * @param proven the start of the chain: a version that one reply directly proves to have existed
+   * @param rejectedPuts Puts that required that version and its successors; each proves that one
+   *     more version existed by the time it returned
+   * @param createdTooLate a version that must have existed by the end of the chain, but cannot have
+   *     been created that early
    */
   record Contradiction(Version proven, List<KeyOperation> rejectedPuts, Version createdTooLate) {}
 
   private CreationTimes() {}
 
-  /** Explains the first empty interval; returns empty if valid creation times exist. */
+  /** Finds the first version that has no possible creation time, if there is one. */
   static Optional<Contradiction> findContradiction(List<Version> versions) {
-    Version createdTooLate = versions.getFirst();
-    Version proven = versions.getFirst();
+    Version lateVersion = versions.getFirst();
+    Version chainStart = versions.getFirst();
     List<KeyOperation> rejectedPuts = new ArrayList<>();
-    long latest = Operation.NEVER;
+    long upperBound = Operation.NEVER;
     for (Version version : versions) {
-      if (version.earliest() >= createdTooLate.earliest()) {
-        createdTooLate = version;
+      if (version.earliest() >= lateVersion.earliest()) {
+        lateVersion = version;
       }
-      if (version.latest() < latest) {
-        latest = version.latest();
-        proven = version;
+      if (version.latest() < upperBound) {
+        upperBound = version.latest();
+        chainStart = version;
         rejectedPuts.clear();
       }
-      if (createdTooLate.earliest() > latest) {
-        return Optional.of(new Contradiction(proven, rejectedPuts, createdTooLate));
+      if (lateVersion.earliest() > upperBound) {
+        return Optional.of(new Contradiction(chainStart, rejectedPuts, lateVersion));
       }
-      KeyOperation first = null;
+      KeyOperation firstToReturn = null;
       for (KeyOperation put : version.rejectedPuts) {
-        if (put.call() > latest && (first == null || put.end() < first.end())) {
-          first = put;
+        if (put.call() > upperBound && (firstToReturn == null || put.end() < firstToReturn.end())) {
+          firstToReturn = put;
         }
       }
-      latest = first == null ? Operation.NEVER : first.end();
-      if (first != null) {
-        rejectedPuts.add(first);
+      upperBound = firstToReturn == null ? Operation.NEVER : firstToReturn.end();
+      if (firstToReturn != null) {
+        rejectedPuts.add(firstToReturn);
       }
     }
     return Optional.empty();

@@ -50,7 +50,7 @@ final class FieldTypes {
     }
   }
 
-  // Converts the value's text, because Gson truncates a number that it converts from a tree.
+  // Parses the value's text again, because Gson would silently truncate a number in a JsonElement.
   private static boolean matchesType(Gson gson, JsonElement value, Class<?> type) {
     try {
       Object _ = gson.fromJson(value.toString(), type);

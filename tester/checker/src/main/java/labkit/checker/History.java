@@ -19,6 +19,8 @@ public final class History<I, O> {
 
   // Guarded by this.
   private final List<Operation<I, O>> operations = new ArrayList<>();
+
+  /** The counter that orders calls and returns; see {@link Operation}. Guarded by this. */
   private long nextStamp;
 
   /** Creates an empty history whose times are measured from now. */

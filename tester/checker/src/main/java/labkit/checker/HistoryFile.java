@@ -56,7 +56,7 @@ public final class HistoryFile {
 
   /** One line of the file; absent fields are null. Gson writes the fields in this order. */
   private static final class Line {
-    transient long number;
+    transient long lineNumber;
 
     /** The line's text, kept only if it may contain a JSON null; otherwise empty. */
     transient String text = "";
@@ -82,7 +82,7 @@ public final class HistoryFile {
     }
 
     IOException error(String problem) {
-      return new IOException("line " + number + ": " + problem);
+      return new IOException("line " + lineNumber + ": " + problem);
     }
   }
 
@@ -114,7 +114,7 @@ public final class HistoryFile {
     }
   }
 
-  private static Line newLine(String ev, int op, long seq, double seconds) {
+  private static Line createLine(String ev, int op, long seq, double seconds) {
     Line line = new Line();
     line.seq = seq;
     line.t = seconds;
@@ -124,7 +124,7 @@ public final class HistoryFile {
   }
 
   private static Line callLine(Operation<KvInput, KvOutput> operation) {
-    Line line = newLine("call", operation.id(), operation.call(), operation.callSeconds());
+    Line line = createLine("call", operation.id(), operation.call(), operation.callSeconds());
     line.client = operation.client();
     line.f = "get";
     line.key = operation.input().key();
@@ -137,7 +137,7 @@ public final class HistoryFile {
   }
 
   private static Line returnLine(int op, Operation.Return<KvOutput> answer) {
-    Line line = newLine("return", op, answer.stamp(), answer.seconds());
+    Line line = createLine("return", op, answer.stamp(), answer.seconds());
     line.err =
         switch (answer.output()) {
           case KvOutput.Stored _, KvOutput.Found _ -> "OK";
@@ -184,12 +184,12 @@ public final class HistoryFile {
     List<Line> lines = new ArrayList<>();
     Charset charset = detectCharset(file);
     try (BufferedReader in = Files.newBufferedReader(file, charset)) {
-      long number = 0;
+      long lineNumber = 0;
       for (String text = in.readLine(); text != null; text = in.readLine()) {
-        number++;
-        text = number == 1 && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
+        lineNumber++;
+        text = lineNumber == 1 && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         if (!text.isBlank()) {
-          Line line = parseLine(number, text);
+          Line line = parseLine(lineNumber, text);
           if (!isFormatHeader(line)) {
             lines.add(line);
           }
@@ -215,11 +215,11 @@ public final class HistoryFile {
     }
   }
 
-  private static Line parseLine(long number, String text) throws IOException {
+  private static Line parseLine(long lineNumber, String text) throws IOException {
     try {
       Line line = GSON.fromJson(text, Line.class);
       if (line != null) {
-        line.number = number;
+        line.lineNumber = lineNumber;
         line.text = text.contains("null") ? text : ""; // saves memory in large histories
         return line;
       }
@@ -229,7 +229,7 @@ public final class HistoryFile {
     String problem =
         FieldTypes.firstMismatch(GSON, text, Line.class)
             .orElse("not a valid event: " + OperationText.cut(text.strip()));
-    throw new IOException("line " + number + ": " + problem);
+    throw new IOException("line " + lineNumber + ": " + problem);
   }
 
   private static boolean isFormatHeader(Line line) throws IOException {

@@ -19,20 +19,23 @@ public final class HistoryFormatter {
 
   /** Creates a formatter that is precise enough to tell these operations' times apart. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    Map<String, Long> shown = new HashMap<>();
+    Map<String, Long> stampByText = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {
-      if (coarse.isAmbiguous(shown, operation.callSeconds(), operation.call())
+      if (coarse.recordAndFindCollision(stampByText, operation.callSeconds(), operation.call())
           || operation.returned().isPresent()
-              && coarse.isAmbiguous(shown, operation.returned().get().seconds(), operation.end())) {
+              && coarse.recordAndFindCollision(
+                  stampByText, operation.returned().get().seconds(), operation.end())) {
         return new HistoryFormatter(6);
       }
     }
     return coarse;
   }
 
-  private boolean isAmbiguous(Map<String, Long> shown, double seconds, long stamp) {
-    Long other = shown.put(formatNumber(seconds), stamp);
+  /** Records how a time is printed, and returns whether another call or return prints the same. */
+  private boolean recordAndFindCollision(
+      Map<String, Long> stampByText, double seconds, long stamp) {
+    Long other = stampByText.put(formatNumber(seconds), stamp);
     return other != null && other != stamp;
   }
 

@@ -20,7 +20,10 @@ final class KeyExplainer {
   private final List<KeyOperation> history;
   private final long firstIllegalStamp;
 
-  /** Takes the key's operations in call order. They must not be linearizable. */
+  /**
+   * Takes the key's operations in call order. The caller has already found that they are not
+   * linearizable.
+   */
   KeyExplainer(String key, List<KeyOperation> history) {
     this.key = key;
     this.history = history;
@@ -31,12 +34,14 @@ final class KeyExplainer {
     return key;
   }
 
-  /** The sequence number of the return with which the history stopped being linearizable. */
+  /**
+   * The stamp (sequence number) of the return with which the history stopped being linearizable.
+   */
   long firstIllegalStamp() {
     return firstIllegalStamp;
   }
 
-  /** Binary search works because later replies cannot make an illegal history legal. */
+  /** Uses binary search, which works because later replies cannot make an illegal history legal. */
   private long findFirstIllegalStamp() {
     long[] ends =
         history.stream()
@@ -66,7 +71,7 @@ final class KeyExplainer {
    * Builds the explanation.
    *
    * @param otherKeys other keys whose histories are not linearizable
-   * @param conditions the conditions of the run; empty if unknown
+   * @param conditions which faults the run had, to rule out causes; empty if unknown
    */
   CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> conditions) {
     KeyOperation culprit =

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the combination of request and reply
  * @param version the version that a Get found, or that a Put requires
  * @param value the value that a Get found or a Put writes; empty if the Get found none
+ * @param call the stamp of the call
  * @param end the stamp of the return; {@link Operation#NEVER} if pending
  */
 record KeyOperation(
@@ -38,6 +39,8 @@ record KeyOperation(
     PUT_NO_KEY,
     /** A Put that returned ErrVersion. */
     PUT_REJECTED,
+
+    /** A Put that returned ErrMaybe. */
     PUT_MAYBE,
     PUT_PENDING,
     /** A reply that is wrong whatever the state of the key. */
@@ -103,7 +106,7 @@ record KeyOperation(
     };
   }
 
-  /** The reply proves that at least this version existed; 0 if it proves nothing. */
+  /** The version that this reply proves the key reached; 0 if it proves nothing. */
   long provenVersion() {
     return switch (kind) {
       case GET_FOUND -> version;
@@ -111,6 +114,7 @@ record KeyOperation(
       // A missing key would have given ErrNoKey or OK, so the key existed. If the Put required
       // version 1, the key's version must have been higher.
       case PUT_REJECTED -> version == 1 ? 2 : 1;
+      // A retry with version 0 is rejected only if the key exists.
       case PUT_MAYBE -> version == 0 ? 1 : 0;
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> 0;
     };

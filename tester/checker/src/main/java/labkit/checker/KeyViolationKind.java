@@ -60,7 +60,7 @@ enum KeyViolationKind {
     return commonCause;
   }
 
-  /** The usual cause, leaving out those that the run's conditions rule out. */
+  /** The usual causes, except those that need a fault that the run did not have. */
   String commonCause(Set<RunCondition> conditions) {
     boolean isDataLoss =
         this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
@@ -70,10 +70,10 @@ enum KeyViolationKind {
     boolean canLoseEntries =
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);
-    String other = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
+    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
     return conditions.contains(RunCondition.SNAPSHOTS_READ)
-        ? SNAPSHOT_CAUSE + "; or " + other
-        : other;
+        ? SNAPSHOT_CAUSE + "; or " + cause
+        : cause;
   }
 
   private String causeWithoutDataLoss() {

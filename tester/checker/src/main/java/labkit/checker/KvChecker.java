@@ -23,7 +23,7 @@ import labkit.events.OperationText;
  */
 public final class KvChecker {
 
-  /** Empty if unknown. */
+  /** Which faults the run had, used to rule out causes; empty if unknown. */
   private final Optional<Set<RunCondition>> conditions;
 
   /** Creates a checker for runs whose conditions are unknown. */

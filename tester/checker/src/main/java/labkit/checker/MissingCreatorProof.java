@@ -9,43 +9,47 @@ import labkit.checker.VersionFacts.Version;
 import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
-/** Explains that a version existed before any Put could have created it. */
+/**
+ * Explains that a version existed before any Put could have created it. The evidence is the
+ * operation whose reply proves that the version existed.
+ */
 record MissingCreatorProof(Version version, VersionFacts facts) {
 
   /** A guess at what went wrong, with a hint for the reader and the operation that it mentions. */
   private record Suspicion(KeyViolationKind kind, String hint, @Nullable KeyOperation operation) {}
 
-  /** The first Put that could have created the version was called after the version existed. */
+  /** The proof when the first Put that could have created the version was called too late. */
   Proof calledTooLate(KeyOperation earliestEvidence, KeyOperation latePut) {
-    KeyOperation seen = version.seenBy;
-    KeyOperation evidence = seen != null && seen.end() < latePut.call() ? seen : earliestEvidence;
+    KeyOperation reader = version.seenBy;
+    KeyOperation evidence =
+        reader != null && reader.end() < latePut.call() ? reader : earliestEvidence;
     Suspicion suspicion =
-        suspectRejectedPut(evidence)
-            .orElse(new Suspicion(kindForEarlyEvidence(evidence), "", null));
-    Proof proof = new Proof(suspicion.kind, evidence, latePut, seen, suspicion.operation);
+        suspectRejectedPutCreatedVersion(evidence)
+            .orElse(new Suspicion(kindForPrematureReply(evidence), "", null));
+    Proof proof = new Proof(suspicion.kind, evidence, latePut, reader, suspicion.operation);
     String why =
         "but no Put that could have created %s was called before %s"
             .formatted(versionAndValue(), proof.callTime(latePut));
     return buildProof(proof, evidence, why, suspicion);
   }
 
-  /** No Put that could have created the version had been called at all. */
+  /** The proof when no Put that could have created the version had been called at all. */
   Proof neverCalled(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
     KeyOperation evidence = version.seenBy != null ? version.seenBy : earliestEvidence;
     Suspicion suspicion =
-        suspectRejectedPut(evidence)
-            .or(() -> suspectRejectedEvidence(evidence, fullHistory))
+        suspectRejectedPutCreatedVersion(evidence)
+            .or(() -> suspectEvidencePutTookEffect(evidence, fullHistory))
             .or(this::suspectDoubleExecution)
             .or(() -> suspectLaterPut(evidence, fullHistory))
-            .orElseGet(() -> fromNowhere(evidence));
+            .orElseGet(() -> defaultSuspicion(evidence));
     Proof proof = new Proof(suspicion.kind, evidence, suspicion.operation);
     return buildProof(
         proof, evidence, "but no Put could have created " + versionAndValue(), suspicion);
   }
 
   private String versionAndValue() {
-    KeyOperation seen = version.seenBy;
-    String value = seen == null ? "" : " with the value " + OperationText.quoted(seen.value());
+    KeyOperation reader = version.seenBy;
+    String value = reader == null ? "" : " with the value " + OperationText.quoted(reader.value());
     return "version %d%s".formatted(version.number, value);
   }
 
@@ -60,9 +64,9 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   }
 
   /** Looks for a rejected Put that may have created the version anyway. */
-  private Optional<Suspicion> suspectRejectedPut(KeyOperation evidence) {
+  private Optional<Suspicion> suspectRejectedPutCreatedVersion(KeyOperation evidence) {
     String hint = "a Put that would have created it returned ";
-    return candidatePuts(facts.operations())
+    return putsRequiringPreviousVersion(facts.operations())
         .filter(_ -> evidence.kind() == Kind.GET_FOUND || evidence.kind() == Kind.PUT_STORED)
         .filter(put -> put.kind() == Kind.PUT_REJECTED || put.kind() == Kind.PUT_NO_KEY)
         .filter(put -> put.call() <= evidence.end() && version.matchesValueOf(put))
@@ -73,7 +77,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   }
 
   /** If the evidence is a rejected Put, looks for a Get that shows that it was executed. */
-  private static Optional<Suspicion> suspectRejectedEvidence(
+  private static Optional<Suspicion> suspectEvidencePutTookEffect(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
     String hint = "a Get later saw the value that this Put would have written";
     return evidence
@@ -99,18 +103,19 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
 
   private Optional<Suspicion> suspectLaterPut(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
-    return candidatePuts(fullHistory)
+    return putsRequiringPreviousVersion(fullHistory)
         .filter(put -> put.call() > evidence.end() && version.matchesValueOf(put))
         .findFirst()
         .map(put ->
             new Suspicion(
-                kindForEarlyEvidence(evidence),
+                kindForPrematureReply(evidence),
                 "the matching Put was not called until later",
                 put));
   }
 
-  private Suspicion fromNowhere(KeyOperation evidence) {
-    KeyViolationKind kind = kindForEarlyEvidence(evidence);
+  /** The fallback when no operation hints at where the version came from. */
+  private Suspicion defaultSuspicion(KeyOperation evidence) {
+    KeyViolationKind kind = kindForPrematureReply(evidence);
     if (evidence.kind() == Kind.GET_FOUND) {
       kind =
           version.seenBy != null
@@ -118,21 +123,24 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
               : KeyViolationKind.VERSION_FROM_NOWHERE;
     }
     String hint =
-        candidatePuts(facts.operations()).findAny().isPresent()
+        putsRequiringPreviousVersion(facts.operations()).findAny().isPresent()
             ? "every Put with version %d was rejected or wrote a different value"
             : "no Put with version %d had been called";
     return new Suspicion(kind, hint.formatted(version.number - 1), null);
   }
 
-  /** The Puts that would create the version if they succeeded. */
-  private Stream<KeyOperation> candidatePuts(List<KeyOperation> history) {
+  /** The Puts that would have created the version had they succeeded, even rejected ones. */
+  private Stream<KeyOperation> putsRequiringPreviousVersion(List<KeyOperation> history) {
     return history.stream().filter(put -> put.isPut() && put.version() == version.number - 1);
   }
 
-  private static KeyViolationKind kindForEarlyEvidence(KeyOperation evidence) {
+  /** The violation to report for a reply that implies a version that did not exist yet. */
+  private static KeyViolationKind kindForPrematureReply(KeyOperation evidence) {
     return switch (evidence.kind()) {
       case GET_FOUND -> KeyViolationKind.READ_FROM_THE_FUTURE;
       case PUT_STORED -> KeyViolationKind.WRITES_OUT_OF_ORDER;
+      // Rejecting a Put with version 1 implies version 2; any other rejection implies only that the
+      // key existed.
       case PUT_REJECTED ->
           evidence.version() == 1
               ? KeyViolationKind.SPURIOUS_ERR_VERSION

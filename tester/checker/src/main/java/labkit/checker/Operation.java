@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A client's call and, unless it is pending, its return.
  *
  * <p>A stamp is a sequence number that orders all calls and returns in a history: x precedes y if
- * and only if x's end is less than y's call. Times in seconds are only for display.
+ * and only if x's return stamp is less than y's call stamp. Times in seconds are only for display.
  *
  * @param id unique within the history
  * @param client the caller, which runs at most one operation at a time
@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record Operation<I, O>(
     int id, int client, I input, long call, double callSeconds, Optional<Return<O>> returned) {
 
-  /** The end of a pending operation: later than every stamp. */
+  /** The return stamp of a pending operation: later than every stamp. */
   public static final long NEVER = Long.MAX_VALUE;
 
   /** An operation's result, with the stamp and the test time at which it returned. */
@@ -41,8 +41,8 @@ public record Operation<I, O>(
   }
 
   /** A copy with a different return, or with none. */
-  public Operation<I, O> with(Optional<Return<O>> end) {
-    return new Operation<>(id, client, input, call, callSeconds, end);
+  public Operation<I, O> with(Optional<Return<O>> newReturn) {
+    return new Operation<>(id, client, input, call, callSeconds, newReturn);
   }
 
   public boolean isPending() {

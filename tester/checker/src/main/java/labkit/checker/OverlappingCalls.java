@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds clients that ran two operations at once. This does not affect the verdict, but it means
+ * Finds clients that ran two operations at once. This does not affect linearizability, but it means
  * that two threads shared a client or that the history has the wrong client numbers.
  */
 public final class OverlappingCalls {

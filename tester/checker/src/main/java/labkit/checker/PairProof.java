@@ -17,13 +17,16 @@ final class PairProof {
   /**
    * Returns the proof, or empty if two facts are not enough.
    *
-   * @param facts from the shortest prefix that is not linearizable; must have no conflict
+   * @param facts from the shortest prefix that is not linearizable; {@link VersionFacts#conflict}
+   *     must be empty
    * @param fullHistory in call order; used only for hints
    */
   static Optional<Proof> of(VersionFacts facts, List<KeyOperation> fullHistory) {
     KeyOperation reader = null;
     KeyOperation creator = null;
-    // A lower bound for one version also holds for all later versions.
+    // A version cannot be created before its predecessors, so carry forward the last-called
+    // operation that found an older version (reader) and the last-called Put that is needed
+    // (creator).
     for (Version version : facts.versions()) {
       reader = KeyOperation.laterCalled(reader, version.previousVersionReader);
       creator = KeyOperation.laterCalled(creator, version.firstCandidatePut);
@@ -35,6 +38,7 @@ final class PairProof {
         return Optional.of(versionDisappeared(evidence, reader, fullHistory));
       }
       if (creator != null && creator.call() > evidence.end()) {
+        // The list starts at version 1, so this is the version after the one that the Put required.
         Version created = facts.versions().get((int) creator.version());
         return Optional.of(
             new MissingCreatorProof(created, facts).calledTooLate(evidence, creator));

@@ -19,16 +19,16 @@ final class Proof {
   private final HistoryFormatter formatter;
 
   /** Starts a proof about these operations, ignoring nulls. */
-  Proof(KeyViolationKind kind, @Nullable KeyOperation... used) {
+  Proof(KeyViolationKind kind, @Nullable KeyOperation... mentioned) {
     this.kind = kind;
-    operations = Arrays.stream(used).filter(Objects::nonNull).distinct().toList();
+    operations = Arrays.stream(mentioned).filter(Objects::nonNull).distinct().toList();
     formatter =
         HistoryFormatter.forOperations(operations.stream().map(KeyOperation::operation).toList());
   }
 
   /** Creates a one-sentence proof, followed by its operations. */
-  static Proof of(KeyViolationKind kind, String sentence, KeyOperation... used) {
-    Proof proof = new Proof(kind, used);
+  static Proof of(KeyViolationKind kind, String sentence, KeyOperation... mentioned) {
+    Proof proof = new Proof(kind, mentioned);
     proof.lines.add(sentence);
     return proof.appendOperations();
   }

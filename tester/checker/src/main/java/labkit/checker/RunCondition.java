@@ -1,6 +1,6 @@
 package labkit.checker;
 
-/** Conditions of a run that make some causes of a violation possible. */
+/** What happened during a run. The checker suggests only causes that these conditions allow. */
 public enum RunCondition {
   /** Servers crashed and restarted. */
   CRASHES,

@@ -25,13 +25,13 @@ final class VersionFacts {
     /** The successful Put that created it. */
     @Nullable KeyOperation storedBy;
 
-    /** The earliest called Put that could have created it. If null, it never existed. */
+    /** Of the Puts that could have created it, the one called first. If null, it never existed. */
     @Nullable KeyOperation firstCandidatePut;
 
-    /** The last called operation that still found the previous version. */
+    /** Of the operations that found the previous version, the one called last. */
     @Nullable KeyOperation previousVersionReader;
 
-    /** The earliest operation to return with a reply that proves that this version existed. */
+    /** Of the operations whose replies prove that this version existed, the first to return. */
     @Nullable KeyOperation evidence;
 
     /** The Puts that required this version and were rejected, so each found a different one. */
@@ -41,7 +41,9 @@ final class VersionFacts {
       this.number = number;
     }
 
-    /** The earliest possible creation time; {@link Operation#NEVER} if it never existed. */
+    /**
+     * The earliest possible creation time, as a stamp; {@link Operation#NEVER} if it never existed.
+     */
     long earliest() {
       if (firstCandidatePut == null) {
         return Operation.NEVER;
@@ -75,7 +77,7 @@ final class VersionFacts {
     for (int number = 1; number <= puts + 1; number++) {
       versions.add(new Version(number));
     }
-    conflict = findConflict();
+    conflict = recordValuesUntilConflict();
     operations.forEach(this::recordCreator);
     Version last =
         versions.stream().filter(it -> it.firstCandidatePut == null).findFirst().orElseThrow();
@@ -91,7 +93,7 @@ final class VersionFacts {
     return versions;
   }
 
-  /** Finds replies that are impossible, alone or together, whatever their timing. */
+  /** The proof that some replies are impossible regardless of their timing, if there is one. */
   Optional<Proof> conflict() {
     return conflict;
   }
@@ -105,7 +107,8 @@ final class VersionFacts {
     return number >= 1 && number <= versions.size() ? versions.get((int) number - 1) : null;
   }
 
-  private Optional<Proof> findConflict() {
+  /** Fills in {@code seenBy} and {@code storedBy}, and stops at the first conflict. */
+  private Optional<Proof> recordValuesUntilConflict() {
     for (KeyOperation operation : operations) {
       Proof found =
           switch (operation.kind()) {
@@ -122,6 +125,7 @@ final class VersionFacts {
     return Optional.empty();
   }
 
+  /** Returns the conflict that the Get reveals, if any. */
   private static @Nullable Proof recordGet(KeyOperation get, @Nullable Version version) {
     if (version == null) {
       return null;
@@ -134,6 +138,7 @@ final class VersionFacts {
     return findValueConflict(version);
   }
 
+  /** Returns the conflict that the successful Put reveals, if any. */
   private static @Nullable Proof recordPut(KeyOperation put, @Nullable Version version) {
     if (version == null) {
       return null;
@@ -186,19 +191,20 @@ final class VersionFacts {
       proven.evidence = operation;
     }
     switch (operation.kind()) {
-      case GET_FOUND -> recordStaleReader(operation, version(operation.version() + 1));
-      case GET_NO_KEY, PUT_NO_KEY -> recordStaleReader(operation, version(1));
-      // provenVersion() already covers Puts that required a version below the minimum.
+      case GET_FOUND -> recordPreviousVersionReader(operation, version(operation.version() + 1));
+      case GET_NO_KEY, PUT_NO_KEY -> recordPreviousVersionReader(operation, version(1));
+      // ErrVersion for a Put with version 0 or 1 directly proves that the next version existed, and
+      // so does ErrMaybe for version 0. Those cases were recorded as evidence above.
       case PUT_REJECTED -> recordRejectedPut(operation, 2);
       case PUT_MAYBE -> recordRejectedPut(operation, 1);
       case PUT_STORED, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> {}
     }
   }
 
-  private static void recordStaleReader(KeyOperation reader, @Nullable Version notFound) {
-    if (notFound != null) {
-      notFound.previousVersionReader =
-          KeyOperation.laterCalled(notFound.previousVersionReader, reader);
+  private static void recordPreviousVersionReader(KeyOperation reader, @Nullable Version next) {
+    if (next != null) {
+      next.previousVersionReader =
+          KeyOperation.laterCalled(next.previousVersionReader, reader);
     }
   }
 

@@ -20,13 +20,15 @@ public final class AllowList {
   /** Keyed by binary class name, such as {@code java.util.Map$Entry}. */
   final Map<String, Members> classes = new HashMap<>();
 
+  /** Packages that are allowed entirely. {@code *.rpc} matches rpc under any top-level package. */
   private final Set<String> packages = new HashSet<>();
 
-  /** A class's allowed members: {@code only} these, or all {@code except} these. */
+  /** A class's allowed members: the named ones if the mode is "only", all others if "except". */
   record Members(String mode, Set<String> names) {}
 
   private AllowList() {}
 
+  /** Reads the project's list. */
   public static AllowList ofKit() throws IOException {
     return parse(Files.readAllLines(FILE));
   }
@@ -35,14 +37,15 @@ public final class AllowList {
     AllowList allowList = new AllowList();
     for (String line : lines) {
       String entry = line.replaceFirst("#.*", "").strip();
-      if (!entry.isEmpty() && !allowList.add(List.of(entry.split("\\s+")))) {
+      if (!entry.isEmpty() && !allowList.tryAddEntry(List.of(entry.split("\\s+")))) {
         throw new IllegalArgumentException("build/allowed: cannot parse this line: " + entry);
       }
     }
     return allowList;
   }
 
-  private boolean add(List<String> words) {
+  /** Adds one line of the file; returns false if it is malformed. */
+  private boolean tryAddEntry(List<String> words) {
     String name = words.getFirst();
     if (name.endsWith(".*")) {
       packages.add(name.substring(0, name.length() - 2));

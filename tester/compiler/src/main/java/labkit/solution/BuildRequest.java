@@ -20,8 +20,8 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 
 /**
- * What the user asked to build: SOLUTION, RAFT (a folder or a jar) and LIBS, plus the libraries in
- * pom.xml and in the student's lib/ folder.
+ * What the user asked to build: the make variables SOLUTION, RAFT (a folder or jar that replaces
+ * the solution's Raft) and LIBS, plus the libraries in pom.xml and in the student's lib/ folder.
  *
  * @param givenJars precompiled packages, other than Raft, that the course provides
  */
@@ -112,6 +112,7 @@ record BuildRequest(
               + " is not a jar file; separate multiple jars with colons, as in LIBS=a.jar:b.jar");
       libraries.add(jar);
     }
+    // The launcher scripts set this variable to the jars that pom.xml depends on.
     entries(variables, "LIBS_OF_POM").forEach(name -> libraries.add(Path.of(name)));
     libraries.addAll(KitJar.addedLibraries());
     return List.copyOf(libraries);
@@ -125,7 +126,8 @@ record BuildRequest(
   }
 
   private static Path path(String variable, String value) throws SolutionRejectedException {
-    // The replay command quotes this path, and must work in any shell.
+    // This path appears in the command printed for replaying a failure, which must work in any
+    // shell.
     if (value
         .chars()
         .anyMatch(c -> Character.isISOControl(c) || FORBIDDEN_CHARACTERS.indexOf(c) >= 0)) {
@@ -145,7 +147,7 @@ record BuildRequest(
     return path.toString().endsWith(".jar");
   }
 
-  /** Present only if Raft is provided precompiled. */
+  /** The jar that contains Raft; empty unless Raft is provided precompiled. */
   Optional<Path> raftJar() {
     return raft.filter(BuildRequest::isJar);
   }

@@ -38,7 +38,7 @@ final class ClassSignatures {
 
   private static void keepVisible(ClassBuilder builder, ClassElement element) {
     switch (element) {
-      // Adding a lambda changes InnerClasses, but no signature.
+      // Drop these attributes, because adding a lambda changes them without changing any signature.
       case InnerClassesAttribute _, NestMembersAttribute _ -> {}
       case FieldModel field when isHidden(field.flags()) -> {}
       case MethodModel method when isHidden(method.flags()) -> {}

@@ -26,33 +26,39 @@ import labkit.SourceText;
  * Runs javac in this process, with the kit first on the class path. Javac finds the tests' helper
  * classes on the source path.
  *
- * @param solution the files to compile under {@link DeclarationCheck}
+ * @param solution the solution's files, whose declarations {@link DeclarationCheck} also checks
  * @param libraries additional jars and class folders
  */
 public record Compilation(
     Collection<Path> solution, List<Path> tests, List<Path> libraries, List<String> flags) {
 
-  /** The kit's Java release. Newer compilers target it, so they accept the same code. */
-  private static final int RELEASE = classFileVersion() - 44;
+  /**
+   * The Java release that the kit was built for, which is its class file version minus 44. Newer
+   * compilers target it, so they accept the same code.
+   */
+  private static final int RELEASE = classFileMajorVersion() - 44;
 
   static final List<String> FLAGS = flags("-g");
 
-  /** For packages that students receive precompiled, where the names would give hints. */
+  /**
+   * For packages that students receive precompiled, where local variable names would give away the
+   * solution.
+   */
   static final List<String> FLAGS_WITHOUT_LOCAL_NAMES = flags("-g:source,lines");
 
-  private static List<String> flags(String debug) {
+  private static List<String> flags(String debugFlag) {
     List<String> flags = new ArrayList<>();
     if (Runtime.version().feature() != RELEASE) {
       flags.addAll(List.of("--release", Integer.toString(RELEASE)));
     }
-    flags.addAll(List.of(debug, "-parameters", "-proc:none", "-encoding", "UTF-8"));
+    flags.addAll(List.of(debugFlag, "-parameters", "-proc:none", "-encoding", "UTF-8"));
     return List.copyOf(flags);
   }
 
-  private static int classFileVersion() {
+  private static int classFileMajorVersion() {
     try (InputStream file =
         Compilation.class.getResourceAsStream(Compilation.class.getSimpleName() + ".class")) {
-      return ByteBuffer.wrap(file.readNBytes(8)).getShort(6);
+      return ByteBuffer.wrap(file.readNBytes(8)).getShort(6); // after the magic and minor version
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -116,7 +122,7 @@ public record Compilation(
     return options;
   }
 
-  /** Returns the compiler's output if there were errors, instead of printing it. */
+  /** Compiles without printing; returns the compiler's output if there were errors. */
   public static Optional<String> compileSilently(
       List<Path> files, List<Path> libraries, List<String> options) {
     List<String> arguments = new ArrayList<>(options);

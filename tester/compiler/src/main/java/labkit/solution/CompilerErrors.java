@@ -31,7 +31,8 @@ public final class CompilerErrors {
    * @param packages the labs' packages
    */
   public static String summarizeForSolution(String messages, Set<String> packages) {
-    // A symbol that is missing from the file's own package may just be a typo.
+    // Report a missing file only if javac names a lab's package. Other unknown classes may be
+    // typos.
     return summarize(messages, (_, namedPackage) -> namedPackage.filter(packages::contains));
   }
 
@@ -42,7 +43,12 @@ public final class CompilerErrors {
         (currentPackage, namedPackage) -> Optional.of(namedPackage.orElse(currentPackage)));
   }
 
-  /** Names the missing files, or the first error if none are missing. */
+  /**
+   * Names the missing files, or the first error if none are missing.
+   *
+   * @param missingFilePackage given the package of the file with the error and the package that
+   *     javac names, if any, returns the missing file's package; empty to report no missing file
+   */
   private static String summarize(
       String messages, BiFunction<String, Optional<String>, Optional<String>> missingFilePackage) {
     Set<String> missing = new TreeSet<>();

@@ -23,7 +23,7 @@ import labkit.CodeOrigin;
  */
 final class DeclarationCheck implements TaskListener {
 
-  private static final String ANNOTATIONS = "org.jspecify.";
+  private static final String NULLNESS_ANNOTATIONS = "org.jspecify.";
   private static final String LOMBOK = "lombok.";
 
   private final Set<Path> files;
@@ -82,7 +82,7 @@ final class DeclarationCheck implements TaskListener {
             unit);
       } else if (CodeOrigin.of(name) == CodeOrigin.LIBRARY
           && !CodeOrigin.isLogging(name)
-          && !name.startsWith(ANNOTATIONS)) {
+          && !name.startsWith(NULLNESS_ANNOTATIONS)) {
         kitLibraryImports.add(name);
       }
     }

@@ -29,26 +29,29 @@ import org.jspecify.annotations.Nullable;
 /**
  * Distinguishes the kit's files and packages from a solution's. Paths are relative to a source
  * root.
+ *
+ * <p>A contract is a kit file that students program against, such as {@code raft/RaftPeer.java}.
+ * Contracts live in the same packages as the solution's files.
  */
 public final class KitFiles {
 
   private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
 
-  private static final List<PathMatcher> LISTED_CONTRACTS = patternsIn("kit-files", "");
+  private static final List<PathMatcher> LISTED_CONTRACTS = readPatterns("kit-files", "");
 
   /** Files that belong to the solution although the rest of their package is a contract. */
-  private static final List<PathMatcher> CONTRACT_EXCLUSIONS = patternsIn("kit-files", "!");
+  private static final List<PathMatcher> CONTRACT_EXCLUSIONS = readPatterns("kit-files", "!");
 
   /** A handout lists its tests explicitly, because it may include only some labs. */
-  private static final List<PathMatcher> LISTED_TESTS = patternsIn("lab-tests", "");
+  private static final List<PathMatcher> LISTED_TESTS = readPatterns("lab-tests", "");
 
   /** Marks the kit's internal tests that live in the same packages as the labs' tests. */
   private static final String KIT_TEST_PREFIX = "Kit";
 
   /**
    * Contracts whose packages were added after the first release. An older solution may have its own
-   * package of the same name, so a package counts as a copy of the kit's only if it has the
-   * contract and the contract contains this text.
+   * package of the same name, so a package counts as a copy of the kit's only if it has the file in
+   * the key, and that file contains the text in the value.
    */
   private static final Map<Path, String> CONTRACTS_ADDED_LATER =
       Map.of(
@@ -58,7 +61,7 @@ public final class KitFiles {
           Path.of("shardkv", "ShardService.java"), "freezeShard(FreezeArgs",
           Path.of("trace", "Trace.java"), "annotate(");
 
-  /** Files that the codec package had in release 4575b3f, apart from its contract. */
+  /** Files that the kit's codec package used to have, which older solutions may still include. */
   private static final Set<String> FORMER_CODEC_FILES =
       Set.of(
           "Adapters.java",
@@ -73,12 +76,17 @@ public final class KitFiles {
           "StructAdapter.java",
           "Structs.java");
 
-  private static final Path SOURCES = KitJar.path().resolveSibling("kit-sources.jar");
+  private static final Path SOURCES_JAR = KitJar.path().resolveSibling("kit-sources.jar");
 
   private KitFiles() {}
 
-  private static List<PathMatcher> patternsIn(String list, String prefix) {
-    Path file = PROJECT.buildFile(list);
+  /**
+   * Reads the globs in a file in {@code build}.
+   *
+   * @param prefix "!" to read only the exclusions, which start with it, or "" for the other lines
+   */
+  private static List<PathMatcher> readPatterns(String fileName, String prefix) {
+    Path file = PROJECT.buildFile(fileName);
     try {
       return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
           .stream()
@@ -91,19 +99,22 @@ public final class KitFiles {
     }
   }
 
-  private static boolean matchesAny(List<PathMatcher> list, Path file) {
-    return list.stream().anyMatch(pattern -> pattern.matches(file));
+  private static boolean matchesAny(List<PathMatcher> patterns, Path file) {
+    return patterns.stream().anyMatch(pattern -> pattern.matches(file));
   }
 
   /** Whether the file is one of the kit's contracts: the types that students program against. */
   public static boolean isContract(Path file) {
     return matchesAny(LISTED_CONTRACTS, file)
         && !matchesAny(CONTRACT_EXCLUSIONS, file)
-        && !isPrivateRpcFile(file);
+        && !isInstructorOnlyRpcFile(file);
   }
 
-  /** The build omits an {@code rpc} package that only the instructor's solution uses. */
-  private static boolean isPrivateRpcFile(Path file) {
+  /**
+   * Whether the file is in an {@code rpc} package that the build leaves out of kit.jar, because
+   * only the instructor's solution uses it.
+   */
+  private static boolean isInstructorOnlyRpcFile(Path file) {
     Path folder = file.getParent();
     if (folder == null
         || !folder.endsWith("rpc")
@@ -117,7 +128,10 @@ public final class KitFiles {
             .noneMatch(sibling -> isCompiledIntoKit(folder.resolve(sibling)));
   }
 
-  /** Whether {@code build/lab-tests} lists the file. Early releases required that list. */
+  /**
+   * Whether {@code build/lab-tests} lists the file. Outside a handout that list is optional; an
+   * instructor can use it to choose which of a package's tests are published.
+   */
   public static boolean isListedTest(Path file) {
     return matchesAny(LISTED_TESTS, file);
   }
@@ -135,6 +149,7 @@ public final class KitFiles {
             && Files.exists(PROJECT.testSources().resolve(file)));
   }
 
+  /** Holder class, so that {@code build/labs} is read only when it is needed. */
   private static final class LabPackages {
 
     static final Set<String> ALL = read();
@@ -153,17 +168,22 @@ public final class KitFiles {
     return (isContract(file) && isCompiledIntoKit(file)) || isLabTest(file);
   }
 
-  // A pattern can also match a file that a student has added.
+  // Needed because the patterns in build/kit-files can also match a file that a student has added.
   private static boolean isCompiledIntoKit(Path file) {
     String source = file.toString().replace(File.separatorChar, '/');
     return KitFiles.class.getResource("/" + source.replaceFirst("java$", "class")) != null;
   }
 
-  /** Whether the file is the kit's own rather than a copy, as when a student works in the kit. */
-  static boolean isOriginalKitFile(Path location, Path file) {
-    Path original = PROJECT.mainSources().resolve(file);
+  /**
+   * Whether this is the kit's contract file itself, not a copy. That happens when the solution is
+   * inside the kit's own source folder.
+   */
+  static boolean isOriginalKitFile(Path actualPath, Path relativePath) {
+    Path original = PROJECT.mainSources().resolve(relativePath);
     try {
-      return isContract(file) && Files.exists(original) && Files.isSameFile(location, original);
+      return isContract(relativePath)
+          && Files.exists(original)
+          && Files.isSameFile(actualPath, original);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -178,7 +198,7 @@ public final class KitFiles {
     if (copies.isEmpty()) {
       return List.of();
     }
-    try (ZipFile jar = Files.exists(SOURCES) ? new ZipFile(SOURCES.toFile()) : null) {
+    try (ZipFile jar = Files.exists(SOURCES_JAR) ? new ZipFile(SOURCES_JAR.toFile()) : null) {
       List<Path> edited = new ArrayList<>();
       for (Map.Entry<Path, Path> copy : copies.entrySet()) {
         if (!haveSameLines(
@@ -192,10 +212,10 @@ public final class KitFiles {
     }
   }
 
-  /** Returns an empty string if the kit no longer has the file. */
+  /** The kit's version of a file; empty if the kit no longer has it. */
   private static String originalText(Path file, @Nullable ZipFile jar) throws IOException {
-    // In a handout the student may have edited the contracts too, so don't trust those.
     List<Path> roots = new ArrayList<>(List.of(PROJECT.testSources()));
+    // In a handout the main sources may have been edited, so the originals come from the jar.
     if (!KitJar.isInHandout()) {
       roots.addFirst(PROJECT.mainSources());
       roots.addAll(TesterSources.roots());
@@ -238,8 +258,8 @@ public final class KitFiles {
   }
 
   /**
-   * Finds the solution's copies of kit files, which are never compiled. They may be edited or come
-   * from any release, so every file in one of the kit's packages counts.
+   * Finds the solution's copies of kit files, which are never compiled. A copy may have been edited
+   * or come from an older release, so any file in one of the kit's packages counts as one.
    *
    * @param text reads a file's contents
    */

@@ -40,7 +40,7 @@ public final class LabTestCheck {
     List<Lab> all = Lab.all();
     List<Lab> labs = new ArrayList<>();
     for (Lab lab : all) {
-      if (hasPackage(classes, lab.testPackage()) && !lab.extendsOneOf(all)) {
+      if (hasLabPackage(classes, lab.testPackage()) && !lab.extendsOneOf(all)) {
         labs.add(lab);
       }
     }
@@ -48,11 +48,13 @@ public final class LabTestCheck {
   }
 
   /** Whether the classes include a lab's package, and not an unrelated one of the same name. */
-  private static boolean hasPackage(Path classes, String name) throws IOException {
+  private static boolean hasLabPackage(Path classes, String name) throws IOException {
     Path folder = classes.resolve(name);
     if (!Files.isDirectory(folder) || !Lab.LATER_PACKAGES.contains(name)) {
       return Files.isDirectory(folder);
     }
+    // An older solution may use this name for its own package. The lab's package is the one that
+    // refers to the kit's classes in it.
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
       for (Path file : files) {
         for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {

@@ -67,7 +67,7 @@ final class References {
   private void visitCode(CodeModel code) {
     line = 0;
     // Catch types are listed before the code, but belong to the first line of their handler.
-    Map<Label, List<ClassEntry>> caught = new HashMap<>();
+    Map<Label, List<ClassEntry>> catchTypes = new HashMap<>();
     List<ClassEntry> pendingCatchTypes = new ArrayList<>();
     for (CodeElement element : code) {
       if (element instanceof Instruction) {
@@ -76,8 +76,8 @@ final class References {
       }
       switch (element) {
         case LineNumber number -> line = number.line();
-        case LabelTarget place ->
-            pendingCatchTypes.addAll(caught.getOrDefault(place.label(), List.of()));
+        case LabelTarget target ->
+            pendingCatchTypes.addAll(catchTypes.getOrDefault(target.label(), List.of()));
         case InvokeInstruction call -> visit(call.method());
         case FieldInstruction access -> visit(access.field());
         case InvokeDynamicInstruction call -> visit(call.invokedynamic());
@@ -90,7 +90,9 @@ final class References {
             handler
                 .catchType()
                 .ifPresent(type ->
-                    caught.computeIfAbsent(handler.handler(), _ -> new ArrayList<>()).add(type));
+                    catchTypes
+                        .computeIfAbsent(handler.handler(), _ -> new ArrayList<>())
+                        .add(type));
         default -> {}
       }
     }

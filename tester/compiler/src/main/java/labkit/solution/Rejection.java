@@ -4,10 +4,13 @@ import java.util.Comparator;
 
 /**
  * A verifier finding: a solution uses something that is not allowed, or state that servers would
- * share. Findings sort by location.
+ * share. Not every finding rejects the solution; some are only printed as notes. Findings sort by
+ * location.
  *
  * @param file relative to the source root, such as {@code raft/Raft.java}
  * @param line 0 if unknown
+ * @param rule why the construct is a problem
+ * @param kind what sort of construct was found
  * @param what the class or member as written in source code; empty for a lock
  */
 public record Rejection(String file, int line, Rule rule, Kind kind, String what)

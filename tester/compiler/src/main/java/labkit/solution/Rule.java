@@ -3,7 +3,7 @@ package labkit.solution;
 import java.util.List;
 
 /**
- * The reasons for rejecting a solution's code, each with advice. {@link AllowList} alone decides
+ * The reasons for objecting to a solution's code, each with advice. {@link AllowList} alone decides
  * whether a JDK name is allowed; the rule with the longest matching prefix only explains why not.
  */
 public enum Rule {

@@ -34,8 +34,8 @@ import java.util.TreeSet;
  * fields, final ones that hold a new array, collection, lock or counter, and class-level locks.
  *
  * <p>It looks only at the instruction just before a field is assigned, so it misses mutable objects
- * created elsewhere, including instances of the solution's own classes. Servers that really depend
- * on shared state fail when each runs in a separate process.
+ * created elsewhere, including instances of the solution's own classes. Running each server in a
+ * separate process catches the rest.
  */
 public final class SharedStatics {
 
@@ -72,6 +72,7 @@ public final class SharedStatics {
         notes.add(VerifierCommand.NOTE_PREFIX + each.note());
       }
     }
+    // The summary takes the place of the last note.
     int more = notes.size() - MAX_NOTES + 1;
     if (more > 1) {
       notes.subList(MAX_NOTES - 1, notes.size()).clear();
@@ -99,31 +100,31 @@ public final class SharedStatics {
       report(0, Rejection.Kind.STATIC_SYNCHRONIZED_METHOD, nameOf(name));
     }
     int line = 0;
-    boolean isShared = false; // whether the top of the stack is a constant or a static field
-    CodeElement last = null;
+    boolean isTopShared = false; // whether the top of the stack is a constant or a static field
+    CodeElement previous = null;
     for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
       switch (element) {
         case LineNumber number -> line = number.line();
-        case LoadConstantInstruction _ -> isShared = true;
-        case FieldInstruction get when get.opcode() == Opcode.GETSTATIC -> isShared = true;
+        case LoadConstantInstruction _ -> isTopShared = true;
+        case FieldInstruction get when get.opcode() == Opcode.GETSTATIC -> isTopShared = true;
         case FieldInstruction put
             when put.opcode() == Opcode.PUTSTATIC && name.equals("<clinit>") -> {
           initializerLines.putIfAbsent(put.name().stringValue(), line);
-          if (last != null && createsMutableObject(last)) {
+          if (previous != null && createsMutableObject(previous)) {
             mutableFields.add(put.name().stringValue());
           }
         }
         case MonitorInstruction enter when enter.opcode() == Opcode.MONITORENTER -> {
-          if (isShared) {
+          if (isTopShared) {
             report(line, Rejection.Kind.SHARED_LOCK, "");
           }
         }
         // javac may put these between loading a lock and entering it.
         case StackInstruction _, StoreInstruction _ -> {}
-        case Instruction _ -> isShared = false;
+        case Instruction _ -> isTopShared = false;
         default -> {}
       }
-      last = element instanceof Instruction ? element : last;
+      previous = element instanceof Instruction ? element : previous;
     }
   }
 

@@ -31,26 +31,32 @@ import labkit.UserCode;
  */
 public final class SolutionBuild {
 
+  /**
+   * A build's notes, which are printed again on reuse. Written last, so it marks a complete build.
+   */
   private static final String NOTES_FILE = "notes";
-  private static final String LAST_NOTE_FILE = "told";
+
+  /** Holds the verifier warning that the user was last told about. */
+  private static final String LAST_WARNING_FILE = "told";
+
   private static final Duration MAX_AGE = Duration.ofDays(1);
-  private static final int NAME_LENGTH = 16;
+  private static final int FINGERPRINT_LENGTH = 16;
 
   private final Spec spec;
   private final BuildRequest request;
   private final SolutionSources solution;
   private final Collection<Path> files;
   private final Path cacheFolder;
-  private final Path folder;
+  private final Path classFolder;
   private final boolean isCached;
 
-  /** Named after the fingerprint, and contains the name of the class folder. */
+  /** The cache entry: a file named after the fingerprint that contains the class folder's name. */
   private final Path indexFile;
 
   private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
 
-  /** Builds into the target folder if there is one, and otherwise into a cached or new folder. */
-  private SolutionBuild(Spec spec, Optional<Path> targetFolder)
+  /** Chooses the class folder: the requested one if any, otherwise a cached or new one. */
+  private SolutionBuild(Spec spec, Optional<Path> requestedFolder)
       throws SolutionRejectedException, IOException {
     this.spec = spec;
     request = BuildRequest.from(spec.variables);
@@ -58,16 +64,16 @@ public final class SolutionBuild {
     files = solution.without(spec.lab.otherPackages());
     cacheFolder = Files.createDirectories(spec.cacheFolder);
     indexFile = cacheFolder.resolve(fingerprint());
-    Optional<Path> cached = targetFolder.isPresent() ? Optional.empty() : cachedFolder();
+    Optional<Path> cached = requestedFolder.isPresent() ? Optional.empty() : cachedFolder();
     isCached = cached.isPresent();
-    folder = cached.or(() -> targetFolder).orElseGet(this::newFolder);
+    classFolder = cached.or(() -> requestedFolder).orElseGet(this::newFolder);
   }
 
   /**
    * Prepares a build without compiling anything yet.
    *
-   * @param variables SOLUTION, RAFT and LIBS choose what is compiled
-   * @param lab other labs' packages are skipped, so they need not compile
+   * @param variables make variables; SOLUTION, RAFT and LIBS choose what is compiled
+   * @param lab the lab to build; other labs' packages are skipped, so they need not compile
    * @param cacheFolder where this lab's builds are kept
    */
   public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
@@ -82,7 +88,7 @@ public final class SolutionBuild {
 
   /** Prepares to rebuild the current sources into this build's folder. */
   public SolutionBuild inSameFolder() throws SolutionRejectedException, IOException {
-    return new SolutionBuild(spec, Optional.of(folder));
+    return new SolutionBuild(spec, Optional.of(classFolder));
   }
 
   private Path newFolder() {
@@ -104,7 +110,7 @@ public final class SolutionBuild {
 
   /** The class folder, followed by the solution's libraries. */
   public List<Path> classPath() {
-    return Stream.concat(Stream.of(folder), request.libraries().stream()).toList();
+    return Stream.concat(Stream.of(classFolder), request.libraries().stream()).toList();
   }
 
   /** Compiles unless the classes are cached. Prints notes and compile errors. */
@@ -113,12 +119,12 @@ public final class SolutionBuild {
     if (isCached) {
       FileTime now = FileTime.from(Instant.now());
       Files.setLastModifiedTime(indexFile, now);
-      Files.setLastModifiedTime(folder, now);
+      Files.setLastModifiedTime(classFolder, now);
     } else {
       compileFromScratch();
       deleteExpired();
     }
-    Files.readAllLines(folder.resolve(NOTES_FILE)).forEach(System.err::println);
+    Files.readAllLines(classFolder.resolve(NOTES_FILE)).forEach(System.err::println);
   }
 
   private String fingerprint() throws IOException {
@@ -140,37 +146,38 @@ public final class SolutionBuild {
     for (Path jar : jars) { // too large to hash their contents
       hash.add(jar + "\0" + Files.size(jar) + "\0" + Files.getLastModifiedTime(jar) + "\0");
     }
-    return hash.hex().substring(0, NAME_LENGTH);
+    return hash.hex().substring(0, FINGERPRINT_LENGTH);
   }
 
   private void compileFromScratch() throws SolutionRejectedException, IOException {
     boolean isDone = false;
-    Files.createDirectories(folder);
+    Files.createDirectories(classFolder);
     try {
       List<String> notes = new ArrayList<>(SolutionLibraries.check(request.libraries()));
-      notes.addAll(SolutionLibraries.extractPackages(request, folder));
+      notes.addAll(SolutionLibraries.extractPackages(request, classFolder));
       new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS)
-          .compileInto(folder, notes);
-      notes.addAll(SharedStatics.notes(folder, files));
-      printIfChanged(VerifierCommand.summary(folder).orElse(""));
+          .compileInto(classFolder, notes);
+      notes.addAll(SharedStatics.notes(classFolder, files));
+      printIfChanged(VerifierCommand.summary(classFolder).orElse(""));
       addTests();
-      TaskCalls.instrumentFolder(folder, request.libraries());
+      TaskCalls.instrumentFolder(classFolder, request.libraries());
       Optional<Path> raftJar = request.raftJar();
       if (raftJar.isPresent()) {
-        Files.writeString(folder.resolve(UserCode.RAFT_JAR_RESOURCE), raftJar.get().toString());
+        Files.writeString(
+            classFolder.resolve(UserCode.RAFT_JAR_RESOURCE), raftJar.get().toString());
       }
-      Files.write(folder.resolve(NOTES_FILE), notes);
+      Files.write(classFolder.resolve(NOTES_FILE), notes);
       isDone = true;
     } finally {
       if (!isDone) {
-        FileTree.delete(folder);
-        // A JVM ignores class path entries that are missing at startup.
-        Files.createDirectory(folder);
+        FileTree.delete(classFolder);
+        // Leave it empty for the next attempt: a JVM ignores class path entries missing at startup.
+        Files.createDirectory(classFolder);
       }
     }
     // If a file was edited during the build, we can't tell which version was compiled: don't cache.
     if (indexFile.endsWith(fingerprint())) {
-      AtomicFile.write(indexFile, folder.getFileName().toString());
+      AtomicFile.write(indexFile, classFolder.getFileName().toString());
     }
   }
 
@@ -182,20 +189,20 @@ public final class SolutionBuild {
     Path test = spec.lab.project().testSource(spec.lab.testClass());
     Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
     Path cached =
-        cacheFolder.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
+        cacheFolder.resolve("tests-" + fingerprint(ClassSignatures.of(classFolder), List.of()));
     FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));
     // Keep deleteExpired() from removing it.
     Files.setLastModifiedTime(cached, FileTime.from(Instant.now()));
-    FileTree.copy(cached, folder, StandardCopyOption.REPLACE_EXISTING);
+    FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Prints the note only once, because the course may allow what it warns about. */
-  private void printIfChanged(String line) throws IOException {
-    Path lastNote = cacheFolder.resolve(LAST_NOTE_FILE);
-    if (!Files.exists(lastNote) || !Files.readString(lastNote).equals(line)) {
-      Files.writeString(lastNote, line);
-      if (!line.isEmpty()) {
-        System.err.println(line);
+  /** Avoids repeating a verifier warning, because the course may allow what it warns about. */
+  private void printIfChanged(String warning) throws IOException {
+    Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
+    if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {
+      Files.writeString(lastWarning, warning);
+      if (!warning.isEmpty()) {
+        System.err.println(warning);
       }
     }
   }

@@ -29,12 +29,12 @@ final class SolutionClasses {
 
   private static final String OBJECT = "java/lang/Object";
 
-  private final Map<String, ClassModel> own = new HashMap<>();
+  private final Map<String, ClassModel> solutionClasses = new HashMap<>();
 
-  private final Map<String, Optional<ClassModel>> others = new HashMap<>();
+  private final Map<String, Optional<ClassModel>> externalClasses = new HashMap<>();
 
   SolutionClasses(List<ClassModel> classes) {
-    classes.forEach(model -> own.put(model.thisClass().asInternalName(), model));
+    classes.forEach(model -> solutionClasses.put(model.thisClass().asInternalName(), model));
   }
 
   /** Parses the class files in a folder, in path order. */
@@ -48,8 +48,9 @@ final class SolutionClasses {
     return classes;
   }
 
+  /** Whether the class is part of the solution. */
   boolean isOwn(String internalName) {
-    return own.containsKey(internalName);
+    return solutionClasses.containsKey(internalName);
   }
 
   /** Finds a class by its internal name. An array resolves to Object, which has its methods. */
@@ -57,10 +58,10 @@ final class SolutionClasses {
     if (internalName.startsWith("[")) {
       return find(OBJECT);
     }
-    ClassModel model = own.get(internalName);
+    ClassModel model = solutionClasses.get(internalName);
     return model != null
         ? Optional.of(model)
-        : others.computeIfAbsent(internalName, SolutionClasses::read);
+        : externalClasses.computeIfAbsent(internalName, SolutionClasses::read);
   }
 
   private static Optional<ClassModel> read(String internalName) {
@@ -113,7 +114,7 @@ final class SolutionClasses {
     for (ClassEntry supertype : model.interfaces()) {
       find(supertype.asInternalName())
           .filter(found::add)
-          .ifPresent(read -> addInterfaces(read, found));
+          .ifPresent(parent -> addInterfaces(parent, found));
     }
   }
 

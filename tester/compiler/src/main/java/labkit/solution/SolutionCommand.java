@@ -14,7 +14,7 @@ import labkit.FileTree;
 import labkit.Lab;
 
 /**
- * Commands that the Makefile runs on the solution chosen by SOLUTION, RAFT and LIBS.
+ * Commands that the Makefile runs on the solution chosen by its SOLUTION, RAFT and LIBS variables.
  *
  * <ul>
  *   <li>{@code files} prints its source files, quoted, one per line
@@ -60,7 +60,7 @@ public final class SolutionCommand {
 
   /**
    * Compiles the packages that a course gives its students precompiled, without local variable
-   * names.
+   * names, which would give away the solution.
    *
    * @param folder receives a subfolder for each package, with its classes and their helpers
    */

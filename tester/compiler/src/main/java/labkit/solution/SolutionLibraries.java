@@ -18,10 +18,10 @@ import labkit.FileTree;
  */
 final class SolutionLibraries {
 
-  private static final String CLASS = ".class";
-  private static final String PROCESSORS =
+  private static final String CLASS_SUFFIX = ".class";
+  private static final String PROCESSOR_SERVICE_FILE =
       "META-INF/services/javax.annotation.processing.Processor";
-  private static final List<String> NATIVE = List.of(".so", ".dylib", ".jnilib", ".dll");
+  private static final List<String> NATIVE_SUFFIXES = List.of(".so", ".dylib", ".jnilib", ".dll");
 
   private final List<String> notes = new ArrayList<>();
   private final List<String> rejections = new ArrayList<>();
@@ -43,7 +43,7 @@ final class SolutionLibraries {
   /** Extracts the classes of all precompiled packages into the folder, and returns notes. */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
-    // A Raft jar may contain old kit classes, which are ignored.
+    // A Raft jar may contain old kit classes. Those get a note instead of a rejection.
     SolutionLibraries libraries = new SolutionLibraries();
     Optional<Path> raft = request.raftJar();
     if (raft.isPresent()) {
@@ -61,12 +61,12 @@ final class SolutionLibraries {
     List<String> kitLibraryClasses = new ArrayList<>();
     List<String> natives = new ArrayList<>();
     for (String entry : entries(jar)) {
-      if (entry.equals(PROCESSORS)) {
+      if (entry.equals(PROCESSOR_SERVICE_FILE)) {
         notes.add(
             ("note: %s contains an annotation processor, which the kit does not run, so its"
                     + " generated code will be missing")
                 .formatted(jar));
-      } else if (NATIVE.stream().anyMatch(entry::endsWith)) {
+      } else if (NATIVE_SUFFIXES.stream().anyMatch(entry::endsWith)) {
         natives.add(entry);
       } else if (isClass(entry)) {
         String name = className(entry);
@@ -109,12 +109,12 @@ final class SolutionLibraries {
   }
 
   private static boolean isClass(String entry) {
-    return entry.endsWith(CLASS) && !entry.endsWith("-info.class");
+    return entry.endsWith(CLASS_SUFFIX) && !entry.endsWith("-info.class");
   }
 
   private static String className(String entry) {
     String name = entry.replaceFirst("^META-INF/versions/\\d+/", "");
-    return name.substring(0, name.length() - CLASS.length()).replace('/', '.');
+    return name.substring(0, name.length() - CLASS_SUFFIX.length()).replace('/', '.');
   }
 
   private static boolean isInKitPackage(String className) {

@@ -16,7 +16,8 @@ import labkit.Lab;
 import labkit.SourceText;
 
 /**
- * The source files to compile: the solution's, with its Raft replaced if RAFT names another.
+ * The source files to compile: the solution's, with its Raft replaced if the make variable RAFT is
+ * set.
  *
  * @param files maps each path relative to the source root to the file's location
  * @param notes messages about files that are ignored
@@ -25,7 +26,9 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
   private static final Path RAFT = Path.of("raft");
 
-  /** Raft never depends on these. */
+  /**
+   * Packages that are left out when taking Raft from another solution, since Raft never needs them.
+   */
   static final List<Path> LAB_4_PACKAGES = List.of(Path.of("rsm"), Path.of("kvraft"));
 
   /** Collects the requested files, and throws if any of them is not allowed. */
@@ -52,7 +55,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * Finds a package and everything it mentions, directly or transitively.
+   * Returns the root package and all packages that its source text mentions, even indirectly.
    *
    * @param omitted other labs' packages, which are never included
    * @param folder the solution's source root
@@ -65,10 +68,10 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
             .filter(file -> !copies.contains(file) && file.getNameCount() > 1)
             .filter(file -> omitted.stream().noneMatch(file::startsWith))
             .collect(Collectors.groupingBy(SolutionSources::packageOf));
-    List<String> own = new ArrayList<>(List.of(root.toString()));
-    packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(own::add);
+    List<String> roots = new ArrayList<>(List.of(root.toString()));
+    packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(roots::add);
     return UsedPackages.reachableFrom(
-        own, packages, file -> SourceText.of(folder.resolve(file)), Long.MAX_VALUE);
+        roots, packages, file -> SourceText.of(folder.resolve(file)), Long.MAX_VALUE);
   }
 
   private static boolean mentions(String text, String packageName) {
@@ -86,8 +89,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * The files outside these packages. A package that merely shares its name with a later lab is
-   * kept if the remaining files use it.
+   * The files outside these packages. One of the {@link Lab#LATER_PACKAGES} is kept anyway if the
+   * remaining files use it, since an older solution may have its own package of that name.
    */
   Collection<Path> without(Collection<String> packages) {
     Map<Path, Path> needed = new TreeMap<>(files);

@@ -30,7 +30,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
     }
   }
 
-  /** A file's name for messages, quoted if the name is unsafe. */
+  /** A file's path for messages, quoted unless {@link SourceNames#isSafePath} accepts it. */
   static String label(Path folder, Path file) {
     String name = folder.resolve(file).toString();
     return SourceNames.isSafePath(file.toString()) ? name : quoted(name);
@@ -86,7 +86,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
         return FileVisitResult.CONTINUE;
       }
       Path file = folder.relativize(visited);
-      if (!label(folder, file).equals(visited.toString())) {
+      if (!label(folder, file).equals(visited.toString())) { // the name needed quoting
         reject(visited, "names may contain only letters, digits, _ and $");
       } else if (isEscapingLink(visited)) {
         reject(

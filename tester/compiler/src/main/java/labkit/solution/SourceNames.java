@@ -3,7 +3,7 @@ package labkit.solution;
 import java.io.File;
 import java.util.List;
 
-/** Validates and lists the names of a solution's files, for both make and the grader. */
+/** Validates and lists the names of a solution's files, for both local builds and the grader. */
 public final class SourceNames {
 
   private static final int MAX_LISTED = 3;

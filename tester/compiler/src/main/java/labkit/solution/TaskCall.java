@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 /**
  * A call that hands a task to an executor or future, which would swallow the task's exceptions.
  *
- * @param wrapperMethod the WatchedTasks method that wraps the task
+ * @param wrapperMethod the method of {@code labkit.cluster.WatchedTasks} that wraps the task
  * @param laterArguments the types of the arguments above the task on the operand stack
  */
 record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterArguments) {
@@ -25,7 +25,7 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
   static final ClassDesc WATCHED_TASKS = ClassDesc.of("labkit.cluster.WatchedTasks");
 
   private static final ClassDesc COLLECTION = ClassDesc.of("java.util.Collection");
-  private static final ClassDesc HANDLER =
+  private static final ClassDesc EXCEPTION_HANDLER =
       ClassDesc.of("java.lang.Thread").nested("UncaughtExceptionHandler");
 
   private static final String CONCURRENT = "java.util.concurrent";
@@ -42,7 +42,7 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
 
   private static final Set<ClassDesc> TASK_TYPES =
       Set.of(
-          HANDLER,
+          EXCEPTION_HANDLER,
           COLLECTION,
           ClassDesc.of("java.lang.Runnable"),
           ClassDesc.of("java.util.concurrent.Callable"),
@@ -87,16 +87,17 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
       ClassDesc owner, String method, MethodTypeDesc type) {
     boolean returnsFuture = type.returnType().packageName().equals(CONCURRENT);
     if (returnsFuture && PERIODIC_METHODS.contains(method)) {
-      return Optional.of("repeated");
+      return Optional.of("repeated"); // the wrapper for periodic tasks
     }
     if (method.equals("setDefaultUncaughtExceptionHandler")) {
-      return Optional.of("second");
+      return Optional.of("second"); // the wrapper that runs the kit's handler first
     }
     String jdkOwner = owner.packageName().equals(CONCURRENT) ? owner.displayName() : "";
     boolean swallowsExceptions =
         (returnsFuture && SWALLOWING_METHODS.contains(method))
             || (method.equals("invokeAll") && type.parameterList().contains(COLLECTION))
-            || (HANDLER_SETTERS.contains(method) && type.parameterList().equals(List.of(HANDLER)))
+            || (HANDLER_SETTERS.contains(method)
+                && type.parameterList().equals(List.of(EXCEPTION_HANDLER)))
             || switch (jdkOwner) {
               case "CompletableFuture", "CompletionStage" -> true;
               case "FutureTask" -> method.equals("<init>");
@@ -106,7 +107,10 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
     return swallowsExceptions ? Optional.of("watched") : Optional.empty();
   }
 
-  /** Emits code that wraps the task while the call's arguments are on the stack. */
+  /**
+   * Emits code that replaces the task on the operand stack with its wrapper. The caller emits the
+   * original call afterward.
+   */
   void emit(CodeBuilder code) {
     Deque<Integer> slots = new ArrayDeque<>();
     for (ClassDesc type : laterArguments.reversed()) {

@@ -26,10 +26,11 @@ import labkit.MethodReferences;
 /**
  * Instruments a solution so that exceptions in its tasks reach the tester. Each task passed to a
  * JDK executor or future is first wrapped by {@code labkit.cluster.WatchedTasks}, and so is each
- * uncaught exception handler. {@link TaskMethods} covers tasks that are subclasses.
+ * uncaught exception handler. {@link TaskMethods} covers classes that extend a JDK task class
+ * instead.
  *
- * <p>An agent could patch the JDK's futures in one place instead, but a JVM with an agent cannot
- * use its AOT cache, so every real-time test would start more slowly.
+ * <p>A Java agent could patch the JDK's futures in one place instead, but a JVM with an agent
+ * cannot use its AOT cache, so every real-time test would start more slowly.
  */
 public final class TaskCalls {
 
@@ -66,10 +67,10 @@ public final class TaskCalls {
 
   /** Returns the instrumented class, or empty if it needs no change. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
-    Optional<byte[]> task = TaskMethods.instrument(classFile, bytes);
-    ClassModel model = classFile.parse(task.orElse(bytes));
+    Optional<byte[]> afterFirstPass = TaskMethods.instrument(classFile, bytes);
+    ClassModel model = classFile.parse(afterFirstPass.orElse(bytes));
     if (model.methods().stream().noneMatch(TaskCalls::submitsTasks)) {
-      return task;
+      return afterFirstPass;
     }
     MethodReferences references = new MethodReferences(model, "watched$");
     return Optional.of(
@@ -95,12 +96,12 @@ public final class TaskCalls {
     };
   }
 
-  /** The body for a reference such as {@code executor::submit}. */
+  /** The bridge method body for a method reference such as {@code executor::submit}. */
   private static Optional<MethodReferences.Body> wrappedCall(DirectMethodHandleDesc called) {
     return TaskCall.of(called)
-        .map(task ->
+        .map(taskCall ->
             (code, call, _) -> {
-              task.emit(code);
+              taskCall.emit(code);
               code.with(call);
             });
   }

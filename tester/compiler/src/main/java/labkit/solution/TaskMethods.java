@@ -51,14 +51,15 @@ final class TaskMethods {
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     ClassModel model = classFile.parse(bytes);
     TaskMethods methods = new TaskMethods(model);
-    return model.methods().stream().anyMatch(methods::isWatched)
+    return model.methods().stream().anyMatch(methods::shouldRewrite)
         ? Optional.of(
             classFile.transformClass(
-                model, ClassTransform.transformingMethods(methods::isWatched, methods::transform)))
+                model,
+                ClassTransform.transformingMethods(methods::shouldRewrite, methods::transform)))
         : Optional.empty();
   }
 
-  private boolean isWatched(MethodModel method) {
+  private boolean shouldRewrite(MethodModel method) {
     boolean computes =
         isTask
             && !method.flags().has(AccessFlag.BRIDGE) // a bridge only calls the real method
@@ -73,13 +74,13 @@ final class TaskMethods {
 
   private void transform(MethodBuilder method, MethodElement element) {
     if (element instanceof CodeModel body) {
-      method.withCode(code -> write(code, body));
+      method.withCode(code -> emitInstrumented(code, body));
     } else {
       method.with(element);
     }
   }
 
-  private void write(CodeBuilder code, CodeModel body) {
+  private void emitInstrumented(CodeBuilder code, CodeModel body) {
     if (isThreadGroup) {
       code.aload(1)
           .aload(2)

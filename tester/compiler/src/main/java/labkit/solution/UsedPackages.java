@@ -14,12 +14,14 @@ import java.util.regex.Pattern;
 import labkit.SourceText;
 
 /**
- * Finds the packages that a solution's packages depend on, for both make and the grader. It
+ * Finds the packages that a solution's packages depend on, for both local builds and the grader. It
  * searches the source text, so the code need not compile, and mentions in comments count too.
  */
 public final class UsedPackages {
 
   private static final String IDENTIFIER_CHAR = "\\p{javaJavaIdentifierPart}";
+
+  /** An identifier followed by a dot. Group 2 peeks at the next identifier. */
   private static final Pattern NAME_AND_DOT =
       Pattern.compile("(?<!" + IDENTIFIER_CHAR + ")(" + IDENTIFIER_CHAR + "++)\\.(?=(\\w*))");
   private static final int MAX_PACKAGE_DEPTH = 8;
@@ -51,8 +53,8 @@ public final class UsedPackages {
   }
 
   /**
-   * The packages that {@code a.b.C} could refer to: a, b and a.b. It does not count as a mention of
-   * a if a.b is one of the kit's packages, such as kvraft.rpc.
+   * The packages that the text may refer to. {@code a.b.C} could mean a, b or a.b, but it is not a
+   * mention of a if a.b belongs to the kit, as kvraft.rpc does.
    */
   private static Set<String> mentioned(String text, Set<String> packages) {
     Set<String> mentioned = new HashSet<>();

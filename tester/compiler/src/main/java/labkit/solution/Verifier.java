@@ -23,7 +23,7 @@ public final class Verifier {
 
   private final AllowList allowList;
   private final SolutionClasses classes;
-  private final Set<Rejection> rejections = new TreeSet<>();
+  private final Set<Rejection> findings = new TreeSet<>();
 
   private Verifier(AllowList allowList, List<ClassModel> classes) {
     this.allowList = allowList;
@@ -35,24 +35,27 @@ public final class Verifier {
     List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);
     classes.forEach(verifier::verify);
-    return List.copyOf(verifier.rejections);
+    return List.copyOf(verifier.findings);
   }
 
   private void verify(ClassModel model) {
     String file = fileOf(model);
     String name = binaryName(model.thisClass().asInternalName());
-    if (!isAvailableName(name)) {
-      rejections.add(new Rejection(file, 0, Rule.OWN_NAME, name));
+    if (!isLegalSolutionClassName(name)) {
+      findings.add(new Rejection(file, 0, Rule.OWN_NAME, name));
     }
     model.methods().forEach(method -> verify(method, file));
-    verifyInherited(model, file);
+    verifyInheritedImplementations(model, file);
     References.visit(
         model,
-        (internalName, line) -> verifyName(internalName, file, line),
+        (internalName, line) -> verifyClassUse(internalName, file, line),
         (member, line) -> verifyUse(member, file, line));
   }
 
-  private static boolean isAvailableName(String name) {
+  /**
+   * Whether the class is in a named package and does not clash with the JDK, a library or the kit.
+   */
+  private static boolean isLegalSolutionClassName(String name) {
     String outermost = name.replaceFirst("\\$.*", "");
     return outermost.contains(".")
         && CodeOrigin.of(name) == CodeOrigin.USER
@@ -62,7 +65,7 @@ public final class Verifier {
   private void verify(MethodModel method, String file) {
     String name = method.methodName().stringValue();
     if (method.flags().has(AccessFlag.NATIVE)) {
-      rejections.add(new Rejection(file, 0, Rule.NATIVE, name + "()"));
+      findings.add(new Rejection(file, 0, Rule.NATIVE, name + "()"));
     }
     if (name.equals("finalize") && method.methodType().equalsString("()V")) {
       int line =
@@ -71,11 +74,12 @@ public final class Verifier {
               .flatMap(code -> code.findAttribute(Attributes.lineNumberTable()))
               .map(table -> table.lineNumbers().getFirst().lineNumber())
               .orElse(0);
-      rejections.add(new Rejection(file, line, Rule.FINALIZER, "finalize()"));
+      findings.add(new Rejection(file, line, Rule.FINALIZER, "finalize()"));
     }
   }
 
-  private void verifyInherited(ClassModel model, String file) {
+  /** Checks inherited methods that can be called through one of the solution's own interfaces. */
+  private void verifyInheritedImplementations(ClassModel model, String file) {
     if (model.flags().has(AccessFlag.INTERFACE)) {
       return;
     }
@@ -91,7 +95,7 @@ public final class Verifier {
                 .ifPresent(declaring -> verifyUse(member, declaring, file, 0)));
   }
 
-  private void verifyName(String internalName, String file, int line) {
+  private void verifyClassUse(String internalName, String file, int line) {
     if (!classes.isOwn(internalName) && !allowList.allows(binaryName(internalName))) {
       reject(binaryName(internalName), binaryName(internalName), file, line);
     }
@@ -100,27 +104,28 @@ public final class Verifier {
   private void verifyUse(MemberReference member, String file, int line) {
     Optional<ClassModel> declaring = classes.resolve(member);
     if (declaring.isEmpty()) {
-      rejections.add(new Rejection(file, line, Rule.UNKNOWN, displayName(member.owner(), member)));
+      findings.add(new Rejection(file, line, Rule.UNKNOWN, displayName(member.owner(), member)));
       return;
     }
     verifyUse(member, declaring.get(), file, line);
-    // Check the owner too, unless it declares the member and so was already reported.
+    // Also check the class through which the member was referenced, unless it is the declaring
+    // class, which was checked above.
     SolutionClasses.elementType(member.owner())
         .filter(owner -> !declaring.get().thisClass().asInternalName().equals(owner))
-        .ifPresent(owner -> verifyName(owner, file, line));
+        .ifPresent(owner -> verifyClassUse(owner, file, line));
   }
 
   private void verifyUse(MemberReference member, ClassModel declaring, String file, int line) {
-    String owner = declaring.thisClass().asInternalName();
-    if (classes.isOwn(owner)) {
+    String declarer = declaring.thisClass().asInternalName();
+    if (classes.isOwn(declarer)) {
       return;
     }
     boolean isAllowed =
-        allowList.allows(binaryName(owner), member)
-            && (CodeOrigin.ofInternal(owner) == CodeOrigin.JDK
+        allowList.allows(binaryName(declarer), member)
+            && (CodeOrigin.ofInternal(declarer) == CodeOrigin.JDK
                 || SolutionClasses.isAccessible(declaring, member));
     if (!isAllowed) {
-      reject(binaryName(owner), displayName(owner, member), file, line);
+      reject(binaryName(declarer), displayName(declarer, member), file, line);
     }
   }
 
@@ -132,7 +137,7 @@ public final class Verifier {
           case KIT, SIMULATED_KIT, USER ->
               classes.find(className.replace('.', '/')).isPresent() ? Rule.KIT : Rule.UNKNOWN;
         };
-    rejections.add(new Rejection(file, line, rule, displayName));
+    findings.add(new Rejection(file, line, rule, displayName));
   }
 
   private static String displayName(String owner, MemberReference member) {

@@ -11,8 +11,8 @@ import java.util.Set;
 
 /**
  * Reports what the grader would reject. Both {@code make check-submission} and the grader run it.
- * The arguments are a folder of classes, followed by any extra names that the grading plan allows.
- * Exits with 1 if anything is rejected.
+ * The arguments are a folder of classes, followed by any extra classes and members that the
+ * instructor's grading plan allows. Exits with 1 if anything is rejected.
  */
 public final class VerifierCommand {
 
@@ -20,13 +20,13 @@ public final class VerifierCommand {
   public static final String NOTE_PREFIX = "note: ";
 
   /**
-   * Findings that cannot forge a result or harm the machine. They produce only a note, because they
-   * can still make runs nondeterministic or let servers share state.
+   * Findings that cannot forge a result or harm the machine. They are accepted, but get a note
+   * because they can make runs nondeterministic or let servers share state.
    */
   private static final Set<Rule> HARMLESS_RULES = Set.of(Rule.SHARED_BY_SERVERS, Rule.FINALIZER);
 
   /** Harmless classes and members; {@code .*} includes all members of a class. */
-  private static final List<String> HARMLESS =
+  private static final List<String> HARMLESS_NAMES =
       List.of(
           """
           java.lang.ref.Cleaner.* java.lang.ref.Cleaner$Cleanable.* java.lang.ref.PhantomReference.*
@@ -104,17 +104,18 @@ public final class VerifierCommand {
     return !isRejected;
   }
 
-  private static boolean isHarmless(Rejection rejection) {
-    return HARMLESS_RULES.contains(rejection.rule()) || matchesAny(HARMLESS, rejection.what());
+  private static boolean isHarmless(Rejection finding) {
+    return HARMLESS_RULES.contains(finding.rule())
+        || matchesAny(HARMLESS_NAMES, finding.what());
   }
 
   /** Whether the list names the finding, or the class that it belongs to. */
-  private static boolean isAllowed(Collection<String> allowed, Rejection rejection) {
+  private static boolean isAllowed(Collection<String> allowed, Rejection finding) {
     return allowed.stream()
         .anyMatch(name ->
-            rejection.what().equals(name)
-                || (rejection.kind() == Rejection.Kind.NAME
-                    && rejection.what().startsWith(name + ".")));
+            finding.what().equals(name)
+                || (finding.kind() == Rejection.Kind.NAME
+                    && finding.what().startsWith(name + ".")));
   }
 
   private static boolean matchesAny(Collection<String> patterns, String name) {

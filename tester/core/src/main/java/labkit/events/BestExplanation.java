@@ -5,11 +5,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranks the violations that can explain a test's failure. The failure report, the timeline, sweeps
- * and the grader all use this ranking.
+ * Ranks the violations that can explain a test's failure. Every kind of report uses this ranking,
+ * so that they all blame the same violation.
  *
  * <p>A violation counts only if its {@link Harm} could have caused the failure. Ongoing violations
- * rank above those that have ended, except for a wrong answer, since lost data stays lost.
+ * rank above those that have ended, unless the failure is a wrong answer: data that a past
+ * violation lost stays lost.
  *
  * <p>Threading: any thread.
  */
@@ -21,8 +22,8 @@ final class BestExplanation {
   /** Whether the failure already names the threads that block the others. */
   private volatile boolean areBlockedThreadsKnown;
 
-  /** The time of the last injected fault without which the test passes; 0 if unknown. */
-  private volatile long triggerNanos;
+  /** The time of the last injected fault that the failure depends on; 0 if unknown. */
+  private volatile long triggeringFaultNanos;
 
   /** Whether the test can pass even if servers persist nothing. */
   private volatile boolean isPersistenceOptional;
@@ -44,7 +45,7 @@ final class BestExplanation {
   }
 
   void setTriggerTime(long nanos) {
-    triggerNanos = nanos;
+    triggeringFaultNanos = nanos;
   }
 
   /** The violations that can explain the failure, best first. */
@@ -61,8 +62,9 @@ final class BestExplanation {
   }
 
   private boolean canExplainFailure(Violation violation) {
+    // If blocked threads explain the failure, any suspected violation is just a symptom of them.
     boolean isConsequence = areBlockedThreadsKnown;
-    boolean precedesTrigger = violation.nanos() < triggerNanos;
+    boolean precedesTrigger = violation.nanos() < triggeringFaultNanos;
     if (!violation.isSure() && (isConsequence || precedesTrigger)) {
       return false;
     }

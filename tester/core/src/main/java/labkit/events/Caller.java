@@ -26,6 +26,7 @@ public record Caller(Kind kind, int number) {
     return kind == Kind.SERVER ? Optional.of(number) : Optional.empty();
   }
 
+  /** The {@link EventLog} buffer that keeps this caller's messages. */
   int bufferId() {
     return kind == Kind.SERVER ? number : EventLog.CLIENT_MESSAGE_BUFFER;
   }

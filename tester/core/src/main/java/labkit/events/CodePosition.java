@@ -18,10 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record CodePosition(String thread, List<String> lines) {
 
   private static final int MAX_LINES = 3;
-  private static final String IN_THREAD = ", in ";
+  private static final String THREAD_PREFIX = ", in ";
 
   /** The name of the threads that run RPC handlers. */
-  private static final String HANDLER = "handler";
+  private static final String HANDLER_THREAD = "handler";
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -41,16 +41,16 @@ public record CodePosition(String thread, List<String> lines) {
   /** Describes an exception in one line, with the thread and the student's source lines. */
   public static String describeThrown(Thread thread, Throwable thrown) {
     List<String> lines = linesOf(thrown);
-    String summary =
+    String summary = // without the exception's package
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
-        : summary + IN_THREAD + new CodePosition(thread.getName(), lines);
+        : summary + THREAD_PREFIX + new CodePosition(thread.getName(), lines);
   }
 
   /** Whether a result of {@link #describeThrown} is about an RPC handler's thread. */
   public static boolean isThrownByHandler(String thrown) {
-    return thrown.contains(IN_THREAD + HANDLER);
+    return thrown.contains(THREAD_PREFIX + HANDLER_THREAD);
   }
 
   /** The innermost line of the student's code in the stack trace; empty if there is none. */
@@ -71,7 +71,7 @@ public record CodePosition(String thread, List<String> lines) {
    */
   private static List<String> userLines(Stream<StackFrame> frames) {
     List<String> lines = new ArrayList<>();
-    String compiled = "";
+    String libraryLine = "";
     for (Iterator<StackFrame> all = frames.iterator();
         all.hasNext() && lines.size() < MAX_LINES; ) {
       StackFrame frame = all.next();
@@ -80,12 +80,12 @@ public record CodePosition(String thread, List<String> lines) {
             UserCode.place(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
         if (UserCode.jarOf(frame.getClassName()).isEmpty()) {
           lines.add(place);
-        } else if (compiled.isEmpty()) {
-          compiled = place;
+        } else if (libraryLine.isEmpty()) {
+          libraryLine = place;
         }
       }
     }
-    return lines.isEmpty() && !compiled.isEmpty() ? List.of(compiled) : lines;
+    return lines.isEmpty() && !libraryLine.isEmpty() ? List.of(libraryLine) : lines;
   }
 
   // Avoids computeIfAbsent, which may lock even though most classes are already cached.

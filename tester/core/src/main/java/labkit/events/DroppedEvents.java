@@ -5,13 +5,14 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Tells the reader which events were dropped to save memory. */
+/** Describes which events an {@link EventLog} dropped to save memory. */
 public final class DroppedEvents {
 
   private static final double NANOS_PER_SECOND = 1e9;
 
   private DroppedEvents() {}
 
+  /** One sentence for each buffer that dropped events. */
   public static List<String> notes(EventLog log) {
     return log.gaps().stream().map(gap -> note(gap, log.kept.hasPinned())).toList();
   }

@@ -5,14 +5,20 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that happened during a test. The text log, the timeline and the trace are built from
- * events alone. Servers are identified by their {@link ServerId}.
+ * Something that happened during a test. The text log, the timeline and all other reports are built
+ * from events alone. Servers are identified by their {@link ServerId}.
  */
 public sealed interface Event {
 
   // ---- Clients
 
-  /** A client or the test calls an operation, such as {@code Get("a")}. The key may be empty. */
+  /**
+   * A client or the test calls an operation.
+   *
+   * @param operation an ID that links this event to its {@link Returned}
+   * @param key empty if the operation has none
+   * @param text the call as displayed, such as {@code Get("a")}
+   */
   record Called(int client, int operation, String key, String text) implements Event {
     @Override
     public int bytes() {
@@ -40,6 +46,7 @@ public sealed interface Event {
     }
   }
 
+  /** What an operation's result says about whether it was executed. */
   enum Answer {
     DONE,
     /** Certainly not executed: wrong version, no such key, or not the leader. */
@@ -112,7 +119,7 @@ public sealed interface Event {
     }
   }
 
-  /** The reply reaches the caller. */
+  /** The reply to an RPC reaches its caller. */
   record Arrived(long rpc, Caller caller) implements Event {
     @Override
     public int bufferId() {
@@ -209,12 +216,12 @@ public sealed interface Event {
     }
   }
 
-  /** The service receives a command from Raft. The command is formatted only when it is shown. */
+  /** Raft delivers a command to the service. Formatting it is deferred until it is shown. */
   record Applied(int server, int index, Object command) implements ServerEvent {}
 
   /**
-   * The test's own service gives Raft a snapshot through {@code index}. Its size identifies it,
-   * because each index has a different one. A solution's service produces no such event.
+   * The test's own service gives Raft a snapshot through {@code index}. Its snapshots all differ in
+   * size, so {@code bytes} identifies this one later. A solution's service produces no such event.
    */
   record SnapshotTaken(int server, int index, int bytes) implements ServerEvent {
     @Override
@@ -316,7 +323,7 @@ public sealed interface Event {
   record Step(String text, StepResult result) implements Event {}
 
   /**
-   * A script line starts. It lasts until the next line starts or the test ends.
+   * A line of a scenario script starts. It lasts until the next line starts or the test ends.
    *
    * @param line the line number, from 1
    */
@@ -336,7 +343,10 @@ public sealed interface Event {
     }
   }
 
-  /** Two servers applied different commands at one index, which fails the test (Figure 3). */
+  /**
+   * Servers {@code first} and {@code second} applied different commands at one index, which
+   * violates State Machine Safety (Figure 3) and fails the test.
+   */
   record Conflict(int index, int first, int second) implements Event {}
 
   /** A bug that is reported even if the test passes. The details are often empty. */
@@ -370,6 +380,7 @@ public sealed interface Event {
     EXECUTOR_IN_DEMAND
   }
 
+  /** The test fails. */
   record Failed(String message) implements Event {}
 
   /**
@@ -410,9 +421,9 @@ public sealed interface Event {
     return !hasCodePosition();
   }
 
-  // EventLog calls these millions of times, and a switch over the types would be slower.
+  // EventLog calls the methods below millions of times; a switch on the type would be slower.
 
-  /** Whether the thread that records the event also caused it, so that its stack is relevant. */
+  /** Whether the student's code causes this event directly, so its stack is worth recording. */
   default boolean hasCodePosition() {
     return false;
   }

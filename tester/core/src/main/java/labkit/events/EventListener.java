@@ -16,12 +16,12 @@ public interface EventListener {
     return List.of();
   }
 
-  /** Events that reports need however old they are. The log may drop any others. */
+  /** Events that the log must keep for reports, no matter how old they are. */
   default List<RecordedEvent> eventsToRetain() {
     return List.of();
   }
 
-  /** Says which client has been blocked longest and why; empty if none has been for long. */
+  /** Says which client has been blocked longest and why; empty if none has waited long. */
   default Optional<String> describeBlockedClient() {
     return Optional.empty();
   }

@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog {
 
-  /** The IDs of the buffers that belong to no server. */
+  /**
+   * The buffer for the test's own events. Server buffers use server IDs, so others are negative.
+   */
   static final int TEST_BUFFER = -1;
 
   static final int CLIENT_MESSAGE_BUFFER = -2;
@@ -40,7 +42,7 @@ public final class EventLog {
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String skipReason;
   private volatile String script = "";
-  private volatile @Nullable Trigger trigger;
+  private volatile @Nullable ViolationCallback callback;
   private volatile boolean isOn;
   private volatile boolean retainsCommands = true;
 
@@ -60,7 +62,7 @@ public final class EventLog {
     isOn = traces != Traces.NONE;
   }
 
-  /** Gives every log that is created from now on its own listener. */
+  /** Sets the factory for the listeners of future logs, which check events for violations. */
   public static void watchWith(Supplier<EventListener> factory) {
     listenerFactory = factory;
   }
@@ -90,11 +92,14 @@ public final class EventLog {
     explanations.setFailureHarm(harm);
   }
 
+  /** Whether the test's failure demonstrates this kind of harm. */
   public boolean isFailureHarm(Harm harm) {
     return explanations.isFailureHarm(harm);
   }
 
-  /** Records that the failure names the blocked threads, so suspicions are only consequences. */
+  /**
+   * Records that blocked threads explain the failure, so suspected violations are only symptoms.
+   */
   public void markBlockedThreadsKnown() {
     explanations.markBlockedThreadsKnown();
   }
@@ -107,27 +112,30 @@ public final class EventLog {
     explanations.markPersistenceOptional();
   }
 
-  /** Records that the test passes without a fault at this time, ruling out earlier suspicions. */
+  /**
+   * Records when the fault that triggers the failure was injected. The test passes without that
+   * fault, so violations that were merely suspected before then cannot be the cause.
+   */
   public void setTriggerTime(long nanos) {
     explanations.setTriggerTime(nanos);
   }
 
-  /** Says which client is blocked and why, if one has been for long. */
+  /** Says which client has been blocked longest and why; empty if none has waited long. */
   public Optional<String> describeBlockedClient() {
     return listener == null ? Optional.empty() : listener.describeBlockedClient();
   }
 
-  private record Trigger(Predicate<Violation> filter, Runnable action) {}
+  private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
   /** Runs an action once, at the next matching violation, on the thread that caused it. */
   public void onNextViolation(Predicate<Violation> filter, Runnable action) {
-    trigger = new Trigger(filter, action);
+    callback = new ViolationCallback(filter, action);
   }
 
-  private void fireTrigger(EventListener source) {
-    Trigger armed = trigger;
+  private void runCallbackIfMatched(EventListener source) {
+    ViolationCallback armed = callback;
     if (armed != null && source.latestViolations().stream().anyMatch(armed.filter)) {
-      trigger = null;
+      callback = null;
       armed.action.run();
     }
   }
@@ -140,7 +148,7 @@ public final class EventLog {
     }
   }
 
-  /** From now on keeps only the text of commands, for tests that measure memory. */
+  /** From now on keeps only the text of applied commands, for tests that measure memory. */
   public void stopRetainingCommands() {
     retainsCommands = false;
   }
@@ -150,9 +158,9 @@ public final class EventLog {
     return retainsCommands ? command : "%s".formatted(command);
   }
 
-  public void warn(String what) {
+  public void warn(String message) {
     if (warnings.size() < MAX_WARNINGS) {
-      warnings.add(what);
+      warnings.add(message);
     }
   }
 
@@ -161,7 +169,7 @@ public final class EventLog {
     return List.copyOf(warnings);
   }
 
-  /** Skips the run: the test could not set up its scenario, so it neither passes nor fails. */
+  /** Marks the run as skipped, because the test could not set up its scenario. */
   public void doesNotApply(String why) {
     skipReason = why;
   }
@@ -170,7 +178,9 @@ public final class EventLog {
     return Optional.ofNullable(skipReason);
   }
 
-  /** Records the source of the script that the run plays, whose comments become captions. */
+  /**
+   * Records the text of the run's scenario script. Its comments become captions in the timeline.
+   */
   public void setScript(String source) {
     script = source;
   }
@@ -180,7 +190,7 @@ public final class EventLog {
     return script;
   }
 
-  /** Adds the work done by a part of the test that has passed. */
+  /** Adds the RPCs and operations of a part of the test that has passed. */
   public void add(WorkDone partWork) {
     work.accumulateAndGet(partWork, WorkDone::plus);
   }
@@ -194,7 +204,7 @@ public final class EventLog {
   public void end(Event last) {
     if (isOn) {
       isOn = false; // first, so that no other thread adds an event after the last one
-      put(last, null);
+      append(last, null);
       if (listener != null) {
         listener.onEnd();
       }
@@ -216,26 +226,26 @@ public final class EventLog {
 
   public void add(Event event) {
     if (isOn) {
-      put(event, event.hasCodePosition() ? currentPosition() : null);
+      append(event, event.hasCodePosition() ? currentPosition() : null);
     }
   }
 
   /** Adds an event that happens now but was caused by code at the given position. */
   public void add(Event event, @Nullable CodePosition position) {
     if (isOn) {
-      put(event, position);
+      append(event, position);
     }
   }
 
   /**
-   * The calling thread's position in the student's code; null if it runs none, or if positions are
-   * not kept.
+   * The calling thread's position in the student's code; null if none of that code is on its stack,
+   * or if this log does not record positions.
    */
   public @Nullable CodePosition currentPosition() {
     return isOn && traces == Traces.KEPT ? CodePosition.current() : null;
   }
 
-  private void put(Event event, @Nullable CodePosition position) {
+  private void append(Event event, @Nullable CodePosition position) {
     if (event.isProgress()) {
       progressCount.incrementAndGet();
     }
@@ -243,7 +253,7 @@ public final class EventLog {
         new RecordedEvent(nextNumber.getAndIncrement(), clock.getAsLong(), event, position);
     if (listener != null) {
       listener.onEvent(entry);
-      fireTrigger(listener);
+      runCallbackIfMatched(listener);
     }
     if (isKept()) {
       kept.add(entry, listener == null ? List.of() : listener.latestViolations());

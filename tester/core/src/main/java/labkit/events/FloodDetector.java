@@ -12,8 +12,8 @@ import java.util.function.Consumer;
  */
 public final class FloodDetector {
 
-  /** How many messages a server may send in an idle second. */
-  private static final int MAX_PER_SECOND = 5_000;
+  /** How many messages a server may send in a second without any client activity. */
+  private static final int BASE_LIMIT = 5_000;
 
   /** The extra messages allowed for each client request and each applied command. */
   private static final int ALLOWANCE_PER_ACTIVITY = 20;
@@ -22,20 +22,20 @@ public final class FloodDetector {
 
   private final Consumer<String> onFlood;
   private final Map<Integer, Sender> senders = new HashMap<>();
-  private long second = -1;
+  private long currentSecond = -1;
   private int clientRequests;
-  private int appliedBefore;
+  private int appliedAtStartOfSecond;
 
   /** One server's messages in the current second. */
   private static final class Sender {
 
     private int total;
 
-    /** Counted only after the server has used half of its limit. */
-    private final Map<Kind, Integer> kinds = new HashMap<>();
+    /** To save time, counted only after the server has used half of its base limit. */
+    private final Map<MethodAndTarget, Integer> counts = new HashMap<>();
   }
 
-  private record Kind(String method, int to) {}
+  private record MethodAndTarget(String method, int to) {}
 
   /**
    * @param onFlood receives a description of each server that exceeds the limit
@@ -48,35 +48,39 @@ public final class FloodDetector {
     clientRequests++;
   }
 
-  /** Counts a message between servers. {@code applied} is the total applied by all servers. */
+  /**
+   * Counts a message between servers.
+   *
+   * @param applied how many commands all servers together have applied so far
+   */
   public void onServerMessage(long nanos, int from, int to, String method, int applied) {
-    if (nanos / NANOS_PER_SECOND != second) {
-      second = nanos / NANOS_PER_SECOND;
+    if (nanos / NANOS_PER_SECOND != currentSecond) {
+      currentSecond = nanos / NANOS_PER_SECOND;
       senders.clear();
       clientRequests = 0;
-      appliedBefore = applied;
+      appliedAtStartOfSecond = applied;
     }
     Sender sender = senders.computeIfAbsent(from, _ -> new Sender());
     sender.total++;
-    if (sender.total > MAX_PER_SECOND / 2) {
-      sender.kinds.merge(new Kind(method, to), 1, Integer::sum);
+    if (sender.total > BASE_LIMIT / 2) {
+      sender.counts.merge(new MethodAndTarget(method, to), 1, Integer::sum);
     }
-    int activity = clientRequests + applied - appliedBefore;
-    if (sender.total == MAX_PER_SECOND + ALLOWANCE_PER_ACTIVITY * activity + 1) {
+    int activity = clientRequests + applied - appliedAtStartOfSecond;
+    if (sender.total == BASE_LIMIT + ALLOWANCE_PER_ACTIVITY * activity + 1) {
       onFlood.accept(describe(from, sender));
     }
   }
 
   private String describe(int from, Sender sender) {
-    Optional<Kind> commonest =
-        sender.kinds.entrySet().stream()
-            .max(Map.Entry.<Kind, Integer>comparingByValue())
+    Optional<MethodAndTarget> mostCommon =
+        sender.counts.entrySet().stream()
+            .max(Map.Entry.<MethodAndTarget, Integer>comparingByValue())
             .map(Map.Entry::getKey);
     return String.format(
         Locale.ROOT,
         "%s: most are %s to S%d; it must pause between sends",
         ViolationKind.MESSAGE_FLOOD.headline(from, sender.total),
-        commonest.map(Kind::method).orElse("of any kind"),
-        commonest.map(Kind::to).orElse(from));
+        mostCommon.map(MethodAndTarget::method).orElse("of any kind"),
+        mostCommon.map(MethodAndTarget::to).orElse(from));
   }
 }

@@ -4,9 +4,12 @@ package labkit.events;
 public enum Harm {
   /** Servers disagree, or a client gets a wrong answer. Progress may stop as well. */
   DATA,
-  /** Would harm data if the server crashed now. If it does, becomes {@link #DATA_OVER_RESTART}. */
+  /**
+   * Data is at risk if the server crashes now. After a crash, this becomes {@link
+   * #DATA_OVER_RESTART}.
+   */
   DATA_IN_CRASH,
-  /** Like {@link #DATA}, because a server restarted without state that it had not persisted. */
+  /** Like {@link #DATA}, but caused by a server losing unpersisted state in a restart. */
   DATA_OVER_RESTART,
   /** No leader, agreement or reply is possible while the violation lasts. */
   PROGRESS,

@@ -1,7 +1,7 @@
 package labkit.events;
 
 /**
- * Formats the parts that the text log shares with lines printed while a test runs:
+ * Formats the parts of a log line, the same way for live output as for the saved text log:
  *
  * <pre>
  *   1.305213s S2 [election] got 2 votes
@@ -26,9 +26,10 @@ public final class LogLine {
   }
 
   /** The time in seconds, padded to {@link #TIME_WIDTH} characters. */
-  // String.format would take seconds for a long log.
+  // Formatted by hand, because String.format would take seconds for a long log.
   public static String time(long nanos) {
     long micros = nanos / NANOS_PER_MICRO;
+    // Adding a million and dropping the leading 1 pads the fraction with zeros.
     String fraction =
         Long.toString(MICROS_PER_SECOND + Math.floorMod(micros, MICROS_PER_SECOND)).substring(1);
     String time = Math.floorDiv(micros, MICROS_PER_SECOND) + "." + fraction + "s";

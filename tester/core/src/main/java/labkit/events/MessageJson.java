@@ -19,6 +19,7 @@ public record MessageJson(byte[] bytes, int size) {
     return new MessageJson(json, json.length);
   }
 
+  /** Whether the log can keep these bytes without truncating them. */
   boolean isShort() {
     return bytes.length <= MAX_BYTES;
   }

@@ -33,7 +33,7 @@ public final class OneLine {
     return line.toString();
   }
 
-  /** Truncates a text that is too long, and then appends its full size in bytes. */
+  /** Truncates a string if it is too long, appending {@code bytes} as its full size. */
   public static String abbreviate(String text, int maxLength, int bytes) {
     if (text.length() <= maxLength) {
       return text;
@@ -47,7 +47,7 @@ public final class OneLine {
     return line.append(ELLIPSIS).toString();
   }
 
-  // Never splits a surrogate pair.
+  // Shortens the length by one if cutting there would split a surrogate pair.
   private static int safeLength(CharSequence text, int length) {
     return length > 0 && Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
   }

@@ -10,12 +10,12 @@ import java.util.stream.Collectors;
 
 /**
  * Formats and parses the text of {@link Event.Called} and {@link Event.Returned} for the built-in
- * labs. Events carry text because custom labs have their own operations. Monitors and scripts
- * recognize operations only through this class, so rewording one changes no other file.
+ * labs. Events carry plain text so that custom labs can have their own operations. Other code
+ * parses that text only through this class, so the wording can change in one place.
  */
 public final class OperationText {
 
-  /** The call with which a controller finishes another controller's change. */
+  /** A new shard controller's call to finish a configuration change that its predecessor began. */
   public static final String RECOVERY = "initController()";
 
   /** The result of {@link #acquire}. */
@@ -43,7 +43,7 @@ public final class OperationText {
 
   private OperationText() {}
 
-  /** Truncates a user's text, and replaces its control characters. */
+  /** Truncates a user-supplied string, and replaces its control characters. */
   public static String cut(String text) {
     String shown =
         text.length() <= MAX_TEXT_LENGTH
@@ -52,7 +52,7 @@ public final class OperationText {
     return CONTROL.matcher(shown).replaceAll("?");
   }
 
-  /** A key or value, {@link #cut} and in quotes. */
+  /** A key or value in quotes, truncated if it is long. */
   public static String quoted(String text) {
     return '"' + cut(text) + '"';
   }
@@ -72,14 +72,18 @@ public final class OperationText {
     return quoted(value) + ", " + VERSION + version;
   }
 
-  /** The Put that would make a Get of this key return this result; empty if it has no version. */
-  public static Optional<String> putThatCreates(String key, String answer) {
-    int end = answer.lastIndexOf(", " + VERSION);
+  /**
+   * The Put after which a Get of this key would return {@code getResult}; empty if that result has
+   * no version, as with ErrNoKey.
+   */
+  public static Optional<String> putThatCreates(String key, String getResult) {
+    int end = getResult.lastIndexOf(", " + VERSION);
     return end < 0
         ? Optional.empty()
         : Optional.of(
             "Put(%s, %s, %s%d)"
-                .formatted(quoted(key), answer.substring(0, end), VERSION, versionIn(answer) - 1));
+                .formatted(
+                    quoted(key), getResult.substring(0, end), VERSION, versionIn(getResult) - 1));
   }
 
   /** Whether two Puts write the same value to the same key, whatever their versions. */
@@ -112,7 +116,7 @@ public final class OperationText {
 
   // ---- MapReduce
 
-  /** The input file of a call to the application's map; empty for other calls. */
+  /** If this is a call to the application's map function, its input file; otherwise empty. */
   public static Optional<String> asMap(String call) {
     return call.startsWith(MAP) ? Optional.of(call.substring(MAP.length())) : Optional.empty();
   }
@@ -149,7 +153,7 @@ public final class OperationText {
     return match(SUBMIT, call).map(it -> new Submit(it.group(1), Integer.parseInt(it.group(2))));
   }
 
-  /** The server that a submit targets. Also works for any custom call that ends the same way. */
+  /** The target server of a call whose text ends like that of {@link #submit}: {@code ) to S2}. */
   public static Optional<Integer> serverOf(String call) {
     return match(TO_SERVER, call).map(it -> Integer.valueOf(it.group(1)));
   }

@@ -8,6 +8,7 @@ public record RecordedRun(String test, long seed, EventLog log) {
 
   private static volatile @Nullable RecordedRun latest;
 
+  /** Makes this the {@link #latest()} run. */
   public void begin() {
     latest = this;
   }

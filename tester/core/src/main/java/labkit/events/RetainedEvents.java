@@ -17,8 +17,8 @@ import labkit.events.EventLog.Gap;
  * events. The test and the clients' messages have separate buffers, so a flood of messages cannot
  * evict what the test did.
  *
- * <p>The events around the first violation of each kind are pinned, because they explain the
- * failure and a long run would otherwise evict them.
+ * <p>The events around the first violation in each category are pinned (never evicted), because
+ * they explain the failure and a long run would otherwise evict them.
  *
  * <p>Threading: any thread.
  */
@@ -30,11 +30,14 @@ final class RetainedEvents {
   private static final int EVENTS_AFTER_VIOLATION = 4000;
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** Persistence is a kind of its own, since unfinished solutions violate it from the start. */
-  private record Kind(Violation.Certainty certainty, boolean needsCrash) {
+  /**
+   * Events are pinned once per category. Violations that do harm only after a crash are separate: a
+   * solution without persistence has them from the start, and they must not use up the category.
+   */
+  private record Category(Violation.Certainty certainty, boolean isHarmfulOnlyInCrash) {
 
-    static Kind of(Violation violation) {
-      return new Kind(violation.certainty(), violation.harm() == Harm.DATA_IN_CRASH);
+    static Category of(Violation violation) {
+      return new Category(violation.certainty(), violation.harm() == Harm.DATA_IN_CRASH);
     }
   }
 
@@ -42,7 +45,7 @@ final class RetainedEvents {
 
   // Guarded by this.
   private final Map<Long, RecordedEvent> pinned = new LinkedHashMap<>();
-  private final Set<Kind> seenKinds = new HashSet<>();
+  private final Set<Category> seenCategories = new HashSet<>();
 
   /** The event number at which the buffers' contents will next be pinned. */
   private volatile long pinAtEvent = NEVER;
@@ -58,15 +61,15 @@ final class RetainedEvents {
     }
   }
 
-  private RingBuffer buffer(int number) {
-    RingBuffer buffer = buffers.get(number);
+  private RingBuffer buffer(int bufferId) {
+    RingBuffer buffer = buffers.get(bufferId);
     return buffer != null
         ? buffer
-        : buffers.computeIfAbsent(number, _ -> new RingBuffer(MAX_ENTRIES, MAX_BYTES));
+        : buffers.computeIfAbsent(bufferId, _ -> new RingBuffer(MAX_ENTRIES, MAX_BYTES));
   }
 
   private synchronized void schedulePinning(long number, List<Violation> violations) {
-    if (seenKinds.addAll(violations.stream().map(Kind::of).toList())) {
+    if (seenCategories.addAll(violations.stream().map(Category::of).toList())) {
       pinAtEvent = Math.min(pinAtEvent, number + EVENTS_AFTER_VIOLATION);
     }
   }
@@ -80,11 +83,11 @@ final class RetainedEvents {
 
   /** The buffered, pinned and required events, in order and without duplicates. */
   synchronized List<RecordedEvent> entries(List<RecordedEvent> required) {
-    Map<Long, RecordedEvent> older = new HashMap<>();
+    Map<Long, RecordedEvent> rescued = new HashMap<>();
     Stream.concat(pinned.values().stream(), required.stream())
         .filter(this::isDropped)
-        .forEach(entry -> older.put(entry.number(), entry));
-    List<RecordedEvent> all = new ArrayList<>(older.values());
+        .forEach(entry -> rescued.put(entry.number(), entry));
+    List<RecordedEvent> all = new ArrayList<>(rescued.values());
     buffers.values().forEach(buffer -> all.addAll(buffer.entries()));
     all.sort(Comparator.comparingLong(RecordedEvent::number));
     return all;
@@ -99,8 +102,9 @@ final class RetainedEvents {
     return buffer(entry.event().bufferId()).hasDropped(entry);
   }
 
+  /** Whether any server has events. Only servers have nonnegative buffer IDs. */
   boolean hasServers() {
-    return buffers.keySet().stream().anyMatch(buffer -> buffer >= 0);
+    return buffers.keySet().stream().anyMatch(bufferId -> bufferId >= 0);
   }
 
   List<Gap> gaps() {

@@ -1,6 +1,9 @@
 package labkit.events;
 
-/** Identifies a monitor. Only the monitors that other code treats specially need a constant. */
+/**
+ * Identifies a monitor, the class that checks one invariant while a test runs. Only the monitors
+ * that other code treats specially need a constant.
+ */
 public record RuleId(String name) {
 
   public static final RuleId ONE_VOTE = new RuleId("OneVote");

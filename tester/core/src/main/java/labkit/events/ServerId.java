@@ -10,7 +10,7 @@ public final class ServerId {
   public static final int MAX_GROUP_SIZE = 100;
 
   /**
-   * Kept for custom labs.
+   * The old name, kept so that existing custom labs still compile.
    *
    * @deprecated use {@link #MAX_GROUP_SIZE}
    */

@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
 public final class TestOutput {
 
   /** What System.out was when the test began. */
-  private static volatile PrintStream out = System.out;
+  private static volatile PrintStream testStream = System.out;
 
-  /** The kit's separate stream; null if it prints to {@link #out}. */
+  /** The kit's separate stream; null if it prints to {@link #testStream}. */
   private static volatile @Nullable PrintStream kitStream;
 
   private static final List<String> explanation = new CopyOnWriteArrayList<>();
@@ -32,14 +32,15 @@ public final class TestOutput {
    * runs.
    */
   public static void begin() {
-    out = System.out;
+    testStream = System.out;
     isExplaining = false;
     explanation.clear();
   }
 
   /**
-   * Marks all further output as explaining a failure. If the kit has a separate stream, these lines
-   * are held back, so that the report can print either them or those from a simpler run.
+   * Marks all further output as the explanation of a failure. If the kit has a separate stream,
+   * these lines are held back, because the report may show the explanation of a minimized rerun
+   * instead.
    */
   public static void beginExplanation() {
     isExplaining = true;
@@ -57,17 +58,17 @@ public final class TestOutput {
 
   /** Prints one of the kit's lines, or holds it back for {@link #explanation}. */
   public static void print(String line) {
-    PrintStream own = kitStream;
-    if (own != null && isExplaining) {
+    PrintStream stream = kitStream;
+    if (stream != null && isExplaining) {
       explanation.add(line);
     } else {
-      (own == null ? out : own).println(line);
+      (stream == null ? testStream : stream).println(line);
     }
   }
 
   /**
    * Like {@link #print}, but after a failure the line always becomes part of {@link #explanation}.
-   * That way it reaches the result even in a sweep, which discards the output.
+   * That way it reaches the result even in a multi-seed sweep, which discards the output.
    */
   public static void printNote(String line) {
     print(line);
@@ -78,6 +79,6 @@ public final class TestOutput {
 
   /** Prints a line that a server logs. It never goes to the kit's own stream. */
   public static void printServerLine(String line) {
-    out.println(line);
+    testStream.println(line);
   }
 }

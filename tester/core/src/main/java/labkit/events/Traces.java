@@ -1,13 +1,13 @@
 package labkit.events;
 
-/** How much a run records besides its verdict. */
+/** How much a run records besides whether it passed. */
 public enum Traces {
-  /** A listener sees the events, and they are kept for the timeline along with the history. */
+  /** A listener checks the events for violations, and the events and client history are kept. */
   KEPT,
   /** The events are kept, but without code positions, and no listener sees them. */
   SKETCHED,
   /** A listener checks the events for violations, but they are not kept. */
   WATCHED,
-  /** Nothing is recorded, as in a sweep, where any run can be repeated. */
+  /** Nothing is recorded. Multi-seed sweeps use this, and rerun any seed that fails. */
   NONE
 }

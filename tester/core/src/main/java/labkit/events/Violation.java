@@ -8,12 +8,12 @@ import java.util.Locale;
  *
  * @param nanos when it was detected, from the start of the test
  * @param sinceNanos when it began, which is earlier if it took time to confirm
- * @param rule the monitor that found it
+ * @param rule the invariant monitor that found it
  * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence the supporting details; empty if the headline says it all
  * @param servers the servers involved
- * @param subjects what else the cluster view should highlight
+ * @param subjects the servers and log indexes to highlight in the timeline's cluster view
  * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
  * @param harm what it can lead to
  * @param untilNanos when it ended, or {@link #ONGOING}
@@ -116,7 +116,7 @@ public record Violation(
     return certainty == Certainty.SURE;
   }
 
-  /** Whether a restart changed a server's state. */
+  /** Whether the violation is that a restart changed a server's state. */
   public boolean isAboutRestart() {
     return rule.equals(RuleId.KEPT_OVER_RESTARTS);
   }
@@ -130,16 +130,19 @@ public record Violation(
     return untilNanos != ONGOING;
   }
 
-  /** Whether it explains a wrong answer so well that a guess at the usual cause would mislead. */
+  /**
+   * Whether this explains a wrong answer well enough to replace the generic "common cause" hint.
+   */
   public boolean explainsWrongAnswer() {
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }
 
+  /** The headline, followed by the evidence if there is any. */
   public String text() {
     return evidence.isEmpty() ? headline : headline + ": " + OneLine.of(evidence);
   }
 
-  /** The line printed first below a failure. */
+  /** The one-line report: certainty, start time, headline and evidence. */
   public String line() {
     return String.format(
         Locale.ROOT, "%s%.6f s %s", certainty.prefix, sinceNanos / NANOS_PER_SECOND, text());

@@ -5,17 +5,17 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Every kind of violation that the monitors report, with the wording of its headline. Code, tests
- * and the mutant catalog refer to a violation by its constant, so to reword a headline, edit it
- * here and run {@code make golden}.
+ * Every kind of violation that the invariant monitors report, with the wording of its headline.
+ * Code, tests and the mutant catalog refer to a violation by its constant, so to reword a headline,
+ * edit it here and run {@code make golden}.
  *
  * <p>A headline says what happened, in the paper's terms. It should contain only values that are
- * numbers, server names or short words, because a sweep groups failures by headline. Longer values
- * and advice belong in the {@linkplain Violation#evidence evidence}. Whether a violation is certain
- * or only suspected is up to the monitor that reports it.
+ * numbers, server names or short words, because the failures of different seeds are grouped by
+ * headline. Longer values and advice belong in the {@linkplain Violation#evidence evidence}.
+ * Whether a violation is certain or only suspected is up to the monitor that reports it.
  *
  * <p>{@code index(2)} declares that the headline's second value is a log index, and {@code
- * server(2)} that it is a server's number. The cluster view highlights both.
+ * server(2)} that it is a server's number. The timeline's cluster view highlights both.
  */
 public enum ViolationKind {
   // ---- Elections
@@ -361,7 +361,10 @@ public enum ViolationKind {
         .toList();
   }
 
-  /** Whether this blames a Lab 5 group, controller or clerk rather than a single server. */
+  /**
+   * Whether this kind of violation blames a Lab 5 group, controller or clerk rather than a single
+   * server.
+   */
   public boolean isAboutSharding() {
     return compareTo(MOVED_BEFORE_STORING_CONFIG) >= 0 && this != CUSTOM;
   }

@@ -5,7 +5,8 @@ import java.util.List;
 
 /**
  * What one script line does. The {@code Of...} interfaces group the actions, and each lab supports
- * some of these groups. Servers are identified by their {@link labkit.events.ServerId}.
+ * some of these groups. An {@code Expect...} action checks the condition that its comment states.
+ * Servers are identified by their {@link labkit.events.ServerId}.
  */
 public sealed interface Action {
 
@@ -17,9 +18,9 @@ public sealed interface Action {
   // ---- All labs
 
   /**
-   * If an action cannot be performed, skips the run instead of failing it, provided that the
-   * solution still makes progress. Graded scripts use this, because a correct solution may never
-   * get into the script's scenario.
+   * Makes the run count as skipped rather than failed if an action cannot be performed, provided
+   * that the solution still makes progress. Graded scripts use this, because a correct solution may
+   * never get into the script's scenario.
    */
   record SkipIfUnreachable() implements Setting, OfNetwork {}
 
@@ -37,11 +38,14 @@ public sealed interface Action {
   /**
    * Injects a fault into the next matching RPC.
    *
-   * @param method the paper's or the solution's name for it, without the service
+   * @param method the RPC's name in the paper or in the solution, such as {@code AppendEntries}
    */
   record Disturb(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
-  /** Every {@link HoldReply} and {@link HoldCopy} has caught its message. */
+  /**
+   * Every {@link HoldReply} and {@link HoldCopy} has intercepted the message that it was waiting
+   * for.
+   */
   record ExpectHeld() implements OfNetwork {}
 
   /** Releases all held messages. */
@@ -86,6 +90,7 @@ public sealed interface Action {
     }
   }
 
+  /** Ends the partition. */
   record Heal() implements OfServers, OfGroups {}
 
   record Crash(List<Integer> servers) implements OfServers, OfGroups {
@@ -106,7 +111,7 @@ public sealed interface Action {
 
   record Resume(int server) implements OfServers, OfGroups {}
 
-  /** Makes a server the next one to start an election. */
+  /** Arranges for this server to be the next to start an election. */
   record Campaign(int server) implements OfServers, OfGroups {}
 
   /** Makes a server the leader. */
@@ -166,6 +171,7 @@ public sealed interface Action {
   /** Like {@link ExpectAnswer}, for an operation with two legal outcomes. */
   record ExpectEitherAnswer(int client, String answer, String other) implements OfClients {}
 
+  /** The client's last operation has not returned yet. */
   record ExpectWaiting(int client) implements OfClients {}
 
   /** Actions that need a replicated store. */
@@ -190,17 +196,17 @@ public sealed interface Action {
 
   // ---- The sharded store
 
-  /** Actions on Lab 5's groups. Here, clients act as controllers. */
+  /** Actions on Lab 5's groups. Here, a script's clients act as shard controllers. */
   sealed interface OfGroups extends Action {}
 
-  /** Sets the number of groups. The first one starts with all shards. */
+  /** Sets the number of replica groups. The first group starts with all the shards. */
   record Groups(int count) implements Setting, OfGroups {}
 
   record Join(int client, int group) implements OfGroups {}
 
   record Leave(int client, int group) implements OfGroups {}
 
-  /** A controller finishes a change that another one started. */
+  /** A controller finishes a configuration change that another controller started. */
   record Recover(int client) implements OfGroups {}
 
   /** Cuts a client off from all servers. */

@@ -19,10 +19,10 @@ final class ArgumentReader {
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,18}");
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
 
-  /** See {@link labkit.events.ServerId}. */
+  /** Server 1 of group 2 is S201; see {@link labkit.events.ServerId}. */
   private static final int IDS_PER_GROUP = 100;
 
-  private static final int REPLICAS = 3;
+  private static final int SERVERS_PER_GROUP = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);
   private static final String SIDE_SEPARATOR = "|";
   private static final BigDecimal NANOS_PER_SECOND = BigDecimal.valueOf(1_000_000_000);
@@ -32,8 +32,8 @@ final class ArgumentReader {
   private final int groups;
 
   /**
-   * @param servers the number of servers in group 0
-   * @param groups the number of other groups
+   * @param servers the number of servers in group 0, which is the only group except in sharded labs
+   * @param groups the number of shard groups, which are numbered from 1
    */
   ArgumentReader(List<String> words, int servers, int groups) {
     this.words = words.iterator();
@@ -79,7 +79,7 @@ final class ArgumentReader {
     return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
   }
 
-  /** A higher latency would trigger election timeouts. */
+  /** Reads a message latency. It is capped because a higher one would trigger election timeouts. */
   Duration latency() throws ScriptException {
     Duration time = seconds();
     if (time.isZero() || time.compareTo(MAX_LATENCY) > 0) {
@@ -110,7 +110,9 @@ final class ArgumentReader {
 
   private boolean isServer(int number) {
     int group = number / IDS_PER_GROUP;
-    return group == 0 ? number < servers : group <= groups && number % IDS_PER_GROUP < REPLICAS;
+    return group == 0
+        ? number < servers
+        : group <= groups && number % IDS_PER_GROUP < SERVERS_PER_GROUP;
   }
 
   int group() throws ScriptException {
@@ -151,7 +153,7 @@ final class ArgumentReader {
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
     requireDistinct(named);
     int first = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
-    int end = first + (first == 0 ? servers : REPLICAS);
+    int end = first + (first == 0 ? servers : SERVERS_PER_GROUP);
     for (int server = first; server < end; server++) {
       if (!named.contains(server)) {
         throw new ScriptException(
@@ -175,7 +177,7 @@ final class ArgumentReader {
     }
   }
 
-  /** A server or a client. */
+  /** Reads a server or a client. */
   Party sender() throws ScriptException {
     String word = word();
     Matcher client = CLIENT.matcher(word);

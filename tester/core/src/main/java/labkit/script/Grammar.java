@@ -13,7 +13,8 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
 /**
  * The kinds of line that a lab's scripts may contain.
  *
- * @param lab the lab's name in error messages; empty for all labs together
+ * @param lab the lab's name in error messages; empty for {@link #ALL_LABS}
+ * @param all the syntax of each kind of line
  */
 public record Grammar(String lab, List<Syntax> all) {
 
@@ -26,7 +27,7 @@ public record Grammar(String lab, List<Syntax> all) {
     all = List.copyOf(all);
   }
 
-  /** The lines whose actions a lab's script test supports. */
+  /** Creates a lab's grammar from the actions that its script test supports. */
   public static Grammar of(String lab, Predicate<Action> isSupported) {
     boolean isReplicated = isSupported.test(new Action.Servers(1));
     return new Grammar(
@@ -37,16 +38,19 @@ public record Grammar(String lab, List<Syntax> all) {
             .toList());
   }
 
-  /** The forms that begin with one verb, spelled with another. */
-  Grammar withVerb(String verb, String other) {
+  /**
+   * A grammar with only the forms that begin with {@code verb}, which is changed to {@code
+   * newVerb}.
+   */
+  Grammar withVerb(String verb, String newVerb) {
     return new Grammar(
         lab,
         all.stream()
             .filter(syntax -> syntax.verb().equals(verb))
             .map(syntax ->
                 new Syntax(
-                    other + syntax.form().substring(verb.length()),
-                    other + syntax.example().substring(verb.length()),
+                    newVerb + syntax.form().substring(verb.length()),
+                    newVerb + syntax.example().substring(verb.length()),
                     syntax.parser()))
             .toList());
   }
@@ -61,7 +65,7 @@ public record Grammar(String lab, List<Syntax> all) {
   /** Parses a line that has been split into words. */
   Action parse(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
-      if (word.startsWith("\"")) { // reserved for a later format
+      if (word.startsWith("\"")) { // quotes are reserved for a future script format
         throw new ScriptException("arguments cannot be quoted or contain spaces: " + word);
       }
     }
@@ -97,6 +101,7 @@ public record Grammar(String lab, List<Syntax> all) {
   private String suggestion(String verb) {
     ToIntFunction<String> distance = known -> DISTANCE.apply(verb.toLowerCase(Locale.ROOT), known);
     return Stream.concat(all.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
+        // Suggest only a verb that is at most two edits away.
         .filter(known -> distance.applyAsInt(known) <= 2)
         .min(Comparator.comparingInt(distance))
         .map("did you mean '%s'?"::formatted)

@@ -12,8 +12,8 @@ import labkit.script.Script.Role;
 /**
  * Parses one script line, including the modifiers {@code try}, {@code await} and {@code within}.
  *
- * @param servers the number of servers in group 0
- * @param groups the number of other groups
+ * @param servers the number of servers in group 0, which is the only group except in sharded labs
+ * @param groups the number of shard groups, which are numbered from 1
  */
 record LineReader(Grammar grammar, int servers, int groups) {
 
@@ -29,9 +29,13 @@ record LineReader(Grammar grammar, int servers, int groups) {
   /** Text pasted from a web page or a word processor has many kinds of space. */
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\x85]+");
 
-  /** Pasted text also has invisible characters. Joiners are kept, because some words need them. */
+  /**
+   * Pasted text also has invisible characters. Zero-width joiners are kept inside words, because
+   * some languages need them.
+   */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\x{200C}\\x{200D}]]");
 
+  /** Zero-width joiners at the start or end of a word. */
   private static final Pattern OUTER_JOINERS =
       Pattern.compile("^[\\x{200C}\\x{200D}]++|(?<![\\x{200C}\\x{200D}])[\\x{200C}\\x{200D}]++$");
 
@@ -73,7 +77,7 @@ record LineReader(Grammar grammar, int servers, int groups) {
     return new Line(number, text, action, mayFail, role, timeout);
   }
 
-  /** Anything that can be expected can be awaited. */
+  /** Every {@code expect} form also works with {@code await} as its verb. */
   private Action parseAwait(List<String> words) throws ScriptException {
     return grammar.withVerb(EXPECT, AWAIT).parse(words, servers, groups);
   }

@@ -13,7 +13,7 @@ import labkit.script.Action.Wait;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * A parsed script, without its comments and blank lines.
+ * A parsed scenario script, without its comments and blank lines.
  *
  * @param name the script's name in error messages
  * @param servers the number of servers
@@ -51,7 +51,7 @@ public record Script(String name, int servers, List<Line> lines) {
   public enum Role {
     /** If an action fails, the script could not set up its scenario. */
     ACTION,
-    /** If an awaited condition fails, the same applies. */
+    /** If an awaited condition never holds, the script could not set up its scenario. */
     AWAIT,
     /** If an expectation fails, the solution is wrong. */
     EXPECT
@@ -74,7 +74,7 @@ public record Script(String name, int servers, List<Line> lines) {
     int groups = 0;
     Duration totalWait = Duration.ZERO;
     int number = 0;
-    boolean isFirst = true;
+    boolean isFirstLine = true;
     for (String rawLine : file.text().lines().toList()) {
       number++;
       List<String> words = LineReader.words(rawLine);
@@ -83,15 +83,15 @@ public record Script(String name, int servers, List<Line> lines) {
       }
       try {
         if (words.getFirst().equals(FORMAT_WORD)) {
-          checkFormat(words, isFirst);
+          checkFormat(words, isFirstLine);
         } else {
           Line line = new LineReader(grammar, servers, groups).read(number, words);
           Action action = line.action();
-          checkPosition(action, lines);
+          checkSettingPlacement(action, lines);
           if (action instanceof Servers(int count)) {
-            servers = atMost(MAX_SERVERS, count, "servers");
+            servers = requireAtMost(MAX_SERVERS, count, "servers");
           } else if (action instanceof Groups(int count)) {
-            groups = atMost(MAX_GROUPS, count, "groups");
+            groups = requireAtMost(MAX_GROUPS, count, "groups");
           } else if (action instanceof Wait(Duration time)) {
             totalWait = checkTotalWait(totalWait.plus(time));
           }
@@ -109,7 +109,7 @@ public record Script(String name, int servers, List<Line> lines) {
             "%s:%d: %s"
                 .formatted(file.name(), number, StringUtils.abbreviate(problem, MAX_ERROR_LENGTH)));
       }
-      isFirst = false;
+      isFirstLine = false;
     }
     if (lines.isEmpty()) {
       throw new ScriptException(file.name() + " contains no commands");
@@ -117,8 +117,8 @@ public record Script(String name, int servers, List<Line> lines) {
     return new Script(file.name(), servers, lines);
   }
 
-  private static void checkFormat(List<String> words, boolean isFirst) throws ScriptException {
-    if (!isFirst || words.size() != 2 || !words.get(1).matches("[1-9][0-9]{0,5}")) {
+  private static void checkFormat(List<String> words, boolean isFirstLine) throws ScriptException {
+    if (!isFirstLine || words.size() != 2 || !words.get(1).matches("[1-9][0-9]{0,5}")) {
       throw new ScriptException("'format' is allowed only on the first line, as in 'format 1'");
     }
     if (Integer.parseInt(words.get(1)) > FORMAT) {
@@ -128,7 +128,8 @@ public record Script(String name, int servers, List<Line> lines) {
     }
   }
 
-  private static void checkPosition(Action action, Collection<Line> before) throws ScriptException {
+  private static void checkSettingPlacement(Action action, Collection<Line> before)
+      throws ScriptException {
     if (action instanceof Setting) {
       if (before.stream().anyMatch(line -> !(line.action instanceof Setting))) {
         throw new ScriptException("this setting must come before the script's first action");
@@ -139,7 +140,7 @@ public record Script(String name, int servers, List<Line> lines) {
     }
   }
 
-  private static int atMost(int limit, int count, String noun) throws ScriptException {
+  private static int requireAtMost(int limit, int count, String noun) throws ScriptException {
     if (count > limit) {
       throw new ScriptException("a script can have at most %d %s".formatted(limit, noun));
     }

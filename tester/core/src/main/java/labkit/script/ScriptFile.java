@@ -24,47 +24,52 @@ import org.apache.commons.lang3.Strings;
  */
 public record ScriptFile(String name, String text) {
 
-  /** Holds the bundled scripts, in one subfolder per lab package. */
-  private static final Path FOLDER = ProjectLayout.CURRENT.scripts();
+  /** The editable copies of the kit's scripts, in one subfolder per lab package. */
+  private static final Path SCRIPTS_FOLDER = ProjectLayout.CURRENT.scripts();
 
   public static final String EXTENSION = ".play";
 
   /** Far more than any handwritten script. */
   public static final int MAX_BYTES = 100_000;
 
-  /** Windows ignores case, and Notepad and browsers append {@code .txt}. */
+  /**
+   * Matches leniently, because Windows ignores case, and Notepad and browsers append {@code .txt}.
+   */
   private static final Pattern SCRIPT_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
 
-  private static final Pattern DOCUMENT_NAME =
+  /** A script that was saved from a word processor or browser instead of as plain text. */
+  private static final Pattern FORMATTED_DOCUMENT_NAME =
       Pattern.compile("(?is)[^.~].*\\.play\\.(rtf|docx?|odt|html?|pdf)");
 
   /**
-   * Reads a script file, or all scripts in a folder. A bare name that is neither is looked up among
-   * the lab's scripts. A path never is, so that a typo in it cannot run some other script.
+   * Reads a script file, or all scripts in a folder. A name without a folder may also refer to one
+   * of the lab's scripts. Longer paths are not looked up there, so a typo cannot run the wrong
+   * script.
    */
   public static List<ScriptFile> find(Path argument, String labPackage) throws ScriptException {
-    Path bundled = FOLDER.resolve(labPackage);
+    Path labFolder = SCRIPTS_FOLDER.resolve(labPackage);
     boolean isBareName = argument.getParent() == null;
     if (Files.isRegularFile(argument)) {
       return List.of(of(argument));
     }
-    Optional<Path> inLab = isBareName ? withExtension(bundled.resolve(argument)) : Optional.empty();
+    Optional<Path> inLab =
+        isBareName ? findWithAnyExtension(labFolder.resolve(argument)) : Optional.empty();
     if (inLab.isEmpty() && Files.isDirectory(argument)) {
       return allIn(argument);
     }
-    Optional<Path> file = inLab.isPresent() ? inLab : withExtension(argument);
+    Optional<Path> file = inLab.isPresent() ? inLab : findWithAnyExtension(argument);
     if (file.isPresent()) {
       return List.of(of(file.get()));
     }
     String names =
-        filesIn(bundled, SCRIPT_NAME).stream()
+        filesIn(labFolder, SCRIPT_NAME).stream()
             .map(script -> Strings.CS.removeEnd(nameOf(script), EXTENSION))
             .collect(Collectors.joining(", "));
     throw new ScriptException(
         "cannot find script %s%s"
             .formatted(
                 argument,
-                names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(bundled, names)));
+                names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(labFolder, names)));
   }
 
   /** Whether a file in a folder counts as a script. */
@@ -73,7 +78,7 @@ public record ScriptFile(String name, String text) {
   }
 
   /** Finds the file at this path, whose extension may have been omitted. */
-  private static Optional<Path> withExtension(Path path) {
+  private static Optional<Path> findWithAnyExtension(Path path) {
     return Stream.of("", EXTENSION, EXTENSION + ".txt", ".txt", ".PLAY")
         .map(extension -> Path.of(path + extension))
         .filter(Files::isRegularFile)
@@ -81,7 +86,7 @@ public record ScriptFile(String name, String text) {
   }
 
   private static List<ScriptFile> allIn(Path folder) throws ScriptException {
-    List<Path> documents = filesIn(folder, DOCUMENT_NAME);
+    List<Path> documents = filesIn(folder, FORMATTED_DOCUMENT_NAME);
     if (!documents.isEmpty()) {
       throw new ScriptException(
           "%s is not plain text; save it as a text file with the extension %s"
@@ -105,7 +110,9 @@ public record ScriptFile(String name, String text) {
     return all;
   }
 
-  /** The patterns leave out hidden files, such as macOS metadata and Emacs locks. */
+  /**
+   * The matching files in a folder. Both name patterns exclude hidden files, such as Emacs locks.
+   */
   private static List<Path> filesIn(Path folder, Pattern name) throws ScriptException {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -160,7 +167,7 @@ public record ScriptFile(String name, String text) {
   public static List<Path> editedCopies(String labPackage) {
     try {
       List<Path> edited = new ArrayList<>();
-      for (Path file : filesIn(FOLDER.resolve(labPackage), SCRIPT_NAME)) {
+      for (Path file : filesIn(SCRIPTS_FOLDER.resolve(labPackage), SCRIPT_NAME)) {
         String name = Strings.CS.removeEnd(nameOf(file), EXTENSION);
         if (ScriptFile.class.getResource(resourceOf(labPackage, name)) != null
             && !of(file).actions().equals(bundled(labPackage, name).actions())) {
@@ -169,12 +176,12 @@ public record ScriptFile(String name, String text) {
       }
       return edited;
     } catch (ScriptException _) {
-      return List.of(); // the tests do not need these files
+      return List.of(); // an unreadable copy is harmless, since the tests use the bundled scripts
     }
   }
 
   private static String resourceOf(String labPackage, String name) {
-    return "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, EXTENSION);
+    return "/%s/%s/%s%s".formatted(SCRIPTS_FOLDER, labPackage, name, EXTENSION);
   }
 
   /** The script's lines, without comments and blank lines. */

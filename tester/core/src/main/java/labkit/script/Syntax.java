@@ -71,9 +71,10 @@ public record Syntax(String form, String example, Parser parser) {
   }
 
   /**
-   * Every kind of line. A released form never changes its meaning, so a new meaning needs new
-   * keywords or a new format.
+   * Every kind of line. Existing scripts must keep working, so never change what a form means: add
+   * new keywords or a new script format instead.
    */
+  // Each parser's v is an ArgumentReader, which returns the uppercase words' values in order.
   public static final List<Syntax> ALL =
       List.of(
           new Syntax("servers COUNT", "servers 5", v -> new Servers(v.count())),

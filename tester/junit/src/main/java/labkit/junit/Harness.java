@@ -15,11 +15,11 @@ interface Harness {
   /**
    * Wraps a test so that it also fails on an uncaught exception, a data race or a timeout.
    *
-   * @param isReported whether {@link #describe} may follow, so that details are worth recording
+   * @param isDetailed whether to record the details that {@link #describe} needs
    */
-  Body supervise(Body test, long seed, Duration limit, boolean isReported);
+  Body supervise(Body test, long seed, Duration limit, boolean isDetailed);
 
-  /** Equal for failures that are most likely the same bug. */
+  /** Returns the same string for failures that are most likely the same bug. */
   String groupingKey(Throwable failure);
 
   /** The report on the latest run, which failed. Its first line states the failure. */

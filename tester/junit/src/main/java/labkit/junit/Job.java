@@ -9,6 +9,8 @@ import java.util.Properties;
  *
  * @param classes the test class, preceded by its enclosing classes if it is {@code @Nested}
  * @param isInherited whether one of those nested classes is inherited from a superclass
+ * @param seeds how many consecutive seeds to run
+ * @param races whether a data race fails the test
  * @param properties the system properties of JUnit's JVM
  */
 record Job(
@@ -30,7 +32,7 @@ record Job(
   String replayCommand(long seed) {
     // Surefire can select an inherited nested class only through the class that inherits it.
     String selector = isInherited ? withoutPackage(classes.getFirst()) : name();
-    // An override has to be repeated even if it turns race detection off.
+    // If -Dsim.races was given, the replay command must include it, even when it is false.
     String racesFlag = races || properties.containsKey("sim.races") ? " -Dsim.races=" + races : "";
     return "mvn test -Dtest='%s' -Dsim.seed=%d%s".formatted(selector, seed, racesFlag);
   }

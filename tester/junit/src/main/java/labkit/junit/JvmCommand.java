@@ -19,16 +19,22 @@ import java.util.regex.Pattern;
 import labkit.Standalone;
 import labkit.simulator.Simulation;
 
-/** The command line of the simulator's JVM, which spares the user's build an agent and flags. */
+/**
+ * The command line of the separate JVM that runs the simulator. With a separate JVM, the user's
+ * build needs no Java agent or special flags.
+ */
 record JvmCommand(List<String> options, String classPath) {
 
-  private static final Path DIRECTORY = Path.of("target", "simulated-test");
+  private static final Path ENGINE_FOLDER = Path.of("target", "simulated-test");
 
-  /** The artifact embeds these in a handout's layout, which keeps them off the class path. */
+  /**
+   * The simulator's files. They are resources of this jar, which keeps them off the project's class
+   * path, and are unpacked into the same layout as in a student handout.
+   */
   private static final List<String> ENGINE_FILES =
       List.of("build/jvm.args", "build/sim.args", "lib/hooks.jar", "lib/kit.jar");
 
-  /** The JDK sizes its pools by the number of processors, which must not depend on the machine. */
+  /** Pins the processor count, so that the JDK's pools have the same size on every machine. */
   private static final List<String> STANDALONE_OPTIONS =
       List.of(
           "-XX:ActiveProcessorCount=4",
@@ -48,11 +54,11 @@ record JvmCommand(List<String> options, String classPath) {
   private static final String DEBUG_AGENT =
       "-agentlib:jdwp=transport=dt_socket,server=y,timeout=600000,address=127.0.0.1:";
 
-  private static final List<String> OWN_OPTIONS =
+  private static final List<String> JUNIT_OPTIONS =
       ManagementFactory.getRuntimeMXBean().getInputArguments();
 
   static JvmCommand of(Job job, Class<?> testClass, Optional<Long> debugPort) throws IOException {
-    Path ownJar = locationOf(JvmCommand.class); // in a handout, this is kit.jar already
+    Path ownJar = locationOf(JvmCommand.class); // in a student handout, this is kit.jar
     Path kit = ownJar.endsWith("kit.jar") ? ownJar : unpackEngine().resolve("lib/kit.jar");
     List<String> options = new ArrayList<>(List.of("-javaagent:" + kit));
     for (String file : List.of("jvm.args", "sim.args")) {
@@ -61,7 +67,7 @@ record JvmCommand(List<String> options, String classPath) {
           .forEach(options::add);
     }
     options.addAll(STANDALONE_OPTIONS);
-    OWN_OPTIONS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
+    JUNIT_OPTIONS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.races());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
@@ -74,7 +80,7 @@ record JvmCommand(List<String> options, String classPath) {
     return new JvmCommand(options, String.join(File.pathSeparator, classPath));
   }
 
-  /** The class path goes in the environment, which has more room than a Windows command line. */
+  /** Starts the JVM. The class path goes in the environment, since Windows limits command lines. */
   Process start() throws IOException {
     List<String> command = new ArrayList<>(options);
     command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
@@ -88,11 +94,12 @@ record JvmCommand(List<String> options, String classPath) {
     return builder.start();
   }
 
+  /** Whether the current JVM was started with a debugger agent. */
   static boolean isDebugged() {
-    return OWN_OPTIONS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
+    return JUNIT_OPTIONS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
   }
 
-  /** Everything that the test class can see. Modules run on the class path. */
+  /** Everything that the test class can load. Module path entries are moved to the class path. */
   private static List<String> classPath(Class<?> testClass) {
     List<String> entries = new ArrayList<>(List.of(locationOf(testClass).toString()));
     for (ClassLoader loader = testClass.getClassLoader();
@@ -105,7 +112,7 @@ record JvmCommand(List<String> options, String classPath) {
     for (String property : List.of("jdk.module.path", "java.class.path")) {
       entries.addAll(List.of(System.getProperty(property, "").split(File.pathSeparator)));
     }
-    OWN_OPTIONS.stream()
+    JUNIT_OPTIONS.stream()
         .filter(argument -> argument.startsWith("--patch-module="))
         .forEach(argument -> entries.add(argument.split("=", 3)[2]));
     return entries.stream().filter(entry -> !entry.isEmpty()).distinct().toList();
@@ -119,10 +126,10 @@ record JvmCommand(List<String> options, String classPath) {
     return Path.of(URI.create(url.toString().replace(" ", "%20")));
   }
 
-  /** Leaves unchanged files alone, because another of Surefire's forks may be using them. */
+  /** Unpacks the simulator, skipping up-to-date files that another Surefire fork may be using. */
   private static synchronized Path unpackEngine() throws IOException {
     for (String name : ENGINE_FILES) {
-      Path file = DIRECTORY.resolve(name);
+      Path file = ENGINE_FOLDER.resolve(name);
       try (InputStream in = JvmCommand.class.getResourceAsStream("engine/" + name)) {
         byte[] bytes = Objects.requireNonNull(in, "build the kit with Maven first").readAllBytes();
         if (!Files.exists(file) || !Arrays.equals(bytes, Files.readAllBytes(file))) {
@@ -132,6 +139,6 @@ record JvmCommand(List<String> options, String classPath) {
         }
       }
     }
-    return DIRECTORY.toAbsolutePath();
+    return ENGINE_FOLDER.toAbsolutePath();
   }
 }

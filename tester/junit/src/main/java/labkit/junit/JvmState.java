@@ -14,7 +14,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 
-/** The JDK's global state that tests and libraries commonly change, and must not carry over. */
+/** Resets the global JDK state that tests and libraries change, so that no run affects the next. */
 final class JvmState {
 
   private static final Locale LOCALE = Locale.getDefault();
@@ -45,7 +45,7 @@ final class JvmState {
     new PrintStream(STDOUT, true, UTF_8).println(line);
   }
 
-  /** Prepares for a run, whose output is discarded unless it is shown. */
+  /** Prepares for a run, and either shows or discards its output. */
   static void reset(boolean isOutputShown) {
     destination = isOutputShown ? STDOUT : OutputStream.nullOutputStream();
     // A new stream, since a thread abandoned by the previous run may still hold the old one's lock.

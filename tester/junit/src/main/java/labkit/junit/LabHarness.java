@@ -24,11 +24,13 @@ import labkit.simulator.SimulationOptions;
 import labkit.timeline.RunSummary;
 
 /**
- * For a project with the lab harness: the test can open a cluster, and a failure has a timeline.
+ * The harness for a project that depends on labkit-harness, so that its tests can start a cluster
+ * and a failure comes with a timeline.
  */
 record LabHarness(Class<?> testClass, String method) implements Harness {
 
   LabHarness {
+    // The monitors check invariants, and must know whether injected faults can pause servers.
     EventLog.watchWith(() ->
         new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.MAY_PAUSE, _ -> {}));
   }
@@ -42,8 +44,8 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
   }
 
   @Override
-  public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
-    Traces traces = isReported ? Traces.KEPT : Traces.NONE;
+  public Body supervise(Body test, long seed, Duration limit, boolean isDetailed) {
+    Traces traces = isDetailed ? Traces.KEPT : Traces.NONE;
     RunSettings settings = new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, limit);
     return () -> TestRun.execute(method, settings, test::run);
   }

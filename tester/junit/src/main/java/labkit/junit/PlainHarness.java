@@ -11,14 +11,17 @@ import labkit.UserCode;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 
-/** For a project without the lab harness. It uses no library, so none can clash with the user's. */
+/**
+ * The harness for a project that does not depend on labkit-harness. It uses no libraries, so that
+ * nothing can clash with the project's own.
+ */
 final class PlainHarness implements Harness {
 
   private static final int MAX_THREADS_SHOWN = 8;
   private static final int MAX_RACES_SHOWN = 3;
 
   @Override
-  public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
+  public Body supervise(Body test, long seed, Duration limit, boolean isDetailed) {
     return () -> {
       CompletableFuture<Optional<Throwable>> result = new CompletableFuture<>();
       Thread.setDefaultUncaughtExceptionHandler(
@@ -37,7 +40,7 @@ final class PlainHarness implements Harness {
               .limit(MAX_RACES_SHOWN)
               .flatMap(race -> race.lines().stream())
               .toList();
-      if (!races.isEmpty()) { // the likely cause of any other failure
+      if (!races.isEmpty()) { // report races first: they probably caused any other failure
         Throwable report = failure(races, new StackTraceElement[0]);
         failure.ifPresent(report::addSuppressed);
         throw report;

@@ -25,12 +25,15 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** Calls that were refused in seeds that passed, because the code swallowed the exception. */
+  /** Calls that the simulator does not support, from seeds that caught the exception and passed. */
   private final Set<String> refusals = new LinkedHashSet<>();
 
   private volatile long currentSeed;
   private int passed;
+
+  /** Combines the seeds' run hashes, so that users can tell whether two sweeps were identical. */
   private long combinedHash;
+
   private @Nullable Throwable failedAssumption;
 
   SeedSweep(Job job) throws ClassNotFoundException {
@@ -51,8 +54,8 @@ final class SeedSweep {
     if (job.races() && Simulation.whyNoRaces().isPresent()) {
       throw new IllegalStateException("cannot detect races: " + Simulation.whyNoRaces().get());
     }
-    // The JDK and the test tools do some work only once per JVM. A warm-up run gets that out of
-    // the way, so that a seed behaves the same alone as it does in the middle of a sweep.
+    // The JDK and the test tools do some work only once per JVM. A warm-up run gets that out of the
+    // way, so that a seed behaves the same alone as it does after other seeds.
     Outcome warmUp = runQuietly(job.firstSeed());
     if (job.seeds() == 1 || failureOf(warmUp).isPresent()) {
       return replay(warmUp);
@@ -67,6 +70,7 @@ final class SeedSweep {
     return summarize();
   }
 
+  /** The verdict for a simulation that is stuck in real time, with the stack trace of the hang. */
   Verdict hangVerdict(Throwable where) {
     return failed(List.of(String.valueOf(where.getMessage())), where, false);
   }
@@ -75,10 +79,10 @@ final class SeedSweep {
     return Simulation.run(seed, harness.options(), prepare(seed, limit, false));
   }
 
-  private Body prepare(long seed, Duration timeLimit, boolean isReported) {
+  private Body prepare(long seed, Duration timeLimit, boolean isDetailed) {
     currentSeed = seed;
-    JvmState.reset(isReported);
-    return harness.supervise(test::run, seed, timeLimit, isReported);
+    JvmState.reset(isDetailed);
+    return harness.supervise(test::run, seed, timeLimit, isDetailed);
   }
 
   private static Optional<Throwable> failureOf(Outcome outcome) {
@@ -138,13 +142,14 @@ final class SeedSweep {
 
   private FailureMinimizer.Result rerun(
       long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration cutoff) {
-    // A run that hits the minimizer's cutoff counts as passed, not as the test's own timeout.
-    boolean isCut = cutoff.compareTo(limit) < 0;
-    Body body = prepare(seed, isCut ? cutoff : limit, false);
+    // The minimizer reruns the seed with fewer faults and delays. A rerun that reaches its cutoff
+    // counts as passed, not as the test's own timeout.
+    boolean hasCutoff = cutoff.compareTo(limit) < 0;
+    Body body = prepare(seed, hasCutoff ? cutoff : limit, false);
     Outcome run = Simulation.run(seed, harness.options().with(allowed, recorder), body);
     return new FailureMinimizer.Result(
         failureOf(run)
-            .filter(_ -> !isCut || run.virtualTime().compareTo(cutoff) < 0)
+            .filter(_ -> !hasCutoff || run.virtualTime().compareTo(cutoff) < 0)
             .map(harness::groupingKey),
         run.virtualTime(),
         run.switches(),

@@ -17,7 +17,7 @@ final class SimulationExtension implements InvocationInterceptor {
 
   private static final int MAX_PORT = 65_535;
 
-  /** The simulator's JVM has its own values for these. */
+  /** System properties that are not passed on, because the simulator's JVM has its own values. */
   private static final String FIXED_PROPERTIES =
       "java\\.class\\.path|user\\.(country|language|timezone)";
 
@@ -62,6 +62,7 @@ final class SimulationExtension implements InvocationInterceptor {
           "@SimulatedTest: seeds, seed and limitSeconds must be positive");
     }
     Optional<Long> seeds = number(test, "sim.seeds", Integer.MAX_VALUE, "a positive number");
+    // Seed 0 means no single seed was chosen. -Dsim.seeds overrides the annotation's seed.
     long defaultSeed = seeds.isPresent() ? 0 : settings.seed();
     long seed = number(test, "sim.seed", Long.MAX_VALUE, "a positive number").orElse(defaultSeed);
     Properties properties = new Properties(); // strings only, so that it can be serialized
@@ -78,7 +79,10 @@ final class SimulationExtension implements InvocationInterceptor {
         properties);
   }
 
-  /** The editor's debugger is attached to this JVM, where no breakpoint in the test is reached. */
+  /**
+   * The port for debugging the simulator's JVM, if any. A debugger attached to this JVM would never
+   * reach the test's breakpoints.
+   */
   private static Optional<Long> debugPort(Job job, ExtensionContext test) {
     Optional<Long> port = number(test, "sim.debug", MAX_PORT, "a port");
     if (port.isPresent() || !JvmCommand.isDebugged()) {

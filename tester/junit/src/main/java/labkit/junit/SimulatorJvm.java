@@ -58,12 +58,12 @@ final class SimulatorJvm {
     } catch (IOException _) {
       // The JVM failed to start, and its output says why.
     }
-    String last = "";
+    String lastOutput = "";
     for (String line = readLine(); line != null; line = readLine()) {
       String[] parts = line.split(Verdict.MARKER, 2);
       if (parts.length == 1 || !parts[0].isEmpty()) {
-        last = parts[0];
-        System.out.println(last);
+        lastOutput = parts[0];
+        System.out.println(lastOutput);
       }
       if (parts.length == 2) {
         byte[] bytes = Base64.getDecoder().decode(parts[1]);
@@ -71,7 +71,7 @@ final class SimulatorJvm {
       }
     }
     throw new IllegalStateException(
-        "the simulator's JVM exited with status " + process.waitFor() + ": " + last);
+        "the simulator's JVM exited with status " + process.waitFor() + ": " + lastOutput);
   }
 
   /** Reads on another thread, because {@code @Timeout} cannot interrupt a read from a pipe. */

@@ -57,42 +57,42 @@ final class TestLifecycle {
   void run() throws Throwable {
     instances.clear();
     failures = new OpenTest4JAwareThrowableCollector();
-    enter(0);
+    runLevel(0);
     failures.assertEmpty();
   }
 
-  private void enter(int depth) {
+  private void runLevel(int depth) {
     Level level = levels.get(depth);
+    // Runs the class's static initializer again, since each seed starts with fresh static state.
     failures.execute(() -> InitializerHooks.forName(level.type.getName()));
-    setUp(level.beforeAll, depth);
+    invokeUntilFailure(level.beforeAll, depth);
     if (failures.isEmpty() && depth + 1 < levels.size()) {
-      enter(depth + 1);
+      runLevel(depth + 1);
     } else if (failures.isEmpty()) {
       runTest(depth);
     }
-    tearDown(level.afterAll, depth);
+    invokeAll(level.afterAll, depth);
   }
 
   private void runTest(int innermost) {
     failures.execute(() -> instance(innermost));
     if (failures.isEmpty()) {
       for (int depth = 0; depth <= innermost; depth++) {
-        setUp(levels.get(depth).beforeEach, depth);
+        invokeUntilFailure(levels.get(depth).beforeEach, depth);
       }
-      setUp(List.of(test), innermost);
+      invokeUntilFailure(List.of(test), innermost);
       for (int depth = innermost; depth >= 0; depth--) {
-        tearDown(levels.get(depth).afterEach, depth);
+        invokeAll(levels.get(depth).afterEach, depth);
       }
     }
   }
 
-  /** Stops at the first failure. */
-  private void setUp(List<Method> methods, int depth) {
+  private void invokeUntilFailure(List<Method> methods, int depth) {
     methods.stream().takeWhile(_ -> failures.isEmpty()).forEach(it -> invoke(it, depth));
   }
 
-  /** Runs every method, whatever has failed. */
-  private void tearDown(List<Method> methods, int depth) {
+  /** Runs every method, even after a failure, as teardown requires. */
+  private void invokeAll(List<Method> methods, int depth) {
     methods.forEach(method -> invoke(method, depth));
   }
 
@@ -110,7 +110,7 @@ final class TestLifecycle {
     return instances.get(depth);
   }
 
-  /** Not {@code ReflectionSupport.newInstance}, which misses an inherited nested class. */
+  /** Avoids {@code ReflectionSupport.newInstance}, which fails for an inherited nested class. */
   private static Object construct(Class<?> type, Object[] enclosing) throws Throwable {
     Constructor<?> constructor =
         Stream.of(type.getDeclaredConstructors())

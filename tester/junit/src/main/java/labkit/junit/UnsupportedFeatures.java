@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Refuses a test that needs JUnit's engine while it runs, since the simulator's JVM has none. */
+/** Rejects a test that needs JUnit's engine while it runs, since the simulator's JVM has none. */
 final class UnsupportedFeatures implements BeforeEachCallback {
 
   private static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
@@ -67,15 +67,14 @@ final class UnsupportedFeatures implements BeforeEachCallback {
     ReflectionSupport.findFields(type, _ -> true, TOP_DOWN).forEach(field -> checkField(field));
     Stream.of(type.getDeclaredConstructors())
         .filter(constructor -> !constructor.isSynthetic())
+        // A nested class's constructor implicitly takes the enclosing instance.
         .forEach(constructor -> checkParameters(constructor, isNested ? 1 : 0));
     Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)
         .flatMap(annotation -> findAnnotatedMethods(type, annotation, TOP_DOWN).stream())
         .forEach(method -> checkParameters(method, 0));
   }
 
-  /**
-   * JUnit's own field annotations, such as {@code @TempDir}, all ask its engine to do some work.
-   */
+  /** Rejects JUnit's field annotations, such as {@code @TempDir}, because they need its engine. */
   private static void checkField(Field field) {
     checkExtensions(field);
     for (Annotation annotation : field.getAnnotations()) {
@@ -86,8 +85,8 @@ final class UnsupportedFeatures implements BeforeEachCallback {
     }
   }
 
-  private static void checkParameters(Executable executable, int implicit) {
-    if (executable.getParameterCount() > implicit) {
+  private static void checkParameters(Executable executable, int implicitParameters) {
+    if (executable.getParameterCount() > implicitParameters) {
       throw unsupported("the parameters of " + executable.getName() + "()");
     }
   }
@@ -105,6 +104,7 @@ final class UnsupportedFeatures implements BeforeEachCallback {
     }
   }
 
+  /** Whether an extension implements any JUnit extension point other than the harmless ones. */
   private static boolean takesPartInTest(Class<?> type) {
     return type.getPackageName().equals(Extension.class.getPackageName())
         ? !HARMLESS_CALLBACKS.contains(type)
