@@ -3,13 +3,15 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * A choice that took its adverse value instead of its default; see {@link Choices}.
+ * A fault, delay or reordering that happened in a run: a choice that took its seeded
+ * (<em>adverse</em>) value instead of its default; see {@link Choices}.
  *
- * @param number its index among the run's choices that drew an adverse value, allowed or not
+ * @param number its index among the run's adverse draws, counting those that {@link AllowedChoices}
+ *     suppressed
  * @param id identifies the choice across runs and seeds
  * @param value the chosen value, in the unit of its kind
  * @param nanos virtual time since the start of the run
- * @param who the thread or host that chose; empty unless details are recorded
+ * @param who the name of the thread or host that chose; empty unless details are recorded
  * @param place the thread's source location, or empty
  * @param about the RPC concerned, or empty
  */

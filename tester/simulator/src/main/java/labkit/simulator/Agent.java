@@ -29,17 +29,17 @@ import org.jspecify.annotations.Nullable;
 public final class Agent {
 
   /** Why this JVM cannot detect races. Determined before any solution class is loaded. */
-  private static final Optional<String> WHY_NO_RACES = findWhyNoRaces();
+  private static final Optional<String> RACE_DETECTION_OFF_REASON = findRaceDetectionOffReason();
 
   private static final RaceInstrumentation INSTRUMENTATION =
-      WHY_NO_RACES.isPresent()
+      RACE_DETECTION_OFF_REASON.isPresent()
           ? RaceInstrumentation.NONE
           : Boolean.getBoolean(Simulation.STALE_PROPERTY)
               ? RaceInstrumentation.RACES_AND_STALE_READS
               : RaceInstrumentation.RACES;
 
   /** JDK and kit classes that an earlier process has already rewritten. */
-  private static final Map<String, byte[]> CACHED =
+  private static final Map<String, byte[]> CACHED_CLASSES =
       INSTRUMENTATION == RaceInstrumentation.NONE && !Standalone.isOn()
           ? RewrittenClasses.read()
           : Map.of();
@@ -66,21 +66,22 @@ public final class Agent {
   }
 
   /**
-   * Loads the classes that the rewriter depends on. Loading one during a transformation would be
-   * circular, and the JVM would not pass it to the transformer.
+   * Loads the classes that the rewriter depends on, by running it and discarding the results.
+   * Loading one during a transformation would be circular, and the JVM would not pass it to the
+   * transformer.
    */
   private static void warmUp() {
-    Stream.of(ConcurrentHashMap.class, SimulatedMonitors.class).forEach(Agent::loadNested);
+    Stream.of(ConcurrentHashMap.class, SimulatedMonitors.class).forEach(Agent::loadNestedClasses);
     HappensBeforeHooks.acquire(new Object()); // called on every monitor entry
     if (INSTRUMENTATION != RaceInstrumentation.NONE) {
       RaceDetector.load(Agent.class.getClassLoader());
     }
     JdkRewriter.rewrite(bytesOf(Thread.class));
     ClassRewriter.rewrite(bytesOf(Agent.class), Agent.class.getClassLoader(), INSTRUMENTATION);
-    CodeUnderTest.contains("raft/Raft", Agent.class.getProtectionDomain());
+    CodeUnderTest.contains("raft/Raft", Agent.class.getProtectionDomain()); // any name will do
   }
 
-  private static void loadNested(Class<?> type) {
+  private static void loadNestedClasses(Class<?> type) {
     Objects.requireNonNull(type.getDeclaredClasses());
   }
 
@@ -93,7 +94,7 @@ public final class Agent {
   }
 
   /** Must not throw, because simulation works without race detection. */
-  private static Optional<String> findWhyNoRaces() {
+  private static Optional<String> findRaceDetectionOffReason() {
     if (!Boolean.getBoolean(Simulation.RACES_PROPERTY)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES_PROPERTY + "=true");
     }
@@ -111,7 +112,7 @@ public final class Agent {
   }
 
   static Optional<String> whyNoRaces() {
-    return WHY_NO_RACES;
+    return RACE_DETECTION_OFF_REASON;
   }
 
   static boolean isPresent() {
@@ -131,10 +132,12 @@ public final class Agent {
         return null;
       }
       try {
+        // A null loader means a JDK class.
         if (loader == null ? !JdkRewriter.rewrites(name) : !CodeUnderTest.contains(name, domain)) {
           return CodeUnderTest.needsVirtualClock(name, bytes) ? JdkRewriter.rewrite(bytes) : null;
         }
-        byte[] cached = loader == null || CodeUnderTest.isInKit(domain) ? CACHED.get(name) : null;
+        byte[] cached =
+            loader == null || CodeUnderTest.isInKit(domain) ? CACHED_CLASSES.get(name) : null;
         return cached != null
             ? cached
             : loader == null

@@ -3,10 +3,11 @@ package labkit.simulator;
 import java.util.Set;
 
 /**
- * Selects which {@link Choices} may be adverse; the rest take their defaults. A choice's value
- * depends only on the seed and its ID, so disallowing one does not change the others.
+ * Selects which {@link Choices} may take their seeded (<em>adverse</em>) value, such as a lost
+ * message; the rest take their defaults. Minimization uses this to find the faults that a failure
+ * needs. Disallowing one choice does not change the values of the others.
  */
-@SuppressWarnings("ClassInitializationDeadlock") // the records have nothing to initialize
+@SuppressWarnings("ClassInitializationDeadlock") // the records have no static initializers
 public sealed interface AllowedChoices {
 
   /** The seed's normal run. */

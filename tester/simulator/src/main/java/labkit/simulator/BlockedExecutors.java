@@ -21,8 +21,8 @@ final class BlockedExecutors {
   /** Shorter waits are normal. */
   private static final long MIN_BLOCKED_NANOS = 300_000_000;
 
-  private static final int MAX_SHOWN = 3;
-  private static final int MAX_PLACES = 3;
+  private static final int MAX_WARNINGS = 3;
+  private static final int MAX_FRAMES_SHOWN = 3;
 
   private BlockedExecutors() {}
 
@@ -36,8 +36,8 @@ final class BlockedExecutors {
     }
     return waiting.entrySet().stream()
         .filter(entry -> entry.getValue().size() == entry.getKey().getPoolSize())
-        .flatMap(entry -> warning(entry.getValue(), countDueTasks(entry.getKey())))
-        .limit(MAX_SHOWN)
+        .flatMap(entry -> warningIfTasksWait(entry.getValue(), countDueTasks(entry.getKey())))
+        .limit(MAX_WARNINGS)
         .toList();
   }
 
@@ -55,16 +55,17 @@ final class BlockedExecutors {
         .count();
   }
 
-  private static Stream<Event.Warned> warning(List<SimulatedThread> threads, long tasks) {
+  private static Stream<Event.Warned> warningIfTasksWait(
+      List<SimulatedThread> threads, long tasks) {
     SimulatedThread first = threads.getFirst();
     if (tasks == 0) {
       return Stream.empty();
     }
-    List<String> places = UserCode.innermostIn(first.stackTrace(), MAX_PLACES);
-    String callers = String.join(", ", places.subList(1, places.size()));
-    String at = places.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
+    List<String> frames = UserCode.innermostIn(first.stackTrace(), MAX_FRAMES_SHOWN);
+    String callers = String.join(", ", frames.subList(1, frames.size()));
+    String location = frames.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
     String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";
-    String text = " is blocked at %s, while %s queued on its executor".formatted(at, queued);
+    String text = " is blocked at %s, while %s queued on its executor".formatted(location, queued);
     return Stream.of(
         FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
   }

@@ -1,14 +1,17 @@
 package labkit.simulator;
 
-/** What a choice decides, and its default. By default, a fault does not happen. */
+/**
+ * What one of a run's {@link Choices} decides. A choice takes its default unless the seed overrides
+ * it; for a fault, the default is that it does not happen.
+ */
 public enum ChoiceKind {
   /** A runnable thread jumps the run queue. Default: it joins the back. */
   ORDER(Unit.POSITION),
   /** A thread gets a random priority, or is demoted. Default: equal priority. */
   PRIORITY(Unit.NONE),
-  /** A thread is preempted. */
+  /** A thread is preempted and rejoins the run queue at once. */
   YIELD(Unit.NONE),
-  /** A thread is preempted and stalls for a while. */
+  /** A stall: a thread is preempted and does not run for a while. */
   ABSENCE(Unit.NANOS),
   /** Which waiting thread {@code notify} wakes. Default: the one that has waited longest. */
   WAKE(Unit.POSITION),
@@ -18,7 +21,7 @@ public enum ChoiceKind {
   REQUEST_DELAY(Unit.MILLIS),
   LOST_REQUEST(Unit.NONE),
   LOST_REPLY(Unit.NONE),
-  /** How long the network holds back a reply when long reordering is on. */
+  /** How long the network delays a reply, in tests that reorder replies. */
   HELD_REPLY(Unit.MILLIS),
   DUPLICATE(Unit.NONE),
   /** How long a call to an unreachable server takes to fail. Default: the mean. */

@@ -10,9 +10,9 @@ import java.util.function.ToIntFunction;
 
 /**
  * Makes every nondeterministic choice in a run. A choice has a <em>default</em> value, such as
- * typical latency, and an <em>adverse</em> value, which is a hash of the seed and the choice's ID.
- * The ID combines the kind, the {@link Chooser} and a per-kind counter, so resetting one choice to
- * its default does not change the others.
+ * typical latency or no loss, and an <em>adverse</em> value, which is derived from a hash of the
+ * seed and the choice's ID. The ID combines the kind, the {@link Chooser} and a per-kind counter,
+ * so resetting one choice to its default does not change the others.
  *
  * <p>Random numbers for the solution and the test are keyed by thread in the same way, but have no
  * default.
@@ -21,6 +21,7 @@ import java.util.function.ToIntFunction;
  */
 public final class Choices {
 
+  /** Arbitrary, but changing it changes the run of every seed. */
   private static final long HOST_SALT = 3;
 
   private final long seed;
@@ -29,7 +30,7 @@ public final class Choices {
   private final Timers timers;
   private final Map<String, Integer> hostCounts = new HashMap<>();
   private final List<AdverseChoice> recorded = new ArrayList<>();
-  private long adverseCount;
+  private long adverseDrawCount;
 
   Choices(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
@@ -50,7 +51,7 @@ public final class Choices {
 
   /** Returns whether a choice may take its adverse value, and records the choice if so. */
   boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
-    long number = adverseCount++;
+    long number = adverseDrawCount++;
     boolean isAllowed = allowed.allows(number, id, kind);
     if (isAllowed && recorder != ChoiceRecorder.NONE) {
       boolean hasDetails = recorder == ChoiceRecorder.DETAILS;
@@ -68,7 +69,10 @@ public final class Choices {
     return isAllowed;
   }
 
-  /** Draws a value from a dedicated generator. Returns the default if the choice is disallowed. */
+  /**
+   * Draws a value from a generator that is seeded for this choice alone. Returns the default
+   * instead if {@link AllowedChoices} rules the choice out.
+   */
   int choose(Chooser chooser, ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     long id = chooser.nextChoiceId(kind);
     int drawn = draw.applyAsInt(new Random(randomFor(id)));

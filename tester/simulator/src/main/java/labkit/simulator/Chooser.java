@@ -7,12 +7,13 @@ package labkit.simulator;
  */
 public abstract class Chooser {
 
+  // These keep child keys and random numbers apart from choice IDs, which use bits 0 to 39.
   private static final long CHILD_SALT = 1L << 40;
   private static final long RANDOM_SALT = 2L << 40;
-  private static final int KINDS = ChoiceKind.values().length;
+  private static final int KIND_COUNT = ChoiceKind.values().length;
 
   private final long key;
-  private final int[] choiceCounts = new int[KINDS];
+  private final int[] choiceCounts = new int[KIND_COUNT];
   private long randomsDrawn;
   private long childrenStarted;
 

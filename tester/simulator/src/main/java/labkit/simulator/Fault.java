@@ -19,7 +19,7 @@ public enum Fault {
   /** Occasionally delivers a request twice. */
   DUPLICATE;
 
-  /** The requested faults, plus those that the seed enables. */
+  /** The requested faults, plus those that the seed's schedule parameters enable. */
   public static Set<Fault> of(Set<Fault> requested, ScheduleParameters parameters) {
     return Arrays.stream(values())
         .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault.ordinal()))

@@ -17,12 +17,15 @@ import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
 
-/** Collects findings: deadlocks, busy loops, and locks held across an RPC. */
+/**
+ * Collects <em>findings</em>, which are warnings about deadlocks, busy loops and locks held across
+ * an RPC, and <em>refusals</em>, which are calls that the simulator does not support.
+ */
 final class FindingCollector {
 
   private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
-  private static final int MAX_PER_KIND = 5;
-  private static final int MAX_HOLDERS = 5;
+  private static final int MAX_REPORTED_PER_KIND = 5;
+  private static final int MAX_REPORTED_HOLDERS = 5;
 
   private final Scheduler scheduler;
   private final Map<SimulatedThread, Event.Warned> busyLoops = new LinkedHashMap<>();
@@ -43,7 +46,7 @@ final class FindingCollector {
 
   /** Remembers a refusal, because the code under test may swallow the exception. */
   NotSimulatedException recordRefusal(NotSimulatedException refusal) {
-    if (refusals.size() < MAX_PER_KIND) {
+    if (refusals.size() < MAX_REPORTED_PER_KIND) {
       refusals.add(String.valueOf(refusal.getMessage()));
     }
     return refusal;
@@ -55,7 +58,7 @@ final class FindingCollector {
 
   void onRpc(SimulatedThread thread) {
     if (holdsUserLock(thread)) {
-      recordHeldLock(
+      recordLockHeldAcross(
           "an RPC at %s, which blocks other threads until the call returns"
               .formatted(thread.place()));
     }
@@ -63,7 +66,7 @@ final class FindingCollector {
 
   void onChannelSend(SimulatedThread thread) {
     if (holdsUserLock(thread)) {
-      recordHeldLock(
+      recordLockHeldAcross(
           ("a send to the ApplyChannel at %s, which blocks other threads until the"
                   + " service receives the message")
               .formatted(thread.place()));
@@ -75,16 +78,16 @@ final class FindingCollector {
    * woken thread was blocked, the woken thread was in effect waiting for that RPC, as when it joins
    * a future that makes the call.
    */
-  void onUnpark(SimulatedThread thread, SimulatedThread woken) {
-    if (thread != woken
-        && woken.host == thread.host
-        && thread.calls.lastRpcEndNanos() >= woken.stoppedNanos()
+  void onUnpark(SimulatedThread waker, SimulatedThread woken) {
+    if (waker != woken
+        && woken.host == waker.host
+        && waker.calls.lastRpcEndNanos() >= woken.stoppedNanos()
         && woken.isWaitingForResult()
         && holdsUserLock(woken)) {
-      recordHeldLock(
+      recordLockHeldAcross(
           ("an RPC at %s that %s makes on the holder's behalf, which blocks other"
                   + " threads until the call returns")
-              .formatted(woken.place(), thread));
+              .formatted(woken.place(), waker));
     }
   }
 
@@ -92,8 +95,8 @@ final class FindingCollector {
     return thread.host != null && thread.heldLocks.hasUserLock();
   }
 
-  private void recordHeldLock(String across) {
-    locksAcrossRpcs.add(finding(Event.Warning.LOCK_ACROSS_RPC, "a lock is held across " + across));
+  private void recordLockHeldAcross(String call) {
+    locksAcrossRpcs.add(finding(Event.Warning.LOCK_ACROSS_RPC, "a lock is held across " + call));
   }
 
   void recordBusyLoop(SimulatedThread thread) {
@@ -125,8 +128,8 @@ final class FindingCollector {
   List<Event.Warned> all() {
     List<Event.Warned> all = new ArrayList<>();
     currentDeadlock().ifPresent(all::add);
-    busyLoops.values().stream().limit(MAX_PER_KIND).forEach(all::add);
-    locksAcrossRpcs.stream().limit(MAX_PER_KIND).forEach(all::add);
+    busyLoops.values().stream().limit(MAX_REPORTED_PER_KIND).forEach(all::add);
+    locksAcrossRpcs.stream().limit(MAX_REPORTED_PER_KIND).forEach(all::add);
     return all;
   }
 
@@ -158,12 +161,12 @@ final class FindingCollector {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.byHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
-        .limit(MAX_HOLDERS)
+        .limit(MAX_REPORTED_HOLDERS)
         .map(holder -> describeBlocker(holder.getKey(), holder.getValue()))
         .toList();
   }
 
-  /** Whether no thread can run in the chain of lock waits that starts at this one. */
+  /** Whether neither this thread nor any thread that it transitively waits for can run. */
   private static boolean isStuck(
       SimulatedThread thread, Map<SimulatedThread, Wait<SimulatedThread>> waits) {
     Set<SimulatedThread> visited = new HashSet<>();
@@ -188,8 +191,9 @@ final class FindingCollector {
   }
 
   /**
-   * The service is blocked in a call to its Raft, such as {@code snapshot()}, while the Raft waits
-   * for the service. We cannot tell who should wake the service, so this may not be a deadlock.
+   * The service (the receiver) is blocked in a call to Raft, such as {@code snapshot()}, while Raft
+   * (the sender) waits for it on the ApplyChannel. We cannot tell which thread should wake the
+   * service, so this may not be a deadlock.
    */
   private static Event.Warned describeBlockedReceiver(
       SimulatedThread receiver, SimulatedThread sender) {

@@ -18,7 +18,7 @@ final class HaltGate {
   /** Held by the scheduler's thread, except during an inspection. */
   private final ReentrantLock runLock = new ReentrantLock();
 
-  private volatile boolean isRequested;
+  private volatile boolean isHaltRequested;
 
   /** Called on the scheduler's thread when a run starts. */
   void begin() {
@@ -31,18 +31,21 @@ final class HaltGate {
 
   /** Called on the scheduler's thread between two time slices. */
   void haltIfRequested() {
-    if (isRequested) {
+    if (isHaltRequested) {
       runLock.unlock();
-      while (isRequested) {
+      while (isHaltRequested) {
         LockSupport.parkNanos(POLL_NANOS);
       }
       runLock.lock();
     }
   }
 
-  /** Runs the inspection during a halt, or regardless if the running thread does not yield. */
+  /**
+   * Halts the simulation and runs the inspection. If the running thread does not yield within a
+   * second, the inspection runs without a halt.
+   */
   <T> T whileHalted(Supplier<T> inspection) {
-    isRequested = true;
+    isHaltRequested = true;
     long deadline = System.nanoTime() + MAX_WAIT_NANOS;
     boolean isHalted = runLock.tryLock();
     while (!isHalted && System.nanoTime() < deadline) {
@@ -52,7 +55,7 @@ final class HaltGate {
     try {
       return inspection.get();
     } finally {
-      isRequested = false;
+      isHaltRequested = false;
       if (isHalted) {
         runLock.unlock();
       }

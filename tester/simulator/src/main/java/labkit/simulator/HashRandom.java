@@ -4,7 +4,7 @@ package labkit.simulator;
 final class HashRandom {
 
   private static final long GOLDEN_GAMMA = 0x9E37_79B9_7F4A_7C15L;
-  private static final double ULP_OF_ONE_HALF = 0x1.0p-53;
+  private static final double TWO_TO_THE_MINUS_53 = 0x1.0p-53;
 
   private HashRandom() {}
 
@@ -16,9 +16,9 @@ final class HashRandom {
     return z ^ (z >>> 31);
   }
 
-  /** Uniform in [0, 1). */
+  /** Maps a hash to a uniform number in [0, 1), using as many top bits as a double holds. */
   static double unit(long hash) {
-    return (hash >>> 11) * ULP_OF_ONE_HALF;
+    return (hash >>> 11) * TWO_TO_THE_MINUS_53;
   }
 
   /** Uniform in [0, bound). */
@@ -32,7 +32,7 @@ final class HashRandom {
   }
 
   /** Maps [0, 1) to a range on a logarithmic scale. */
-  static double logUniform(double unit, double min, double max) {
-    return min * StrictMath.pow(max / min, unit);
+  static double logUniform(double fraction, double min, double max) {
+    return min * StrictMath.pow(max / min, fraction);
   }
 }

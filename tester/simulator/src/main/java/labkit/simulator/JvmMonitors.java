@@ -12,9 +12,9 @@ import org.jspecify.annotations.Nullable;
  * Handles real JVM monitors in code that is not rewritten, such as System.out's. The JVM decides
  * when they change hands, so a thread can block at a point that the seed did not choose.
  *
- * <p>If a real thread owns the monitor, the whole run waits for it, and the blocked thread
- * continues as if nothing had happened. If the owner is a simulated thread, perhaps preempted
- * inside printf, the blocked thread becomes runnable once the owner releases the monitor.
+ * <p>If a real (unsimulated) thread owns the monitor, the whole run waits for it, and the blocked
+ * thread continues as if nothing had happened. If the owner is a simulated thread, perhaps
+ * preempted inside printf, the blocked thread becomes runnable once the owner releases the monitor.
  *
  * <p>Threading: used only on the scheduler's thread.
  */
@@ -66,9 +66,9 @@ final class JvmMonitors {
     }
     do {
       thread.run();
-    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && tryContinue(thread));
+    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && tryResumeBlocked(thread));
     for (Contention contention : contended) {
-      chooseSuccessor(contention).ifPresent(onRunnable);
+      awaitSuccessorIfPossible(contention).ifPresent(onRunnable);
     }
   }
 
@@ -82,12 +82,13 @@ final class JvmMonitors {
   }
 
   /**
-   * Waits for the monitor unless a simulated thread owns it. Returns whether this thread is next.
+   * Waits for the monitor to be released, unless a simulated thread owns it. Returns whether the
+   * JVM then unblocked this thread, rather than another one.
    */
-  private boolean tryContinue(SimulatedThread thread) {
+  private boolean tryResumeBlocked(SimulatedThread thread) {
     Contention contention = contentionFor(JdkInternals.blockedOn(thread.thread()).orElse(thread));
     contention.blocked.add(thread);
-    Optional<SimulatedThread> next = chooseSuccessor(contention);
+    Optional<SimulatedThread> next = awaitSuccessorIfPossible(contention);
     clearSuccessor(thread);
     next.filter(chosen -> chosen != thread).ifPresent(onRunnable);
     return next.filter(chosen -> chosen == thread).isPresent();
@@ -104,10 +105,10 @@ final class JvmMonitors {
     return contention;
   }
 
-  private Optional<SimulatedThread> chooseSuccessor(Contention contention) {
+  private Optional<SimulatedThread> awaitSuccessorIfPossible(Contention contention) {
     if (contention.successor != null
         || contention.blocked.isEmpty()
-        || isOwned(contention.monitor)) {
+        || isOwnedBySimulatedThread(contention.monitor)) {
       return Optional.empty();
     }
     SimulatedThread next = contention.awaitSuccessor();
@@ -115,8 +116,7 @@ final class JvmMonitors {
     return Optional.of(next);
   }
 
-  /** Whether a simulated thread owns the monitor. */
-  private boolean isOwned(Object monitor) {
+  private boolean isOwnedBySimulatedThread(Object monitor) {
     return threads
         .alive()
         .flatMap(thread -> JdkInternals.monitorsOf(thread.thread()))

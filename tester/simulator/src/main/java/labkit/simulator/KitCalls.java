@@ -5,7 +5,10 @@ import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.hooks.RaceDetector;
 import org.jspecify.annotations.Nullable;
 
-/** Tracks one thread's {@link KitMethod} calls: their virtual cost, and what the thread awaits. */
+/**
+ * Tracks one thread's calls to the kit's network, ApplyChannel and Persister ({@link KitMethod}).
+ * It charges virtual time for them, and remembers what the thread is waiting for.
+ */
 final class KitCalls {
 
   private final SimulatedThread thread;
@@ -19,7 +22,7 @@ final class KitCalls {
 
   private @Nullable Object lastReceiveChannel;
 
-  /** Whether the thread is waiting for a message, whose latency ignores the host's clock. */
+  /** Whether the thread is waiting for a message in flight. Clock skew does not affect latency. */
   private boolean isInNetwork;
 
   /** Zero if the thread has made no RPC. */
@@ -76,9 +79,9 @@ final class KitCalls {
   private void waitForLatency() {
     long typical = scheduler.messageNanos;
     long min = typical / OperationCosts.MESSAGE_SPREAD;
+    long max = 2 * typical - min; // puts the typical latency in the middle
     isInNetwork = true;
-    thread.pause(
-        scheduler.choices.chooseDuration(thread, ChoiceKind.MESSAGE_TIME, min, 2 * typical - min));
+    thread.pause(scheduler.choices.chooseDuration(thread, ChoiceKind.MESSAGE_TIME, min, max));
     isInNetwork = false;
   }
 
@@ -91,10 +94,10 @@ final class KitCalls {
             OperationCosts.MIN_PERSIST_NANOS,
             OperationCosts.MAX_PERSIST_NANOS));
     long extraBytes = Math.max(0, bytes.length - OperationCosts.SMALL_WRITE_BYTES);
-    long extra = thread.host == null ? 0 : thread.host.extraWriteNanos();
-    extra += OperationCosts.PERSIST_NANOS_PER_BYTE * extraBytes;
-    if (extra > 0) {
-      thread.pause(extra);
+    long extraNanos = thread.host == null ? 0 : thread.host.extraWriteNanos();
+    extraNanos += OperationCosts.PERSIST_NANOS_PER_BYTE * extraBytes;
+    if (extraNanos > 0) {
+      thread.pause(extraNanos);
     }
   }
 
@@ -128,7 +131,7 @@ final class KitCalls {
         : null;
   }
 
-  /** The channel that the thread last received from, unless it is receiving right now. */
+  /** The channel that the thread consumes, if it is busy elsewhere instead of receiving. */
   @Nullable Object unattendedChannel() {
     return lastReceiveChannel != null && !KitMethod.RECEIVE.isOnStack(thread.stackTrace())
         ? lastReceiveChannel

@@ -7,10 +7,10 @@ public final class NotSimulatedException extends UnsupportedOperationException {
 
   private static final long serialVersionUID = 1;
 
-  NotSimulatedException(String what) {
+  NotSimulatedException(String operation) {
     super(
         "not supported in simulation: "
-            + what
+            + operation
             + UserCode.innermostIn(new Throwable().getStackTrace())
                 .map(place -> " at " + place)
                 .orElse("")

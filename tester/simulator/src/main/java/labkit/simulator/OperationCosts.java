@@ -1,17 +1,17 @@
 package labkit.simulator;
 
-/** The virtual time that operations take. At no cost, a client could do unboundedly many. */
+/** The virtual time that operations take. If they were free, time would stop in a busy client. */
 final class OperationCosts {
 
   /** A context switch, roughly as fast as between real virtual threads. */
   static final int SWITCH_NANOS = 1_000;
 
-  /** One loop iteration. */
+  /** One loop iteration, charged at the loop's backward jump. */
   static final int BACK_EDGE_NANOS = 5;
 
   static final int CLOCK_READ_NANOS = 25;
 
-  /** The ratio of typical to minimum latency. */
+  /** The ratio of typical to minimum message latency. */
   static final int MESSAGE_SPREAD = 3;
 
   /** A small write to a fast disk. */

@@ -13,14 +13,14 @@ final class PollingDetector {
   /** The time step while every runnable thread is polling. */
   static final long STEP_NANOS = 50_000;
 
-  /** The step while they are all in busy loops, where small steps would make a run take minutes. */
+  /** The time step while all are in busy loops, where small steps would take minutes. */
   static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
-  /** Any loop yields this often, even one that is merely long. */
+  /** Every loop is forced to yield this often, whether or not it polls. */
   private static final int ITERATIONS_PER_YIELD = 1000;
 
   /** After this many polling iterations, a thread is probably waiting for another one. */
-  private static final int POLLING_THRESHOLD = 10_000;
+  private static final int ITERATIONS_TO_COUNT_AS_POLLING = 10_000;
 
   private static final int ITERATIONS_PER_POLLING_YIELD = 100;
 
@@ -30,7 +30,7 @@ final class PollingDetector {
   /** Polling for longer than this is a busy loop. */
   private static final long MAX_POLLING_NANOS = 100_000_000;
 
-  /** So is computing for longer than this: the thread must be spinning on a non-volatile field. */
+  /** Computing for longer than this is a busy loop too, probably on a non-volatile field. */
   private static final long MAX_COMPUTING_NANOS = 500_000_000;
 
   private int iterations;
@@ -70,11 +70,12 @@ final class PollingDetector {
 
   /** The thread yields without blocking, either voluntarily or after many iterations. */
   void onYield(long nowNanos) {
+    // A voluntary yield, as in a spin on Thread.yield(), counts as polling at once.
     boolean polled = !isYieldForced || (long) sharedReads * MAX_ITERATIONS_PER_READ >= iterations;
     if (polled) {
       pollingNanos += Math.min(STEP_NANOS, nowNanos - lastYieldNanos);
-      pollingIterations += isYieldForced ? iterations : POLLING_THRESHOLD;
-      isPolling = pollingIterations >= POLLING_THRESHOLD || isInBusyLoop();
+      pollingIterations += isYieldForced ? iterations : ITERATIONS_TO_COUNT_AS_POLLING;
+      isPolling = pollingIterations >= ITERATIONS_TO_COUNT_AS_POLLING || isInBusyLoop();
     } else {
       computingNanos += (long) iterations * OperationCosts.BACK_EDGE_NANOS;
       isPolling = isInBusyLoop();

@@ -21,7 +21,7 @@ import labkit.simulator.hooks.ObjectNames;
 /**
  * A data race, explained for a student.
  *
- * @param variable the variable's name, without details that differ between objects
+ * @param variable the variable's name, without an element index
  * @param summary one line with the variable and both source locations, the same for every seed
  * @param place the source location of the access that is most likely at fault
  * @param lines the full report
@@ -37,6 +37,7 @@ public record RaceReport(
   }
 
   public static RaceReport of(DataRace race) {
+    // Blame the access that holds no lock; if that does not decide it, blame the later access.
     boolean isFirstCulprit = race.first().locks().isEmpty() && !race.second().locks().isEmpty();
     Side culprit = isFirstCulprit ? race.first() : race.second();
     Side other = isFirstCulprit ? race.second() : race.first();
@@ -63,7 +64,7 @@ public record RaceReport(
     DataRace.Pair pair = race.pair();
     String places =
         pair.one() + (pair.one().equals(pair.other()) ? " twice" : " and " + pair.other());
-    List<ThreadSentence> details = List.of(sentence(culprit), sentence(other));
+    List<ThreadSentence> details = List.of(describeAccess(culprit), describeAccess(other));
     return new RaceReport(
         variable,
         "data race: " + variable + ", " + places,
@@ -110,7 +111,10 @@ public record RaceReport(
         "Hold the same lock in both places" + alternative + ".");
   }
 
-  /** Where to take the lock: at the access if that class owns the lock, otherwise in the caller. */
+  /**
+   * Where to take the lock: at the access if the lock's name, such as {@code Raft.lock}, mentions
+   * the class of the access's source file; otherwise in the caller.
+   */
   private static String placeToLock(Side side, String lock) {
     String place = site(side).place();
     boolean isInOwningClass =
@@ -139,14 +143,14 @@ public record RaceReport(
                 actor(side).name(),
                 actor(side).number(),
                 serverSuffix(side),
-                locks(side));
+                describeLocks(side));
     return caller(side)
         .map(frame -> "    called from " + place(frame) + " " + methodLabel(frame.getMethodName()))
         .map(calledFrom -> List.of(line, calledFrom))
         .orElse(List.of(line));
   }
 
-  private static ThreadSentence sentence(Side side) {
+  private static ThreadSentence describeAccess(Side side) {
     Actor actor = actor(side);
     return ThreadSentence.of(
         "data race: ",
@@ -154,7 +158,10 @@ public record RaceReport(
             actor.server().orElse(Caller.TESTER), actor.name(), actor.name() + serverSuffix(side)),
         " %s at %s (%s); %s"
             .formatted(
-                verb(side), site(side).place(), methodLabel(site(side).method()), locks(side)));
+                verb(side),
+                site(side).place(),
+                methodLabel(site(side).method()),
+                describeLocks(side)));
   }
 
   private static Actor actor(Side side) {
@@ -183,7 +190,7 @@ public record RaceReport(
     return server.isPresent() ? " of S" + server.getAsInt() : "";
   }
 
-  private static String locks(Side side) {
+  private static String describeLocks(Side side) {
     return side.locks().isEmpty() ? "no lock" : "holds " + String.join(" and ", side.locks());
   }
 
@@ -199,16 +206,13 @@ public record RaceReport(
     };
   }
 
-  /**
-   * The innermost frame in a different user class, which is the caller if the access is in a
-   * helper.
-   */
+  /** The nearest caller in another user class, which matters if the access is in a helper. */
   private static Optional<StackTraceElement> caller(Side side) {
-    String type = outermost(site(side).type().replace('/', '.'));
+    String type = topLevelClassOf(site(side).type().replace('/', '.'));
     return side.stack().map(Stack::frames).orElse(List.of()).stream()
         .filter(frame -> frame.getModuleName() == null)
         .filter(frame -> CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER)
-        .filter(frame -> !outermost(frame.getClassName()).equals(type))
+        .filter(frame -> !topLevelClassOf(frame.getClassName()).equals(type))
         .findFirst();
   }
 
@@ -216,7 +220,7 @@ public record RaceReport(
     return frame.getFileName() + ":" + frame.getLineNumber();
   }
 
-  private static String outermost(String type) {
+  private static String topLevelClassOf(String type) {
     int nested = type.indexOf('$');
     return nested < 0 ? type : type.substring(0, nested);
   }

@@ -14,9 +14,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunLog {
 
-  private static final long PRIME = 0x100000001B3L;
+  private static final long FNV_PRIME = 0x100000001B3L;
+  private static final long FNV_OFFSET_BASIS = 0xCBF29CE484222325L;
 
-  /** The value is a resumed thread's number, or the inverted (negative) checksum of some data. */
+  /** A context switch, whose value is the thread's number, or data, whose value is ~checksum. */
   private record Event(long nanos, long value) {}
 
   /** Null if only the hash is kept. */
@@ -28,11 +29,11 @@ final class RunLog {
   private final Map<Long, String> threadNames = new HashMap<>();
 
   private @Nullable String difference;
-  private long hash = 0xCBF29CE484222325L;
+  private long hash = FNV_OFFSET_BASIS;
   private int eventCount;
   private long switches;
   private long nowNanos;
-  private Object running = "";
+  private Object runningThread = "";
 
   private RunLog(@Nullable List<Event> events, @Nullable RunLog expected) {
     this.events = events;
@@ -57,7 +58,7 @@ final class RunLog {
   void logResume(int number, Object thread, long nanos) {
     switches++;
     nowNanos = nanos;
-    running = thread;
+    runningThread = thread;
     if (events != null && !threadNames.containsKey((long) number)) {
       threadNames.put((long) number, thread.toString());
     }
@@ -66,21 +67,21 @@ final class RunLog {
 
   /** Logs bytes that the running thread sends or persists. */
   void logData(byte[] bytes) {
-    // CRC32C is fast even without C2, and a Raft may persist its whole log every time.
+    // CRC32C is fast without the optimizing JIT, and Raft may persist its whole log every time.
     CRC32C checksum = new CRC32C();
     checksum.update(bytes);
     add(~checksum.getValue());
   }
 
   private void add(long value) {
-    hash = ((hash ^ nowNanos) * PRIME ^ value) * PRIME;
+    hash = ((hash ^ nowNanos) * FNV_PRIME ^ value) * FNV_PRIME;
     if (events != null) {
       events.add(new Event(nowNanos, value));
     }
     if (expected != null && difference == null) {
       Event now = new Event(nowNanos, value);
       if (!expected.event(eventCount).equals(Optional.of(now))) {
-        difference = describeDifference(expected, describe(now, running.toString()));
+        difference = describeDifference(expected, describe(now, runningThread.toString()));
       }
     }
     eventCount++;

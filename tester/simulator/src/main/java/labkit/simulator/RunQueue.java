@@ -12,30 +12,36 @@ final class RunQueue {
 
   static final long NOT_PREEMPTED = -1;
 
-  /** Each thread waits for all the others' time slices, so more would make a run take minutes. */
-  private static final int MAX_THREADS = 3000;
+  /** Each thread waits for all the others to run, so a longer queue would take minutes. */
+  private static final int MAX_RUNNABLE_THREADS = 3000;
 
+  /** The middle of the range [0, 1) from which ranks are drawn. */
   private static final double DEFAULT_RANK = 0.5;
 
   /** The largest ratio between the weights of two threads. */
   private static final double MAX_WEIGHT = 64;
 
-  /** How often the end of a time slice also demotes the thread, under thread priorities. */
+  /** Under THREAD_PRIORITIES, the chance that a thread is demoted when its time slice ends. */
   private static final double DEMOTION_PROBABILITY = 0.25;
 
   /**
-   * Per-thread scheduling state; lower ranks run first. This is a superclass because an insertion
-   * may scan thousands of threads, and an extra indirection makes that much slower.
+   * Per-thread scheduling state. It is SimulatedThread's superclass rather than a field, because an
+   * insertion may scan thousands of threads, and an extra indirection makes that much slower.
    */
   abstract static class Entry extends Chooser {
 
+    /** The priority under the two priority policies. Lower ranks run first. */
     double rank;
+
+    /** Whether the rank is already set for the next time that the thread joins the queue. */
     boolean isRankDrawn;
     boolean wasPreempted;
     double weight = 1;
+
+    /** The ID of the choice that decides what happens when the current time slice ends. */
     long sliceId;
 
-    /** Preemption points left in the current time slice. */
+    /** Steps (preemption points) left in the current time slice. */
     int stepsLeft;
 
     /** Starts small, or short-lived threads would never be preempted. */
@@ -53,8 +59,8 @@ final class RunQueue {
 
   private int pollingCount;
 
-  /** Above every drawn rank, so that demoted threads come last. */
-  private double lastRank = 1;
+  /** The rank of the most recently demoted thread, which is above every randomly drawn rank. */
+  private double maxRank = 1;
 
   RunQueue(Choices choices, ScheduleParameters parameters, Timers timers) {
     this.choices = choices;
@@ -66,7 +72,7 @@ final class RunQueue {
     return threads.isEmpty();
   }
 
-  /** See {@link PollingDetector}. */
+  /** Whether every runnable thread is spinning in a loop; see {@link PollingDetector}. */
   boolean areAllPolling() {
     return pollingCount == threads.size();
   }
@@ -85,8 +91,8 @@ final class RunQueue {
 
   /** Draws a new thread's first time slice and its priority. */
   void register(SimulatedThread thread) {
-    if (threads.size() >= MAX_THREADS) {
-      throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_THREADS));
+    if (threads.size() >= MAX_RUNNABLE_THREADS) {
+      throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_RUNNABLE_THREADS));
     }
     drawTimeSlice(thread);
     if (parameters.policy() == SchedulingPolicy.THREAD_PRIORITIES) {
@@ -133,27 +139,30 @@ final class RunQueue {
     return mustWait ? 1 : 0;
   }
 
-  /** Picks each position in proportion to the thread's share of the weight from there on. */
+  /**
+   * Walks the queue, and stops at each position with a probability equal to the thread's share of
+   * the weight from there on.
+   */
   private int weightedPosition(SimulatedThread thread, long id) {
     int first = minPosition(thread);
     double remainingWeight = 0;
     for (int position = first; position < threads.size(); position++) {
       remainingWeight += threads.get(position).weight;
     }
-    double unit = HashRandom.unit(choices.randomFor(id));
+    double draw = HashRandom.unit(choices.randomFor(id));
     for (int position = first; position < threads.size(); position++) {
       double share = thread.weight / (thread.weight + remainingWeight);
-      if (unit < share) {
+      if (draw < share) {
         return position;
       }
-      unit = (unit - share) / (1 - share);
+      draw = (draw - share) / (1 - share); // rescale to [0, 1) for reuse
       remainingWeight -= threads.get(position).weight;
     }
     return threads.size();
   }
 
   private void addByRank(SimulatedThread thread, long id) {
-    if (thread.isRankDrawn) { // drawn when it was preempted
+    if (thread.isRankDrawn) { // set when it was preempted or demoted
       thread.isRankDrawn = false;
       threads.add(rankPosition(thread), thread);
       return;
@@ -178,7 +187,7 @@ final class RunQueue {
 
   /** Sends a thread that yielded without blocking to the back, so that it cannot starve others. */
   void demote(SimulatedThread thread) {
-    thread.rank = ++lastRank;
+    thread.rank = ++maxRank;
     thread.isRankDrawn = true;
   }
 
@@ -194,6 +203,7 @@ final class RunQueue {
       return NOT_PREEMPTED;
     }
     long id = thread.sliceId;
+    // Mixing this hash with 1, 2 and 3 below yields three independent random numbers.
     long hash = choices.randomFor(id);
     double stallProbability = thread.meanSliceSteps / parameters.stepsPerStall();
     drawTimeSlice(thread);
@@ -213,6 +223,7 @@ final class RunQueue {
     thread.sliceId = thread.nextChoiceId(ChoiceKind.YIELD);
     thread.meanSliceSteps =
         Math.min(parameters.stepsPerTurn(), thread.meanSliceSteps * parameters.sliceGrowth());
+    // The mean is reduced by 0.5 because the next statement rounds up.
     double steps =
         HashRandom.exponential(choices.randomFor(thread.sliceId)) * (thread.meanSliceSteps - 0.5);
     thread.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
@@ -227,9 +238,9 @@ final class RunQueue {
     return 0;
   }
 
-  private long preemptByPriority(SimulatedThread thread, long id, double unit) {
-    boolean isDemoted = unit < DEMOTION_PROBABILITY;
-    double rank = isDemoted ? lastRank + 1 : thread.rank;
+  private long preemptByPriority(SimulatedThread thread, long id, double draw) {
+    boolean isDemoted = draw < DEMOTION_PROBABILITY;
+    double rank = isDemoted ? maxRank + 1 : thread.rank;
     boolean isPreempted =
         timers.hasDueTimer() || (!threads.isEmpty() && threads.getFirst().rank < rank);
     boolean isAdverse = isDemoted || isPreempted;
@@ -238,11 +249,11 @@ final class RunQueue {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;
-    lastRank = Math.max(lastRank, rank);
+    maxRank = Math.max(maxRank, rank);
     return isPreempted ? 0 : NOT_PREEMPTED;
   }
 
-  /** Gives the thread's next event a random rank. The event with the lowest rank runs next. */
+  /** Gives the thread's next step a random rank, and preempts the thread if another ranks lower. */
   private long preemptByEvent(SimulatedThread thread, long id, double rank) {
     boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)

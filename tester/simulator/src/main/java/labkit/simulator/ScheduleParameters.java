@@ -8,13 +8,14 @@ import java.util.Locale;
  * from one preemption point to the next.
  *
  * <p>Consecutive seeds cover each parameter's range evenly rather than randomly, so that a few
- * seeds go a long way. Parameter n of seed s is the fractional part of s times an irrational
- * constant for n (a Weyl sequence, with the constants of Roberts' R-sequence).
+ * seeds go a long way. Each parameter is the fractional part of the seed times its own irrational
+ * constant (a Weyl sequence, with the constants of Roberts' R-sequence).
  *
  * @param policy how the next runnable thread is picked
  * @param messageNanos the typical message latency
  * @param stepsPerTurn the mean number of steps between preemptions
- * @param stepsPerStall the mean number of steps between stalls
+ * @param stepsPerStall the mean number of steps between stalls, in which a preempted thread does
+ *     not run for a while; infinite if there are none
  * @param longestStallNanos the cap on a stall; shorter stalls are more likely
  * @param faults a bit set of the injected {@link Fault}s, by ordinal
  */
@@ -30,7 +31,7 @@ public record ScheduleParameters(
   public enum SchedulingPolicy {
     UNIFORM("random"),
     /**
-     * Each event gets a random priority, and the highest runs next (partial order sampling, Yuan et
+     * Each step gets a random priority, and the highest runs next (partial order sampling, Yuan et
      * al., CAV 2018).
      */
     EVENT_PRIORITIES("POS"),
@@ -40,8 +41,9 @@ public record ScheduleParameters(
      */
     THREAD_PRIORITIES("PCT"),
     /**
-     * Threads are picked by weight. SURW (Zhao et al., ASPLOS 2025) weights each thread by its
-     * remaining work, which we do not know in advance, so the weights are random.
+     * Threads are picked by weight. Selectively uniform random walk (Zhao et al., ASPLOS 2025)
+     * weights each thread by its remaining work, which we do not know in advance, so the weights
+     * are random.
      */
     WEIGHTS("SURW");
 
@@ -54,7 +56,7 @@ public record ScheduleParameters(
 
   /** How harsh the parameters may get. */
   public enum FaultProfile {
-    /** What the course's tests were designed for. */
+    /** The conditions that the original MIT 6.5840 tests were designed for. */
     COURSE(3_000_000),
     /** Anything that a correct solution must tolerate. */
     TORTURE(10_000_000);
@@ -72,28 +74,29 @@ public record ScheduleParameters(
   private static final double MAX_SLICE_STEPS = 200;
 
   /**
-   * Stalls must not fail TestSpeed4B. This is its time limit per operation, less a small margin,
-   * followed by the sequential messages and the steps that one operation takes.
+   * Stalls must not fail TestSpeed4B, which limits the time per key/value operation. This is that
+   * limit, less a small margin. What messages leave of it is the <em>stall budget</em>.
    */
-  private static final double OPERATION_NANOS = 28e6;
+  private static final double OPERATION_LIMIT_NANOS = 28e6;
 
   private static final double MESSAGES_PER_OPERATION = 4.5;
   private static final double STEPS_PER_OPERATION = 400;
-  private static final double MIN_STALL_BUDGET_NANOS = 10_000;
+  private static final double MIN_STALL_NANOS_PER_STEP = 10_000;
 
-  /** Some seeds spend only part of that time budget on stalls. */
+  /** Each seed spends between this share and all of the stall budget. */
   private static final double MIN_STALL_BUDGET_SHARE = 0.5;
 
-  /** Stalls are measured in latencies, because they matter only if messages arrive meanwhile. */
+  /** The shortest stall, in message latencies. A stall matters only if messages arrive in it. */
   private static final double MIN_STALL_LATENCIES = 0.3;
 
+  /** The range from which a seed draws its longest stall, in message latencies. */
   private static final double MIN_STALL_CAP_LATENCIES = 10;
   private static final double MAX_STALL_CAP_LATENCIES = 100;
 
   /** A fifth of a heartbeat interval. */
   private static final double MAX_STALL_CAP_NANOS = 20_000_000;
 
-  private static final int MAX_FAULTS = 16;
+  private static final int FAULT_BITS = 16;
 
   private static final long FAULTS_SALT = 7;
 
@@ -106,14 +109,14 @@ public record ScheduleParameters(
     STALL_CAP(0.544902);
 
     /** The constant scaled to 2^64, and made odd. */
-    private final long step;
+    private final long increment;
 
-    Dimension(double step) {
-      this.step = ((long) (step * 0x1.0p62)) * 4 + 1;
+    Dimension(double constant) {
+      increment = ((long) (constant * 0x1.0p62)) * 4 + 1;
     }
 
     double sample(long seed) {
-      return HashRandom.unit(seed * step);
+      return HashRandom.unit(seed * increment);
     }
   }
 
@@ -133,18 +136,19 @@ public record ScheduleParameters(
             : Double.POSITIVE_INFINITY;
     double stepsPerTurn =
         HashRandom.logUniform(Dimension.TIME_SLICE.sample(seed), MIN_SLICE_STEPS, MAX_SLICE_STEPS);
-    SchedulingPolicy[] all = SchedulingPolicy.values();
+    SchedulingPolicy[] policies = SchedulingPolicy.values();
     return new ScheduleParameters(
-        all[Math.floorMod(seed, all.length)],
+        policies[Math.floorMod(seed, policies.length)],
         (long) latency,
         Math.min(stepsPerTurn, stepsPerStall),
         stepsPerStall,
         (long) longestStall,
         profile == FaultProfile.TORTURE
-            ? HashRandom.below(HashRandom.mix(seed, FAULTS_SALT), 1 << MAX_FAULTS)
+            ? HashRandom.below(HashRandom.mix(seed, FAULTS_SALT), 1 << FAULT_BITS)
             : 0);
   }
 
+  /** The mean of the log-uniform distribution of stall lengths. */
   private static double meanStall(double latency, double longest) {
     double shortest = latency * MIN_STALL_LATENCIES;
     return (longest - shortest) / StrictMath.log(longest / shortest);
@@ -152,25 +156,26 @@ public record ScheduleParameters(
 
   /** The mean stall time per step. */
   private static double stallNanosPerStep(long seed, double latency) {
-    double budget = (OPERATION_NANOS - MESSAGES_PER_OPERATION * latency) / STEPS_PER_OPERATION;
-    return Math.max(budget, MIN_STALL_BUDGET_NANOS)
+    double budget =
+        (OPERATION_LIMIT_NANOS - MESSAGES_PER_OPERATION * latency) / STEPS_PER_OPERATION;
+    return Math.max(budget, MIN_STALL_NANOS_PER_STEP)
         * HashRandom.logUniform(Dimension.STALL_RATE.sample(seed), MIN_STALL_BUDGET_SHARE, 1);
   }
 
-  /** The factor by which a thread's mean time slice grows after each slice. */
+  /** The factor by which a thread's mean time slice grows after each slice, up to its cap. */
   double sliceGrowth() {
     return policy == SchedulingPolicy.EVENT_PRIORITIES ? 1.1 : 1.5;
   }
 
   /** Whether the seed injects the {@link Fault} with this ordinal. */
-  public boolean injectsFault(int fault) {
-    return (faults >> fault & 1) == 1;
+  public boolean injectsFault(int ordinal) {
+    return (faults >> ordinal & 1) == 1;
   }
 
   /** Maps a uniform number in [0, 1) to the length of a stall. */
-  long stallNanos(double unit) {
+  long stallNanos(double fraction) {
     double shortest = messageNanos * MIN_STALL_LATENCIES;
-    return (long) HashRandom.logUniform(unit, shortest, (double) longestStallNanos);
+    return (long) HashRandom.logUniform(fraction, shortest, (double) longestStallNanos);
   }
 
   /** For example, {@code latency 2.0 ms, no stalls, preemption every 74 steps, policy POS}. */

@@ -18,7 +18,7 @@ final class Scheduler {
 
   final Set<Fault> faults;
 
-  /** While this is positive, no new pause, slow write or one-way partition starts. */
+  /** While this is positive, no server pause, slow write or one-way partition starts. */
   int faultSuspensions;
 
   final Choices choices;
@@ -39,7 +39,7 @@ final class Scheduler {
       };
 
   private final JvmMonitors jvmMonitors;
-  private long elapsedNanos;
+  private long durationAtStopNanos;
 
   // Read by the watchdog.
   private volatile @Nullable SimulatedThread running;
@@ -58,8 +58,8 @@ final class Scheduler {
   }
 
   /** Runs all threads until the given one ends. Returns false if they deadlock before then. */
-  boolean run(Thread first) {
-    while (first.getState() != Thread.State.TERMINATED) {
+  boolean run(Thread mainThread) {
+    while (mainThread.getState() != Thread.State.TERMINATED) {
       Simulation.HALT.haltIfRequested();
       timers.runDue();
       if (!queue.isEmpty()) {
@@ -114,7 +114,7 @@ final class Scheduler {
     return thread == null ? idleChooser : thread;
   }
 
-  /** Reads the clock of the running thread's host. This counts as polling. */
+  /** Reads the running thread's (possibly skewed) clock. A loop that does so is polling. */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {
@@ -126,10 +126,10 @@ final class Scheduler {
 
   /** Excludes everything after the end of the test from {@link #elapsedNanos}. */
   void stopClock() {
-    elapsedNanos = timers.sinceStartNanos();
+    durationAtStopNanos = timers.sinceStartNanos();
   }
 
   long elapsedNanos() {
-    return elapsedNanos > 0 ? elapsedNanos : timers.sinceStartNanos();
+    return durationAtStopNanos > 0 ? durationAtStopNanos : timers.sinceStartNanos();
   }
 }

@@ -31,6 +31,7 @@ public final class SimulatedHost extends Chooser {
   private static final int MAX_SLOW_WRITE_MS = 50;
 
   private static final long NANOS_PER_MS = 1_000_000;
+  private static final double MAX_DELAY_NANOS = 1e18; // 30 years, well below overflow
 
   private final String name;
   private final OptionalInt server;
@@ -39,17 +40,17 @@ public final class SimulatedHost extends Chooser {
   /** 1 for an exact clock. */
   private final double clockRate;
 
-  /** How far the clock has been advanced explicitly. */
+  /** The total of all {@link #advanceClock} calls. */
   private long aheadNanos;
 
-  /** Orders the server's construction before calls to it; see {@link RaceDetector#publish}. */
+  /** Tells the race detector that the server's construction happens-before calls to it. */
   private @Nullable SyncObject constructionSync;
 
   private boolean crashed;
-  private boolean paused;
+  private boolean isPausedByFault;
 
   /** The number of {@link #stop} calls in effect. */
-  private int stopCount;
+  private int suspendCount;
 
   /** Runnable threads that are waiting for the host to resume. */
   private final List<SimulatedThread> deferred = new ArrayList<>();
@@ -83,7 +84,7 @@ public final class SimulatedHost extends Chooser {
     SimulatedThread me = scheduler.running();
     me.host = this;
     if (crashed) {
-      SimulatedThread.yieldNow();
+      SimulatedThread.yieldNow(); // the scheduler never resumes a crashed host's threads
       throw new IllegalStateException("a thread is still running on a crashed host");
     }
     RaceDetector.acquirePublished(constructionSync);
@@ -114,7 +115,7 @@ public final class SimulatedHost extends Chooser {
     return server;
   }
 
-  /** For example, S1 for a server. */
+  /** The host's name in reports, such as S1 for server 1. */
   @Override
   public String displayName() {
     return server.isPresent() ? "S" + server.getAsInt() : name;
@@ -131,7 +132,7 @@ public final class SimulatedHost extends Chooser {
 
   /** Holds back a runnable thread if the host is suspended or crashed. Returns whether it did. */
   boolean deferIfSuspended(SimulatedThread thread) {
-    boolean isSuspended = paused || stopCount > 0;
+    boolean isSuspended = isPausedByFault || suspendCount > 0;
     if (isSuspended && !crashed) {
       deferred.add(thread);
     }
@@ -154,18 +155,19 @@ public final class SimulatedHost extends Chooser {
 
   /** Suspends each of the host's threads when it next yields or blocks, until {@link #resume}. */
   public void stop() {
-    stopCount++;
+    suspendCount++;
   }
 
   /** Undoes one {@link #stop}. */
   public void resume() {
-    stopCount--;
+    suspendCount--;
     releaseDeferred();
   }
 
   /**
-   * Runs code on no host, like a test thread; threads that it starts have no host either. If the
-   * caller's host crashes meanwhile, the caller stops once the code has finished.
+   * Detaches the calling thread from its host while it runs the code, so that a crash or pause
+   * cannot interrupt the code or the threads that it starts. If the host crashes meanwhile, the
+   * caller stops once the code has finished.
    */
   public static <T extends @Nullable Object> T runOffHost(Supplier<T> code) {
     SimulatedThread me = Simulation.scheduler().running();
@@ -199,7 +201,7 @@ public final class SimulatedHost extends Chooser {
 
   /** The virtual time in which this host's clock advances by the given amount. */
   long toVirtualNanos(long hostNanos) {
-    return clockRate == 1 ? hostNanos : (long) Math.min(hostNanos / clockRate, 1e18);
+    return clockRate == 1 ? hostNanos : (long) Math.min(hostNanos / clockRate, MAX_DELAY_NANOS);
   }
 
   // ---- Disk
@@ -222,10 +224,10 @@ public final class SimulatedHost extends Chooser {
   private void schedulePause() {
     Random random = new Random(scheduler.choices.nextRandom(this));
     long nanos = random.nextInt(1, MAX_PAUSE_INTERVAL_MS + 1) * NANOS_PER_MS;
-    scheduler.timers.runAfter(nanos, this::pause);
+    scheduler.timers.runAfter(nanos, this::beginPause);
   }
 
-  private void pause() {
+  private void beginPause() {
     if (scheduler.faultSuspensions > 0 && !crashed) {
       schedulePause();
       return;
@@ -235,7 +237,7 @@ public final class SimulatedHost extends Chooser {
       return;
     }
     if (ms > 0) {
-      paused = true;
+      isPausedByFault = true;
       scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {
       schedulePause();
@@ -244,14 +246,14 @@ public final class SimulatedHost extends Chooser {
 
   private void endPause() {
     if (!crashed) {
-      paused = false;
+      isPausedByFault = false;
       releaseDeferred();
       schedulePause();
     }
   }
 
   private void releaseDeferred() {
-    if (!crashed && !paused && stopCount == 0) {
+    if (!crashed && !isPausedByFault && suspendCount == 0) {
       List<SimulatedThread> ready = List.copyOf(deferred);
       deferred.clear();
       ready.forEach(scheduler.queue::add);

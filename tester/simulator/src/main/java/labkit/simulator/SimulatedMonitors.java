@@ -44,7 +44,8 @@ final class SimulatedMonitors {
     }
   }
 
-  // Not an identity map: there are few monitors, and identity hashes all collide (build/sim.args).
+  // Not an identity map: there are few monitors, and the JVM gives all objects the same identity
+  // hash (see IdentityHashes).
   private final List<Monitor> inUse = new ArrayList<>();
   private final Scheduler scheduler;
 
@@ -100,6 +101,7 @@ final class SimulatedMonitors {
     }
   }
 
+  /** Waits until notified, interrupted or timed out. Returns whether it was interrupted. */
   private boolean park(Waiter waiter, long nanos) {
     long deadline = scheduler.readClock() + nanos;
     while (!waiter.notified) {
@@ -169,7 +171,7 @@ final class SimulatedMonitors {
       owner.heldLocks.remove(monitor.object);
       HappensBeforeHooks.release(monitor.object);
     }
-    // Not a lambda, because linking one enters monitors.
+    // Not forEach: the JVM enters monitors while it links a lambda, which would reenter this class.
     for (SimulatedThread thread : monitor.entering) {
       LockSupport.unpark(thread.thread());
     }

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, WaitGraph.Node {
 
-  private static final int NO_PAUSE = -1;
+  private static final int NO_PAUSE_REQUESTED = -1;
 
   private final Scheduler scheduler;
   private final Thread thread;
@@ -31,10 +31,10 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   /** The thread's position in start order, from 1. Stable across runs of a seed. */
   private final int number;
 
-  /** If this is the virtual twin of a platform thread, that platform thread. */
-  private final @Nullable Thread original;
+  /** The platform thread that this virtual thread runs in place of, if any. */
+  private final @Nullable Thread platformThread;
 
-  /** Null for a thread that runs on behalf of the test. */
+  /** The simulated machine that the thread runs on; null for one of the test's own threads. */
   @Nullable SimulatedHost host;
 
   final KitCalls calls;
@@ -57,15 +57,16 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   /** Whether the JVM has told the thread to retry entering a real monitor. */
   private volatile boolean isUnblocked;
 
-  private long pauseNanos = NO_PAUSE;
+  /** How long {@link #tryYield} asked to pause. {@link #execute} consumes the request. */
+  private long pauseNanos = NO_PAUSE_REQUESTED;
   private boolean isPreempted;
 
-  SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread original) {
+  SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread platformThread) {
     super(scheduler.chooser().nextChildKey());
     this.scheduler = scheduler;
     this.thread = thread;
     this.number = number;
-    this.original = original;
+    this.platformThread = platformThread;
     calls = new KitCalls(this, scheduler);
     SimulatedThread parent = scheduler.runningOrNull();
     host = parent == null ? null : parent.host;
@@ -89,7 +90,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     }
     continuation = newContinuation;
     long pause = pauseNanos;
-    pauseNanos = NO_PAUSE;
+    pauseNanos = NO_PAUSE_REQUESTED;
     if (pause > 0) {
       if (!isPreempted) {
         polling.onWait(scheduler.timers.nowNanos());
@@ -97,10 +98,12 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
       scheduler.timers.runAfter(pause, () -> scheduler.queue.add(this), clockHost());
       return;
     }
-    if (pause == NO_PAUSE && scheduler.runningOrNull() == this) {
+    if (pause == NO_PAUSE_REQUESTED && scheduler.runningOrNull() == this) {
+      // The code under test yielded, or its loop was forced to.
       polling.onYield(scheduler.timers.nowNanos());
       scheduler.queue.demote(this);
-    } else if (pause == NO_PAUSE) {
+    } else if (pause == NO_PAUSE_REQUESTED) {
+      // The thread has just started or been woken.
       polling.onWait(scheduler.timers.nowNanos());
     }
     scheduler.queue.add(this);
@@ -176,13 +179,13 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
    * Suspends the thread.
    *
    * @param nanos how long until it is runnable again; zero to rejoin the run queue at once
-   * @return false if the thread is pinned and cannot yield
+   * @return false if the thread is pinned to its carrier and cannot yield
    */
   private boolean tryYield(long nanos) {
     pauseNanos = nanos;
     yieldNow();
-    boolean wasPinned = pauseNanos != NO_PAUSE;
-    pauseNanos = NO_PAUSE;
+    boolean wasPinned = pauseNanos != NO_PAUSE_REQUESTED;
+    pauseNanos = NO_PAUSE_REQUESTED;
     return !wasPinned;
   }
 
@@ -293,10 +296,10 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   /** The Thread object that the code under test sees. */
   Thread visibleThread() {
-    return original == null ? thread : original;
+    return platformThread == null ? thread : platformThread;
   }
 
-  /** Identity hashes all collide here (build/sim.args), which would make map lookups linear. */
+  /** The JVM gives all objects the same identity hash here, which would make lookups linear. */
   @Override
   public int hashCode() {
     return number;
@@ -304,7 +307,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   @Override
   public String name() {
-    // The kit names a handler thread after its host, which reports already mention.
+    // An RPC handler's thread name only repeats its host, which reports already mention.
     return calls.servedRpc() == null ? threadName() : "handler";
   }
 

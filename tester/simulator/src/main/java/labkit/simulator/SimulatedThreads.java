@@ -14,13 +14,13 @@ final class SimulatedThreads {
 
   private static final int FIRST_PRUNE_SIZE = 1000;
 
-  /** More than this is a leak, which would take minutes to fill the heap. */
+  /** More live threads than this is a leak, which would take minutes to fill the heap. */
   private static final int MAX_THREADS = 50_000;
 
-  /** Ended threads are pruned occasionally. */
+  /** May include threads that have ended, until the next {@link #removeEnded}. */
   private final List<SimulatedThread> all = new ArrayList<>();
 
-  /** The virtual twins that run in place of platform threads, by platform thread ID. */
+  /** By platform thread ID: the <em>twin</em>, a virtual thread that runs in its place. */
   private final Map<Long, SimulatedThread> twins = new HashMap<>();
 
   private int pruneAtSize = FIRST_PRUNE_SIZE;
@@ -30,7 +30,7 @@ final class SimulatedThreads {
     return startedCount;
   }
 
-  /** Throws the error that a JVM throws when it runs out of threads. */
+  /** If too many threads are alive, throws the error that a real JVM would throw. */
   void checkThreadLimit() {
     if (all.size() >= pruneAtSize) {
       removeEnded();

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedWaits {
 
   /**
-   * Keyed by the RPC's description, because identity hashes all collide (build/sim.args) and
-   * thousands of threads may be awaiting replies.
+   * Keyed by the RPC's description rather than the RPC, because the JVM gives all objects the same
+   * identity hash here, and thousands of threads may be awaiting replies.
    */
   private final Map<String, List<SimulatedThread>> handlersByRpc = new HashMap<>();
 
@@ -42,12 +42,12 @@ final class SimulatedWaits {
   }
 
   static WaitGraph<SimulatedThread> of(SimulatedThreads threads) {
-    SimulatedWaits all = new SimulatedWaits(threads);
+    SimulatedWaits builder = new SimulatedWaits(threads);
     Map<SimulatedThread, Wait<SimulatedThread>> waits = new LinkedHashMap<>();
     threads
         .alive()
         .filter(thread -> thread.thread().getState() == Thread.State.WAITING)
-        .map(all::waitOf)
+        .map(builder::waitOf)
         .filter(wait -> wait.owner() != null && wait.owner() != wait.waiter())
         .forEach(wait -> waits.put(wait.waiter(), wait));
     return new WaitGraph<>(waits);

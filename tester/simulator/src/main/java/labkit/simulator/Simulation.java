@@ -47,8 +47,8 @@ public final class Simulation {
    * @param switches the number of context switches
    * @param hash a hash of the run's log; always the same for a given seed
    * @param difference where the run first diverged from an earlier one, if they were compared
-   * @param parameters what the seed drew for the whole run
-   * @param choices the adverse choices, if they were recorded
+   * @param parameters the latency, scheduling policy and faults that the seed selected
+   * @param choices the injected faults and delays, if they were recorded
    * @param races the data races found, if race detection is on
    * @param refusals the unsupported calls made, even if their exceptions were swallowed
    */
@@ -70,13 +70,13 @@ public final class Simulation {
   public static final String STALE_PROPERTY = "simulator.stale";
 
   /**
-   * The system property that holds the seed during a run. The kit's randomized solution picks its
-   * design from it. A graded solution cannot read it, because the verifier rejects system
-   * properties.
+   * The system property that holds the seed during a run. The kit's randomized reference solution
+   * uses it to pick among correct designs. A graded solution cannot read it, because the grader
+   * rejects code that uses system properties.
    */
   public static final String SEED_PROPERTY = "simulator.seed";
 
-  private static @Nullable StaticState statics;
+  private static @Nullable StaticState preparedStatics;
   private static volatile @Nullable Scheduler current;
 
   static final HaltGate HALT = new HaltGate();
@@ -103,7 +103,8 @@ public final class Simulation {
    * different code.
    *
    * @param rootClasses the entry points; every class reachable from them is initialized. {@link
-   *     Standalone} mode needs none, because it initializes classes on first use.
+   *     Standalone} mode ({@code @SimulatedTest}) needs none, because it initializes classes on
+   *     first use.
    */
   public static void prepare(String... rootClasses) {
     if (isRunning()) {
@@ -125,7 +126,7 @@ public final class Simulation {
     if (outcome.failure != null) {
       throw new IllegalStateException("failed to initialize a class", outcome.failure);
     }
-    statics = state;
+    preparedStatics = state;
   }
 
   /** Runs the body as the first thread of a new simulation, until it returns or throws. */
@@ -140,23 +141,23 @@ public final class Simulation {
 
   /** Runs the body twice and compares the runs, event by event. */
   public static Outcome runTwice(long seed, SimulationOptions options, Body body) {
-    RunLog first = RunLog.recording();
-    run(seed, options, first, List.of(), body);
-    return run(seed, options, RunLog.comparing(first), List.of(), body);
+    RunLog mainThread = RunLog.recording();
+    run(seed, options, mainThread, List.of(), body);
+    return run(seed, options, RunLog.comparing(mainThread), List.of(), body);
   }
 
   private static Outcome run(
-      long seed, SimulationOptions options, RunLog log, List<DataRace> earlier, Body body) {
-    StaticState state = statics;
+      long seed, SimulationOptions options, RunLog log, List<DataRace> knownRaces, Body body) {
+    StaticState state = preparedStatics;
     if (state == null) {
       throw new IllegalStateException("call prepare first");
     }
-    Body afterReset =
+    Body resetThenRun =
         () -> {
           state.reset();
           body.run();
         };
-    return simulate(seed, options, state, log, earlier, afterReset);
+    return simulate(seed, options, state, log, knownRaces, resetThenRun);
   }
 
   private static Outcome simulate(
@@ -164,14 +165,14 @@ public final class Simulation {
       SimulationOptions options,
       StaticState state,
       RunLog log,
-      List<DataRace> earlier,
+      List<DataRace> knownRaces,
       Body body) {
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
-    Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
-    Properties properties = (Properties) System.getProperties().clone();
+    Thread.UncaughtExceptionHandler savedHandler = Thread.getDefaultUncaughtExceptionHandler();
+    Properties savedProperties = (Properties) System.getProperties().clone();
     System.setProperty(SEED_PROPERTY, Long.toString(seed));
     if (whyNoRaces().isEmpty()) {
-      RaceDetector.beginRun(earlier);
+      RaceDetector.beginRun(knownRaces);
     }
     Scheduler scheduler = new Scheduler(seed, options, log);
     current = scheduler;
@@ -180,17 +181,17 @@ public final class Simulation {
     Hooks.handler = new SimulationHookHandler(scheduler, state, options.preemption());
     HALT.begin();
     try {
-      Thread first = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
-      first.start();
-      if (!scheduler.run(first)) {
+      Thread mainThread = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
+      mainThread.start();
+      if (!scheduler.run(mainThread)) {
         failure.set(new DeadlockException());
       }
     } finally {
       RaceDetector.setRunning(null);
       Hooks.handler = Hooks.REAL;
       current = null;
-      Thread.setDefaultUncaughtExceptionHandler(handler);
-      System.setProperties(properties);
+      Thread.setDefaultUncaughtExceptionHandler(savedHandler);
+      System.setProperties(savedProperties);
       HALT.end();
     }
     return new Outcome(
@@ -256,8 +257,8 @@ public final class Simulation {
   }
 
   /**
-   * Starts no more pauses, slow writes or one-way partitions. Those in progress end within a
-   * second.
+   * Stops injecting server pauses, slow writes and one-way partitions. Those in progress end within
+   * a second.
    *
    * @return an action that ends this suspension; run it once
    */
@@ -291,15 +292,18 @@ public final class Simulation {
   /**
    * Makes a choice on behalf of the calling thread; see {@link Choices}.
    *
-   * @param defaultValue the result if the choice may not be adverse
-   * @param draw computes the adverse value from a generator dedicated to this choice
+   * @param defaultValue the result if {@link AllowedChoices} rules out this choice
+   * @param draw computes the seeded value from a generator dedicated to this choice
    */
   public static int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     Scheduler scheduler = scheduler();
     return scheduler.choices.choose(scheduler.chooser(), kind, defaultValue, draw);
   }
 
-  /** Random numbers for a test, with a sequence per thread. Minimization leaves them alone. */
+  /**
+   * Seeded random numbers for a test, with a sequence per thread. They stay the same when a failure
+   * is minimized.
+   */
   public static Random perThreadRandom() {
     Scheduler scheduler = scheduler();
     return scheduler.choices.perThreadRandom(scheduler::chooser);

@@ -17,19 +17,22 @@ import labkit.simulator.hooks.ThreadState;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
-/** Implements the hooks for simulated threads. */
+/**
+ * Implements the hooks for simulated threads; {@link HookHandler} documents each one. A
+ * <em>twin</em> is the virtual thread that runs in place of a platform thread.
+ */
 final class SimulationHookHandler extends HookHandler {
 
   /** Above the IDs of real threads, because the JVM identifies a monitor's owner by thread ID. */
   private static final long FIRST_THREAD_ID = 1_000_000;
 
-  /** An unlocked access to shared state counts as this many steps, to make preemption likely. */
-  private static final int STEPS_BEFORE_SHARED_ACCESS = 8;
+  private static final long JVM_CHOOSES_ID = 0;
 
-  /**
-   * A test tool that reads the clock this often in one millisecond is spinning until a deadline.
-   */
-  private static final int MAX_TOOL_READS = 20;
+  /** Several tries make preemption likely right before an unlocked access to shared state. */
+  private static final int PREEMPTION_TRIES_PER_SHARED_ACCESS = 8;
+
+  /** A test library that reads the clock this often is spinning, as Mockito's timeout() does. */
+  private static final int MAX_LIBRARY_CLOCK_READS_PER_MS = 20;
 
   private static final long NANOS_PER_MS = 1_000_000;
 
@@ -38,11 +41,13 @@ final class SimulationHookHandler extends HookHandler {
   private final SimulatedThreads threads;
   private final StaticState statics;
   private final SimulationOptions.Preemption preemption;
-  private final List<@Nullable Object> referents = new ArrayList<>();
+
+  /** Keeps the targets of weak references alive, so that garbage collection cannot affect a run. */
+  private final List<@Nullable Object> retainedReferents = new ArrayList<>();
   private long lastThreadId = FIRST_THREAD_ID;
-  private @Nullable Thread pendingPlatformThread;
-  private long lastToolReadMs;
-  private int toolReads;
+  private @Nullable Thread platformThreadBeingStarted;
+  private long lastLibraryClockReadMs;
+  private int libraryClockReads;
 
   SimulationHookHandler(
       Scheduler scheduler, StaticState statics, SimulationOptions.Preemption preemption) {
@@ -68,11 +73,12 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void beforeToolReadsClock() {
-    toolReads = scheduler.timers.nowNanos() / NANOS_PER_MS == lastToolReadMs ? toolReads + 1 : 0;
-    if (toolReads >= MAX_TOOL_READS) {
+    long nowMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
+    libraryClockReads = nowMs == lastLibraryClockReadMs ? libraryClockReads + 1 : 0;
+    if (libraryClockReads >= MAX_LIBRARY_CLOCK_READS_PER_MS) {
       scheduler.running().pause(NANOS_PER_MS);
     }
-    lastToolReadMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
+    lastLibraryClockReadMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
   }
 
   @Override
@@ -116,7 +122,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void maybeYieldBeforeSharedAccess() {
     if (preemption == SimulationOptions.Preemption.BEFORE_UNLOCKED_ACCESS) {
-      for (int step = 0; step < STEPS_BEFORE_SHARED_ACCESS; step++) {
+      for (int attempt = 0; attempt < PREEMPTION_TRIES_PER_SHARED_ACCESS; attempt++) {
         if (scheduler.running().tryPreempt()) {
           return;
         }
@@ -171,10 +177,10 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeStart(Thread thread) {
     if (scheduler.runningOrNull() == null && threads.startedCount() > 0) {
-      return; // started by an observer, not by the simulation
+      return; // started by a real thread, outside the simulation
     }
-    Thread platform = pendingPlatformThread;
-    pendingPlatformThread = null;
+    Thread platform = platformThreadBeingStarted;
+    platformThreadBeingStarted = null;
     threads.checkThreadLimit();
     SimulatedThread simulated =
         new SimulatedThread(scheduler, thread, threads.startedCount() + 1, platform);
@@ -192,7 +198,7 @@ final class SimulationHookHandler extends HookHandler {
     JdkInternals.copyInheritableLocals(twin, platform);
     twin.setUncaughtExceptionHandler(
         (_, thrown) -> platform.getUncaughtExceptionHandler().uncaughtException(platform, thrown));
-    pendingPlatformThread = platform;
+    platformThreadBeingStarted = platform;
     twin.start();
     threads.markLatestAsTwinOf(platform);
     return true;
@@ -207,7 +213,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public Thread currentThread() {
     SimulatedThread me = scheduler.running();
-    me.polling.onSharedRead(); // most likely to check for an interrupt
+    me.polling.onSharedRead(); // the caller is probably polling for an interrupt
     return me.visibleThread();
   }
 
@@ -216,7 +222,7 @@ final class SimulationHookHandler extends HookHandler {
     boolean isSimulated =
         threads.startedCount() == 0
             || (scheduler.runningOrNull() != null && Thread.currentThread().isVirtual());
-    return isSimulated ? ++lastThreadId : 0;
+    return isSimulated ? ++lastThreadId : JVM_CHOOSES_ID;
   }
 
   @Override
@@ -279,7 +285,7 @@ final class SimulationHookHandler extends HookHandler {
     }
     Thread owner = JdkInternals.ownerOf(lock);
     return owner == null
-        ? lock.getClass().getEnclosingClass() == ReentrantLock.class // just released
+        ? lock.getClass().getEnclosingClass() == ReentrantLock.class // it was just released
         : threads.find(owner).isEmpty();
   }
 
@@ -292,18 +298,18 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void retainReferent(@Nullable Object referent) {
-    referents.add(referent);
+    retainedReferents.add(referent);
   }
 
   @Override
   public void onInitialized(Class<?> type) {
-    if (!Standalone.isOn()) {
+    if (!Standalone.isOn()) { // under @SimulatedTest, InitializerHooks resets static state
       statics.onInitialized(type);
     }
   }
 
   @Override
-  public void refuse(String what) {
-    throw scheduler.findings.recordRefusal(new NotSimulatedException(what));
+  public void refuse(String operation) {
+    throw scheduler.findings.recordRefusal(new NotSimulatedException(operation));
   }
 }

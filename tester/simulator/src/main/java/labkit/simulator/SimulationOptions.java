@@ -8,8 +8,8 @@ import labkit.simulator.ScheduleParameters.FaultProfile;
  *
  * @param faults the faults to inject regardless of the seed
  * @param faultProfile how harsh the seed's parameters may get
- * @param allowed which choices may be adverse
- * @param recorder how much to record about adverse choices
+ * @param allowed which of the seed's faults and delays may happen; narrowed by minimization
+ * @param recorder how much to record about those that happen
  * @param preemption where threads may be preempted when race detection is on
  */
 public record SimulationOptions(
@@ -21,6 +21,7 @@ public record SimulationOptions(
 
   /** Where a thread may be preempted. */
   public enum Preemption {
+    /** Around synchronization: locks, volatile fields and java.util.concurrent calls. */
     STANDARD,
     /** Also before a thread that holds no lock accesses a variable that another thread has used. */
     BEFORE_UNLOCKED_ACCESS

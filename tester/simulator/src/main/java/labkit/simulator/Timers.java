@@ -10,8 +10,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The virtual clock and its pending timers. The JDK uses this object to wake sleeping virtual
- * threads. It calls only {@link #schedule}; no other executor method works.
+ * The virtual clock and its pending timers. This class poses as the executor that the JDK uses to
+ * wake sleeping virtual threads. The JDK calls only {@link #schedule}; no other executor method
+ * works.
  */
 final class Timers extends ScheduledThreadPoolExecutor {
 

@@ -24,7 +24,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   public interface Node {
     ServerThread asServerThread();
 
-    /** Its location in user code, such as {@code " at Raft.java:120"}; empty if it has none. */
+    /** A phrase to append to its name, such as {@code " at Raft.java:120"}; may be empty. */
     String atLocation();
   }
 
@@ -33,6 +33,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     LOCK("a lock"),
     MONITOR("a monitor"),
     REPLY("the reply to an RPC"),
+    /** The consumer of an ApplyChannel. */
     RECEIVER("another thread to receive its message"),
     OTHER("a signal");
 
@@ -50,9 +51,10 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   /**
    * An edge of the graph, from a waiting thread to the one that holds the lock or owes the reply.
-   * That second thread is null if it is unknown.
    *
-   * @param blocker an object that distinguishes this wait from the thread's later ones, if any
+   * @param blocker the object that the thread is parked on, if known, which distinguishes this wait
+   *     from the thread's later waits
+   * @param owner the thread being waited for; null if it is unknown
    */
   public record Wait<T extends Node>(
       T waiter, Resource resource, @Nullable Object blocker, @Nullable T owner) {

@@ -27,15 +27,16 @@ import org.jspecify.annotations.Nullable;
 public final class Watchdog {
 
   private static final int CHECKS_PER_TIMEOUT = 10;
-  private static final Path THREADS = Path.of("/proc/self/task");
+  private static final int TIMEOUTS_IF_UNKNOWN = 10;
+  private static final Path LINUX_THREADS_DIRECTORY = Path.of("/proc/self/task");
 
   private final Duration timeout;
   private final Consumer<Throwable> onHang;
 
   private @Nullable SimulatedThread lastThread;
   private long lastSwitchCount;
-  private long sinceNanos = System.nanoTime();
-  private long sinceCpuNanos = cpuNanos();
+  private long lastSwitchNanos = System.nanoTime();
+  private long cpuNanosAtLastSwitch = cpuNanos();
 
   /** The real time since the last context switch during which no thread was runnable. */
   private Duration blocked = Duration.ZERO;
@@ -92,26 +93,27 @@ public final class Watchdog {
 
   private boolean isHanging() {
     Scheduler scheduler = Simulation.schedulerOrNull();
-    SimulatedThread now = scheduler == null ? null : scheduler.runningOrNull();
+    SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
     long switches = scheduler == null ? 0 : scheduler.log.switches();
-    if (now == null || now != lastThread || switches != lastSwitchCount) {
-      lastThread = now;
+    if (running == null || running != lastThread || switches != lastSwitchCount) {
+      lastThread = running;
       lastSwitchCount = switches;
-      sinceNanos = System.nanoTime();
-      sinceCpuNanos = cpuNanos();
+      lastSwitchNanos = System.nanoTime();
+      cpuNanosAtLastSwitch = cpuNanos();
       blocked = Duration.ZERO;
     }
-    return now != null && (isLooping() || blocked.compareTo(timeout) > 0);
+    return running != null && (isLooping() || blocked.compareTo(timeout) > 0);
   }
 
   private boolean isLooping() {
-    return cpuNanos() - sinceCpuNanos > timeout.toNanos();
+    return cpuNanos() - cpuNanosAtLastSwitch > timeout.toNanos();
   }
 
-  /** If the operating system cannot tell us, assumes so until ten timeouts have passed. */
+  /** If the operating system cannot tell us, assumes that it is, until ten timeouts have passed. */
   private boolean isProcessRunnable() {
     return isOtherThreadRunnable()
-        .orElseGet(() -> System.nanoTime() - sinceNanos < CHECKS_PER_TIMEOUT * timeout.toNanos());
+        .orElseGet(
+            () -> System.nanoTime() - lastSwitchNanos < TIMEOUTS_IF_UNKNOWN * timeout.toNanos());
   }
 
   private Throwable describe(SimulatedThread hanging) {
@@ -145,7 +147,7 @@ public final class Watchdog {
 
   /** Empty if the operating system does not expose thread states. */
   private static Optional<Boolean> isOtherThreadRunnable() {
-    try (Stream<Path> threads = Files.list(THREADS)) {
+    try (Stream<Path> threads = Files.list(LINUX_THREADS_DIRECTORY)) {
       Path me = Path.of("/proc/thread-self").toRealPath().getFileName();
       return Optional.of(
           threads
@@ -159,6 +161,7 @@ public final class Watchdog {
   private static boolean isRunnable(Path thread) {
     try {
       String status = Files.readString(thread.resolve("stat"));
+      // The format is "pid (name) state ...", and R means running or runnable.
       return status.charAt(status.lastIndexOf(')') + 2) == 'R';
     } catch (IOException _) {
       return false; // the thread has exited

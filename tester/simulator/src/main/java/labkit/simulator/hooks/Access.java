@@ -11,7 +11,7 @@ public record Access(Kind kind, AccessSite site, AccessContext context) {
     WRITE
   }
 
-  static Access of(Kind kind, int site, @Nullable AccessContext context) {
-    return new Access(kind, AccessSite.of(site), Objects.requireNonNull(context));
+  static Access of(Kind kind, int siteId, @Nullable AccessContext context) {
+    return new Access(kind, AccessSite.of(siteId), Objects.requireNonNull(context));
   }
 }

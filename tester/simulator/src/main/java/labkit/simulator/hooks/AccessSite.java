@@ -11,17 +11,18 @@ import java.util.List;
  */
 public record AccessSite(String field, String file, int line, String type, String method) {
 
-  private static final List<AccessSite> ALL = new ArrayList<>();
+  private static final List<AccessSite> BY_ID = new ArrayList<>();
 
   /**
-   * Registers this site while its class is rewritten, and returns the ID that hooks will receive.
+   * Registers a copy of this site while its class is being rewritten. Returns the copy's ID, which
+   * rewritten code passes to the hooks.
    *
-   * @param field the field accessed here, or empty
+   * @param field the field accessed here; empty for an array or collection
    */
   public int register(String field) {
-    synchronized (ALL) {
-      ALL.add(new AccessSite(field, file, line, type, method));
-      return ALL.size() - 1;
+    synchronized (BY_ID) {
+      BY_ID.add(new AccessSite(field, file, line, type, method));
+      return BY_ID.size() - 1;
     }
   }
 
@@ -29,9 +30,9 @@ public record AccessSite(String field, String file, int line, String type, Strin
     return new AccessSite(field, file, otherLine, type, method);
   }
 
-  static AccessSite of(int number) {
-    synchronized (ALL) {
-      return ALL.get(number);
+  static AccessSite of(int id) {
+    synchronized (BY_ID) {
+      return BY_ID.get(id);
     }
   }
 

@@ -6,7 +6,10 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Captures stack traces at the sites that raced in an earlier run. Capturing all is too slow. */
+/**
+ * Captures stack traces at the source locations that raced in an earlier run of the same seed.
+ * Capturing one at every access would be too slow.
+ */
 final class AccessStacks {
 
   /** Identifies the thread by its number, which is stable across runs. */
@@ -22,8 +25,8 @@ final class AccessStacks {
 
   private final Map<Key, List<Capture>> captured = new HashMap<>();
 
-  AccessStacks(List<DataRace> earlier) {
-    for (DataRace race : earlier) {
+  AccessStacks(List<DataRace> knownRaces) {
+    for (DataRace race : knownRaces) {
       captured.put(Key.of(race.first().access()), new ArrayList<>());
     }
   }
@@ -44,9 +47,9 @@ final class AccessStacks {
   /** The stack of the latest matching access; null unless an earlier run had a race there. */
   @SuppressWarnings("ReferenceEquality")
   DataRace.@Nullable Stack of(Object variable, Access access) {
-    for (Capture each : captured.getOrDefault(Key.of(access), List.of())) {
-      if (each.variable == variable) {
-        return each.stack;
+    for (Capture capture : captured.getOrDefault(Key.of(access), List.of())) {
+      if (capture.variable == variable) {
+        return capture.stack;
       }
     }
     return null;

@@ -11,7 +11,7 @@ public interface Actor {
   /** The thread's position in start order, from 1. */
   int number();
 
-  /** Empty for a thread that runs on behalf of the test. */
+  /** The number of the thread's server; empty for one of the test's own threads. */
   OptionalInt server();
 
   /** The current virtual time, relative to the start of the run. */

@@ -5,12 +5,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Race detection hooks that precede array accesses. Each element is a separate variable; see {@link
- * IndexedElements}.
+ * IndexedElements}. A <em>site</em> is the ID of the {@link AccessSite} that makes the access.
  */
 public final class ArrayHooks {
 
-  /** Longer ranges are ignored unless they cover the whole array. */
-  private static final int MAX_RANGE = 1 << 12;
+  /** Longer ranges are too slow to track, and are ignored unless they cover the whole array. */
+  private static final int MAX_RANGE_LENGTH = 1 << 12;
 
   private ArrayHooks() {}
 
@@ -47,7 +47,7 @@ public final class ArrayHooks {
     int length = Array.getLength(array);
     if (from == 0 && count == length) {
       accessAll(kind, array, site);
-    } else if (count <= MAX_RANGE) {
+    } else if (count <= MAX_RANGE_LENGTH) {
       for (int i = Math.max(0, from); i < Math.min(from + count, length); i++) {
         access(kind, array, i, site);
       }

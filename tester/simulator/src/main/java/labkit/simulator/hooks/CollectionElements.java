@@ -13,9 +13,10 @@ final class CollectionElements {
   private final ConcurrentAccesses elementWrites = new ConcurrentAccesses();
   private final ConcurrentAccesses bulkReads = new ConcurrentAccesses();
 
-  /** The variable for one element. The key must satisfy {@link TrackedCollections#isValue}. */
+  /** One element's history. The key must be a JDK value type, so that no user code runs. */
   VariableState of(Object key) {
-    VariableState found = byKey.get(key); // linking a lambda here would reenter the hooks
+    // Not computeIfAbsent: linking its lambda would reenter the hooks.
+    VariableState found = byKey.get(key);
     if (found == null) {
       found = new VariableState();
       byKey.put(key, found);
@@ -23,8 +24,12 @@ final class CollectionElements {
     return found;
   }
 
-  /** Records a read of all elements, or a write of one. */
-  void access(Access.Kind kind, ThreadState thread, int site, Object owner) {
+  /**
+   * Checks and records a read of all elements, or a write of one.
+   *
+   * @param site the ID of the {@link AccessSite} that makes the access
+   */
+  void access(Access.Kind kind, ThreadState thread, int site, Object collection) {
     boolean isRead = kind == Access.Kind.READ;
     if (isRead && bulkReads.contains(thread.epoch)) {
       return;
@@ -34,8 +39,9 @@ final class CollectionElements {
     Access.Kind conflictingKind = isRead ? Access.Kind.WRITE : Access.Kind.READ;
     for (int i = 0; i < conflicting.count(); i++) {
       if (!thread.hasSeen(conflicting.epoch(i))) {
-        Access now = thread.newAccess(kind, site);
-        thread.detector.report(conflicting, conflicting.access(conflictingKind, i), now, owner, -1);
+        Access current = thread.newAccess(kind, site);
+        Access earlier = conflicting.access(conflictingKind, i);
+        thread.detector.report(conflicting, earlier, current, collection, VariableState.NO_INDEX);
       }
     }
     if (thread.initializerDepth == 0 && !sameKind.contains(thread.epoch)) {

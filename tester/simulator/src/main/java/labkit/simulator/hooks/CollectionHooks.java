@@ -9,26 +9,29 @@ import org.jspecify.annotations.Nullable;
  * Race detection hooks around calls to collections that are not thread-safe. A collection has one
  * variable for its <em>structure</em> (which elements exist), one for each element, and {@link
  * CollectionElements} for bulk reads.
+ *
+ * <p>The object that a hook receives may be a collection, a view of one, or neither. A
+ * <em>site</em> is the ID of the {@link AccessSite} that makes the access.
  */
 public final class CollectionHooks {
 
-  private static final int NO_SIZE = -1;
+  private static final int UNKNOWN_SIZE = -1;
 
   private CollectionHooks() {}
 
-  /** Before a call that reads all elements. */
+  /** Before a call that reads all elements of a collection or array. */
   public static void readAll(@Nullable Object object, int site) {
     ThreadState thread = RaceDetector.running;
-    Object base = backingCollection(object);
-    if (thread == null || object == null || base == null) {
+    Object backing = backingCollection(object);
+    if (thread == null || object == null || backing == null) {
       ArrayHooks.readArray(object, site);
       return;
     }
-    ShadowState entry = thread.detector.objects.of(base);
-    Object monitor = TrackedCollections.enter(thread, object, base);
-    thread.maybeYieldBefore(entry.structure());
-    entry.elements().access(Access.Kind.READ, thread, site, base);
-    entry.structure().read(thread, site, base, -1);
+    ShadowState shadow = thread.detector.objects.of(backing);
+    Object monitor = TrackedCollections.enter(thread, object, backing);
+    thread.maybeYieldBefore(shadow.structure());
+    shadow.elements().access(Access.Kind.READ, thread, site, backing);
+    shadow.structure().read(thread, site, backing, VariableState.NO_INDEX);
     TrackedCollections.leave(thread, monitor);
   }
 
@@ -40,10 +43,11 @@ public final class CollectionHooks {
   /** Before or after a call that adds or removes elements. */
   public static void writeStructure(@Nullable Object object, int site) {
     ThreadState thread = RaceDetector.running;
-    Object base = backingCollection(object);
-    if (thread != null && object != null && base != null) {
-      Object monitor = TrackedCollections.enter(thread, object, base);
-      thread.detector.objects.of(base).structure().write(thread, site, base, -1);
+    Object backing = backingCollection(object);
+    if (thread != null && object != null && backing != null) {
+      Object monitor = TrackedCollections.enter(thread, object, backing);
+      VariableState structure = thread.detector.objects.of(backing).structure();
+      structure.write(thread, site, backing, VariableState.NO_INDEX);
       TrackedCollections.leave(thread, monitor);
     }
   }
@@ -79,19 +83,19 @@ public final class CollectionHooks {
 
   /** Before a call that may add or remove an element: returns the size to compare with later. */
   public static int sizeOf(@Nullable Object object) {
-    Object base = backingCollection(object);
-    if (base == null || !TrackedCollections.isJdkObject(base)) {
-      return NO_SIZE;
+    Object backing = backingCollection(object);
+    if (backing == null || !TrackedCollections.isJdkObject(backing)) {
+      return UNKNOWN_SIZE;
     }
-    if (base instanceof Collection<?> collection) {
+    if (backing instanceof Collection<?> collection) {
       return collection.size();
     }
-    return base instanceof Map<?, ?> map ? map.size() : NO_SIZE;
+    return backing instanceof Map<?, ?> map ? map.size() : UNKNOWN_SIZE;
   }
 
   /** An unchanged size means that nothing was added or removed. */
   public static void afterAddOrRemove(@Nullable Object object, int sizeBefore, int site) {
-    if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
+    if (sizeBefore != UNKNOWN_SIZE && sizeOf(object) == sizeBefore) {
       readStructure(object, site);
     } else {
       writeStructure(object, site);
@@ -101,7 +105,7 @@ public final class CollectionHooks {
   /** An unchanged size means that the put replaced a value. */
   public static void afterPut(
       @Nullable Object object, @Nullable Object key, int sizeBefore, int site) {
-    if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
+    if (sizeBefore != UNKNOWN_SIZE && sizeOf(object) == sizeBefore) {
       writeElement(object, key, site);
     } else {
       writeStructure(object, site);
@@ -113,35 +117,40 @@ public final class CollectionHooks {
   private static void access(
       @Nullable Object object, @Nullable Object key, int site, Access.Kind kind) {
     ThreadState thread = RaceDetector.running;
-    Object base = backingCollection(object);
-    if (thread != null && object != null && base != null) {
-      ShadowState entry = thread.detector.objects.of(base);
-      Object monitor = TrackedCollections.enter(thread, object, base);
-      thread.maybeYieldBefore(entry.structure());
-      entry.structure().read(thread, site, base, -1);
-      if (key != null && object == base) {
-        accessElement(thread, entry, base, key, site, kind);
+    Object backing = backingCollection(object);
+    if (thread != null && object != null && backing != null) {
+      ShadowState shadow = thread.detector.objects.of(backing);
+      Object monitor = TrackedCollections.enter(thread, object, backing);
+      thread.maybeYieldBefore(shadow.structure());
+      shadow.structure().read(thread, site, backing, VariableState.NO_INDEX);
+      if (key != null && object == backing) {
+        accessElement(thread, shadow, backing, key, site, kind);
       }
       TrackedCollections.leave(thread, monitor);
     }
   }
 
   private static void accessElement(
-      ThreadState thread, ShadowState entry, Object owner, Object key, int site, Access.Kind kind) {
-    if (owner instanceof List<?> list
+      ThreadState thread,
+      ShadowState shadow,
+      Object backing,
+      Object key,
+      int site,
+      Access.Kind kind) {
+    if (backing instanceof List<?> list
         && TrackedCollections.isJdkObject(list)
         && key instanceof Integer i) {
       if (i < 0 || i >= list.size()) {
         return;
       }
-      entry.indexed().element(i).access(kind, thread, site, owner, i);
+      shadow.indexed().element(i).access(kind, thread, site, backing, i);
     } else if (TrackedCollections.isValue(key)) {
-      entry.elements().of(key).access(kind, thread, site, owner, -1);
+      shadow.elements().of(key).access(kind, thread, site, backing, VariableState.NO_INDEX);
     } else {
       return;
     }
     if (kind == Access.Kind.WRITE) {
-      entry.elements().access(kind, thread, site, owner);
+      shadow.elements().access(kind, thread, site, backing);
     }
   }
 
@@ -153,9 +162,9 @@ public final class CollectionHooks {
     if (TrackedCollections.isTracked(object)) {
       return object;
     }
-    ShadowState entry = RaceDetector.current().objects.find(object);
-    Object base = entry == null ? null : entry.viewOf();
-    return base != null && TrackedCollections.isTracked(base) ? base : null;
+    ShadowState shadow = RaceDetector.current().objects.find(object);
+    Object backing = shadow == null ? null : shadow.viewOf();
+    return backing != null && TrackedCollections.isTracked(backing) ? backing : null;
   }
 
   /** After a call that returns a view, such as an iterator. */
@@ -167,9 +176,9 @@ public final class CollectionHooks {
     if (MapHooks.recordView(view, source)) {
       return;
     }
-    Object base = backingCollection(source);
-    if (base != null && !TrackedCollections.isTracked(view)) {
-      RaceDetector.current().objects.of(view).setViewOf(base);
+    Object backing = backingCollection(source);
+    if (backing != null && !TrackedCollections.isTracked(view)) {
+      RaceDetector.current().objects.of(view).setViewOf(backing);
     }
   }
 
@@ -180,7 +189,7 @@ public final class CollectionHooks {
     }
   }
 
-  /** Formatting a collection reads it. An array is taken to be varargs. */
+  /** Formatting a collection reads it. An Object[] is assumed to hold varargs, as for printf. */
   public static void beforeToString(@Nullable Object object, int site) {
     if (RaceDetector.running == null) {
       return;

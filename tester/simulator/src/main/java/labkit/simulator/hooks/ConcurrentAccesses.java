@@ -3,7 +3,10 @@ package labkit.simulator.hooks;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/** A set of mutually concurrent accesses: none happens-before another. */
+/**
+ * A set of mutually concurrent accesses: none happens-before another. Each is stored as its epoch
+ * (thread and logical time), its {@link AccessSite} ID and its context.
+ */
 final class ConcurrentAccesses {
 
   private static final int INITIAL_CAPACITY = 4;

@@ -8,8 +8,8 @@ import java.util.Optional;
  * happens-before.
  *
  * @param variable the variable's name, such as {@code Raft.log}, or empty
- * @param owner the class of the enclosing array or collection; empty for a field
- * @param index the element's index, or -1
+ * @param owner the simple class name of the array or collection; empty for a field
+ * @param index the element's index, or -1 if the variable is not an indexed element
  */
 public record DataRace(String variable, String owner, int index, Side first, Side second) {
 
@@ -17,7 +17,7 @@ public record DataRace(String variable, String owner, int index, Side first, Sid
    * One of the two accesses.
    *
    * @param locks the names of the locks that the thread held
-   * @param stack for the first access, available only in a rerun
+   * @param stack always present for the second access; for the first, only when the seed is rerun
    */
   public record Side(Access access, List<String> locks, Optional<Stack> stack) {}
 

@@ -3,9 +3,10 @@ package labkit.simulator.hooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Race detection hooks for field accesses. Each non-final field has a shadow field with its {@link
- * VariableState}. The state is null if the receiver is null, in which case the access itself
- * throws.
+ * Race detection hooks for field accesses. The rewriter gives each non-final field a hidden
+ * <em>shadow field</em> that holds its {@link VariableState}. A hook receives null for that state
+ * if the field's object is null, in which case the access itself throws. A <em>site</em> is the ID
+ * of the {@link AccessSite} that makes the access.
  */
 public final class FieldHooks {
 
@@ -17,7 +18,7 @@ public final class FieldHooks {
   private static boolean areHandlesUsed;
 
   /** Stands in for the receiver of a static field. */
-  private static final Object STATIC = new Object();
+  private static final Object STATIC_RECEIVER = new Object();
 
   private FieldHooks() {}
 
@@ -26,26 +27,26 @@ public final class FieldHooks {
     areHandlesUsed = true;
   }
 
-  /** Before a read. */
+  /** Before a read of a plain (non-volatile) field. */
   public static void readField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isReadIn(thread.epoch)) {
       thread.maybeYieldBefore(variable);
-      variable.read(thread, site, null, -1);
+      variable.read(thread, site, null, VariableState.NO_INDEX);
     }
   }
 
-  /** Before a write. */
+  /** Before a write to a plain field. */
   public static void writeField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isOnlyWrittenIn(thread.epoch)) {
       thread.maybeYieldBefore(variable);
-      variable.write(thread, site, null, -1);
+      variable.write(thread, site, null, VariableState.NO_INDEX);
     }
   }
 
   /**
-   * After a volatile read. Any earlier, and another thread could write in between.
+   * After a volatile read. If it came before, another thread could write in between.
    *
    * @param object the receiver; null for a static field
    */
@@ -70,17 +71,17 @@ public final class FieldHooks {
     }
   }
 
-  /** The object is null for a static field, here and in the next two hooks. */
+  /** After a VarHandle read. In all three handle hooks, a null object means a static field. */
   public static void afterHandleRead(@Nullable Object object) {
-    HappensBeforeHooks.acquire(object == null ? STATIC : object);
+    HappensBeforeHooks.acquire(object == null ? STATIC_RECEIVER : object);
   }
 
   public static void beforeHandleWrite(@Nullable Object object) {
-    HappensBeforeHooks.release(object == null ? STATIC : object);
+    HappensBeforeHooks.release(object == null ? STATIC_RECEIVER : object);
   }
 
   public static void beforeHandleUpdate(@Nullable Object object) {
-    HappensBeforeHooks.acquireAndRelease(object == null ? STATIC : object);
+    HappensBeforeHooks.acquireAndRelease(object == null ? STATIC_RECEIVER : object);
   }
 
   /** Names a value after the first field that it is stored in, for use in reports. */

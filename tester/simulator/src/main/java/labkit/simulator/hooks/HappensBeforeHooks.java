@@ -11,7 +11,7 @@ public final class HappensBeforeHooks {
   private HappensBeforeHooks() {}
 
   /** The running thread; null if it is ignoring edges or the caller is not simulated. */
-  private static @Nullable ThreadState active() {
+  private static @Nullable ThreadState edgeRecordingThread() {
     ThreadState thread = RaceDetector.running;
     return thread != null && thread.ignoreDepth == 0 && Thread.currentThread().isVirtual()
         ? thread
@@ -20,15 +20,15 @@ public final class HappensBeforeHooks {
 
   /** Joins the object's vector clock into the running thread's. */
   public static void acquire(@Nullable Object object) {
-    ThreadState thread = active();
+    ThreadState thread = edgeRecordingThread();
     if (thread == null || object == null) {
       return;
     }
     if (thread.currentMap != null) {
       MapHooks.reacquire(thread);
     }
-    ShadowState entry = thread.detector.objects.find(object);
-    SyncObject sync = entry == null ? null : entry.syncOrNull();
+    ShadowState shadow = thread.detector.objects.find(object);
+    SyncObject sync = shadow == null ? null : shadow.syncOrNull();
     if (sync != null) {
       thread.acquire(sync);
     }
@@ -36,7 +36,7 @@ public final class HappensBeforeHooks {
 
   /** Joins the running thread's vector clock into the object's. */
   public static void release(@Nullable Object object) {
-    ThreadState thread = active();
+    ThreadState thread = edgeRecordingThread();
     if (thread != null && object != null) {
       thread.release(thread.detector.objects.of(object).sync());
     }
@@ -52,9 +52,9 @@ public final class HappensBeforeHooks {
   /** Unlike a reader, a writer is also ordered after earlier readers. */
   public static void acquireWriteLock(Object lock) {
     acquire(lock);
-    ThreadState thread = active();
-    ShadowState entry = thread == null ? null : thread.detector.objects.find(lock);
-    SyncObject readers = entry == null ? null : entry.syncs().get(MapHooks.SpecialKey.READERS);
+    ThreadState thread = edgeRecordingThread();
+    ShadowState shadow = thread == null ? null : thread.detector.objects.find(lock);
+    SyncObject readers = shadow == null ? null : shadow.syncs().get(MapHooks.SpecialKey.READERS);
     if (thread != null && readers != null) {
       thread.acquire(readers);
     }
@@ -62,7 +62,7 @@ public final class HappensBeforeHooks {
 
   /** Orders a reader before later writers, but not before other readers. */
   public static void releaseReadLock(Object lock) {
-    ThreadState thread = active();
+    ThreadState thread = edgeRecordingThread();
     if (thread != null) {
       thread.release(thread.detector.objects.of(lock).syncOf(MapHooks.SpecialKey.READERS));
     }
@@ -99,15 +99,15 @@ public final class HappensBeforeHooks {
     if (thread == null || !Thread.currentThread().isVirtual()) {
       return 0;
     }
-    int before = thread.ignoreDepth;
+    int savedIgnoreDepth = thread.ignoreDepth;
     thread.ignoreDepth = 0;
-    return before;
+    return savedIgnoreDepth;
   }
 
-  public static void exitToString(int before) {
+  public static void exitToString(int savedIgnoreDepth) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && Thread.currentThread().isVirtual()) {
-      thread.ignoreDepth = before;
+      thread.ignoreDepth = savedIgnoreDepth;
     }
   }
 
@@ -128,7 +128,10 @@ public final class HappensBeforeHooks {
     }
   }
 
-  /** Covers initializers that end with an exception, or whose class reports no accesses. */
+  /**
+   * Corrects the depth where the two hooks above do not run: after an initializer throws, and in a
+   * class that has no race detection hooks.
+   */
   static void syncInitializerDepth() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
@@ -138,7 +141,7 @@ public final class HappensBeforeHooks {
 
   // ---- Exceptions, interrupts and joins
 
-  /** Resets the state of the calls and static initializers that the exception has unwound. */
+  /** On entry to a catch block: resets the state that the unwound calls would have reset. */
   public static void onCatch(Throwable thrown) {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
@@ -173,7 +176,9 @@ public final class HappensBeforeHooks {
 
   // ---- StampedLock
 
-  /** Reads are not recorded until the lock has validated the stamp. */
+  /**
+   * An optimistic read may race by design, so reads are ignored until the next call to the lock.
+   */
   public static void beginOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** The monitors and exclusive java.util.concurrent locks that one thread holds. */
 public final class HeldLocks {
 
-  private static final Object[] NONE = {};
+  private static final Object[] NO_LOCKS = {};
 
   final Actor actor;
 
@@ -60,7 +60,7 @@ public final class HeldLocks {
   /** A snapshot of the thread and its locks, for race reports. */
   AccessContext context() {
     if (context == null) {
-      context = new AccessContext(actor, locks.isEmpty() ? NONE : locks.toArray());
+      context = new AccessContext(actor, locks.isEmpty() ? NO_LOCKS : locks.toArray());
     }
     return context;
   }

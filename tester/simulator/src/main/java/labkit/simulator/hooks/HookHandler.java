@@ -4,9 +4,9 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Hooks}. The defaults here are for real threads, and the simulator overrides
- * them. In a simulation, each method runs on the thread concerned, and only one thread runs at a
- * time.
+ * Implements {@link Hooks}. The defaults here are for real (unsimulated) threads, and the simulator
+ * overrides them. A method named {@code try...} that returns false leaves the work to the JDK. In a
+ * simulation, each method runs on the thread concerned, and only one thread runs at a time.
  */
 public abstract class HookHandler {
 
@@ -17,7 +17,10 @@ public abstract class HookHandler {
   /** The code under test reads a clock. The next read must return a later time. */
   public void onClockRead() {}
 
-  /** An unsimulated test tool is about to read the clock. Its loops take no virtual time. */
+  /**
+   * A test library such as Mockito is about to read the clock. Its loops take no virtual time, so a
+   * loop that waits for a deadline would never end.
+   */
   public void beforeToolReadsClock() {}
 
   /** A seeded random number in a simulation, and zero otherwise. */
@@ -83,11 +86,12 @@ public abstract class HookHandler {
   /** Before a virtual thread starts. */
   public void beforeStart(Thread thread) {}
 
-  /** Starts a <em>twin</em>: a virtual thread that runs a platform thread's code in its place. */
+  /** Starts a <em>twin</em>: a virtual thread that runs in place of a platform thread. */
   public boolean tryStartTwin(Thread platform) {
     return false;
   }
 
+  /** The virtual thread that runs in place of a platform thread; null if there is none. */
   public @Nullable Thread twinOf(Thread platform) {
     return null;
   }
@@ -110,7 +114,7 @@ public abstract class HookHandler {
   public void beforeUnpark(Thread thread) {}
 
   /**
-   * Implements {@link Thread#join(long)}, which on JDK 27 would wait on a real JVM monitor.
+   * Replaces {@link Thread#join(long)}, because JDK 27's version waits on a real JVM monitor.
    *
    * @return false, without waiting, if the thread is not simulated
    */
@@ -123,22 +127,24 @@ public abstract class HookHandler {
     return null;
   }
 
-  /** The running thread is about to block its carrier, and with it the whole simulation. */
+  /** The running virtual thread is about to block its carrier thread, and so the whole run. */
   public void onPinned() {}
 
   // ---- Other hooks
 
   /**
-   * The argument is the method's first parameter if that is a byte array, otherwise its receiver.
+   * On entry to a kit method.
+   *
+   * @param argument the method's first argument if that is a byte array, otherwise its receiver
    */
   public void onKitMethod(KitMethod method, Object argument) {}
 
-  /** In standalone mode, keeps a new weak, soft or phantom reference from being cleared. */
+  /** Under {@code @SimulatedTest}, keeps a weak, soft or phantom reference from being cleared. */
   public void retainReferent(@Nullable Object referent) {}
 
   /** A class's static initializer has finished. */
   public void onInitialized(Class<?> type) {}
 
   /** In a simulation, throws because the named operation is unsupported. */
-  public void refuse(String what) {}
+  public void refuse(String operation) {}
 }

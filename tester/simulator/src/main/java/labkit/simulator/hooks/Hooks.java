@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Hooks {
 
-  private static final long EPOCH_MS = 1_700_000_000_000L;
+  private static final long SIMULATED_WALL_CLOCK_BASE_MS = 1_700_000_000_000L;
   private static final long NANOS_PER_MS = 1_000_000;
   private static final long NANOS_PER_S = 1_000_000_000;
 
@@ -46,8 +46,8 @@ public final class Hooks {
     return running != REAL && Thread.currentThread().isVirtual() ? running : REAL;
   }
 
-  public static void refuse(String what) {
-    active().refuse(what);
+  public static void refuse(String operation) {
+    active().refuse(operation);
   }
 
   public static void onKitMethod(KitMethod method, Object argument) {
@@ -62,8 +62,8 @@ public final class Hooks {
   }
 
   /**
-   * Reads the clock at no cost in virtual time. The JDK reads it more often in the first run, while
-   * it initializes its classes, and that must not change the run.
+   * The JDK's own clock reads, which cost no virtual time. The JDK reads the clock more often in a
+   * process's first run, while it initializes classes, and that must not change the run.
    */
   public static long nanoTimeInJdk() {
     return active().nanoTime();
@@ -74,12 +74,16 @@ public final class Hooks {
   }
 
   public static long currentTimeMillis() {
-    return isActive() ? EPOCH_MS + nanoTimeInJdk() / NANOS_PER_MS : System.currentTimeMillis();
+    return isActive()
+        ? SIMULATED_WALL_CLOCK_BASE_MS + nanoTimeInJdk() / NANOS_PER_MS
+        : System.currentTimeMillis();
   }
 
   /** For java.time: the nanoseconds since {@code offsetSeconds} after the epoch. */
-  public static long nanosSince(long offsetSeconds, long real) {
-    return isActive() ? (EPOCH_MS / 1000 - offsetSeconds) * NANOS_PER_S + nanoTime() : real;
+  public static long nanosSince(long offsetSeconds, long realNanos) {
+    return isActive()
+        ? (SIMULATED_WALL_CLOCK_BASE_MS / 1000 - offsetSeconds) * NANOS_PER_S + nanoTime()
+        : realNanos;
   }
 
   // ---- Monitors
@@ -93,7 +97,10 @@ public final class Hooks {
     active().monitorExit(monitor);
   }
 
-  /** Enters a simulated monitor, and returns an uncontended object for the JVM to lock instead. */
+  /**
+   * Enters a simulated monitor, and returns an uncontended object for the JVM to lock instead. JDK
+   * code that calls wait() needs this, or it would keep the real monitor while it waits.
+   */
   public static Object enterSubstituteMonitor(Object monitor) {
     monitorEnter(monitor);
     return isActive() ? Thread.currentThread() : monitor;
@@ -183,7 +190,7 @@ public final class Hooks {
     return millis >= 0 && active().tryJoin(thread, millis);
   }
 
-  /** Returns the thread to unpark, which for a platform thread is its twin. */
+  /** Returns the thread to unpark: the virtual thread that runs in place of a platform thread. */
   public static @Nullable Thread beforeUnpark(@Nullable Thread thread) {
     Thread twin = twinOf(thread);
     Thread woken = twin == null ? thread : twin;
@@ -219,6 +226,8 @@ public final class Hooks {
   public static @Nullable ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
     return active().tryRunDelayed(task);
   }
+
+  // Parallel streams stay sequential, because they would run on the common pool's real threads.
 
   public static <T> Stream<T> parallelStream(Collection<T> collection) {
     return collection.stream();

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class IdentityHashes {
 
-  /** Odd, so that different counts yield different products. */
-  private static final int SPREAD = 0x9E37_79B1;
+  /** Scatters consecutive counts. It is odd, so different counts yield different products. */
+  private static final int MULTIPLIER = 0x9E37_79B1;
 
   private static final int FIRST_PRUNE_SIZE = 1000;
 
@@ -27,7 +27,7 @@ public final class IdentityHashes {
    * Whether to leave a class's hashCode() alone, usually because it is overridden. Class objects
    * and open jars also keep their hashes, because the JDK stores them in maps that outlive the run.
    */
-  private static final ClassValue<Boolean> HAS_OWN_HASH =
+  private static final ClassValue<Boolean> KEEPS_OWN_HASH =
       new ClassValue<>() {
         @Override
         protected Boolean computeValue(Class<?> type) {
@@ -40,8 +40,8 @@ public final class IdentityHashes {
   /** The objects hashed in this run. Some outlive it, so the next run clears their hashes. */
   private static List<WeakReference<Object>> hashed = new ArrayList<>();
 
-  private static Map<String, Integer> counts = new HashMap<>();
-  private static int base;
+  private static Map<String, Integer> countsByClassName = new HashMap<>();
+  private static int seedOffset;
   private static int pruneAtSize = FIRST_PRUNE_SIZE;
 
   private IdentityHashes() {}
@@ -60,8 +60,8 @@ public final class IdentityHashes {
       }
     }
     hashed = new ArrayList<>();
-    counts = new HashMap<>();
-    base = Long.hashCode(seed * SPREAD);
+    countsByClassName = new HashMap<>();
+    seedOffset = Long.hashCode(seed * MULTIPLIER);
     pruneAtSize = FIRST_PRUNE_SIZE;
   }
 
@@ -71,7 +71,7 @@ public final class IdentityHashes {
     if (object != null
         && !(object instanceof String)
         && Hooks.isActive()
-        && !HAS_OWN_HASH.get(object.getClass())) {
+        && !KEEPS_OWN_HASH.get(object.getClass())) {
       assignHash(object);
     }
   }
@@ -127,14 +127,16 @@ public final class IdentityHashes {
   /** Does nothing if the object already has a hash. */
   private static void assignHash(Object object) {
     RaceDetector detector = RaceDetector.current;
+    // The race detector may have stored an ID where the hash goes; see ShadowTable.
     boolean hasShadowId = detector != null && detector.objects.hasId(object);
     if (MarkWord.hasHash(object) && !hasShadowId) {
       return;
     }
     String name = nameOf(object.getClass());
-    int count = counts.getOrDefault(name, 0) + 1; // linking a lambda here would reenter the hooks
-    counts.put(name, count);
-    int hash = Math.max(1, (base + name.hashCode() + count * SPREAD) & Integer.MAX_VALUE);
+    // Not merge: linking its lambda would reenter the hooks.
+    int count = countsByClassName.getOrDefault(name, 0) + 1;
+    countsByClassName.put(name, count);
+    int hash = Math.max(1, (seedOffset + name.hashCode() + count * MULTIPLIER) & Integer.MAX_VALUE);
     if (hasShadowId) {
       RaceDetector.current().objects.replaceIdWithHash(object, hash);
     } else {

@@ -4,8 +4,9 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The race detector's variables for the elements of an array or list. Elements share one variable
- * until they are accessed individually, because most byte arrays are only used as a whole.
+ * The race detector's access histories (<em>variables</em>) for the elements of an array or list.
+ * Elements share one variable until they are accessed individually, because most byte arrays are
+ * only used as a whole.
  */
 final class IndexedElements {
 
@@ -44,14 +45,14 @@ final class IndexedElements {
     return found;
   }
 
-  void accessAll(Access.Kind kind, ThreadState thread, int site, @Nullable Object owner) {
-    shared().access(kind, thread, site, owner, -1);
+  void accessAll(Access.Kind kind, ThreadState thread, int site, @Nullable Object container) {
+    shared().access(kind, thread, site, container, VariableState.NO_INDEX);
     for (int pageIndex = 0; pageIndex < pages.length; pageIndex++) {
       @Nullable VariableState[] page = pages[pageIndex];
       for (int i = 0; page != null && i < PAGE_SIZE; i++) {
         VariableState element = page[i];
         if (element != null) {
-          element.access(kind, thread, site, owner, pageIndex * PAGE_SIZE + i);
+          element.access(kind, thread, site, container, pageIndex * PAGE_SIZE + i);
         }
       }
     }

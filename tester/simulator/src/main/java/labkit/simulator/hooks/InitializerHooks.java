@@ -13,11 +13,13 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Resets static state in standalone mode. Each run initializes a class when it first uses that
- * class, as a fresh JVM would (JLS 12.4.2), so a run does not depend on the runs before it.
+ * Resets static state in standalone mode ({@code @SimulatedTest}). Each run initializes a class
+ * when it first uses that class, as a fresh JVM would (JLS 12.4.2), so a run does not depend on the
+ * runs before it.
  *
- * <p>The JVM runs some initializers itself the first time, where a thread cannot be suspended. To
- * make later runs match, no initializer is preempted or takes virtual time.
+ * <p>In a process's first run, the JVM itself calls some initializers, and a thread cannot be
+ * suspended inside those. To make later runs match, no initializer is preempted or takes virtual
+ * time.
  */
 public final class InitializerHooks {
 
@@ -28,8 +30,8 @@ public final class InitializerHooks {
   private static final class Entry {
     final String name;
     final int id;
-    int startedIn;
-    int completedIn;
+    int startedInRun;
+    int completedInRun;
     @Nullable MethodHandle initializer;
     @Nullable Throwable failure;
 
@@ -45,13 +47,13 @@ public final class InitializerHooks {
   private static final List<Thread> INITIALIZING = new ArrayList<>();
 
   private static volatile Entry[] byId = new Entry[1024];
-  private static int run = 1;
+  private static int currentRun = 1;
 
   private InitializerHooks() {}
 
   /** Marks every class as uninitialized. */
   public static void beginRun() {
-    run++;
+    currentRun++;
     INITIALIZING.clear();
   }
 
@@ -76,10 +78,13 @@ public final class InitializerHooks {
 
   // ---- Hooks
 
-  /** Precedes a use of a class's static fields, static methods or constructors. */
+  /**
+   * Initializes a class if this run has not yet done so. Called before each use of its static
+   * fields, static methods or constructors.
+   */
   public static void useClass(int id) {
     Entry entry = byId[id];
-    if (entry.completedIn != run && (entry.startedIn == 0 || Hooks.isActive())) {
+    if (entry.completedInRun != currentRun && (entry.startedInRun == 0 || Hooks.isActive())) {
       initialize(entry);
     }
   }
@@ -99,8 +104,9 @@ public final class InitializerHooks {
   }
 
   /**
-   * Replaces a class's static initializer. Rewritten code is about to call {@link #useClass}, where
-   * the initializer is free to block. Other callers, such as reflection, need it to run right now.
+   * Stands in for a class's static initializer. If rewritten code triggered it, this does nothing:
+   * that code calls {@link #useClass} next, where the initializer is free to block. For any other
+   * trigger, such as reflection, it runs the initializer now.
    */
   public static void onFirstUse(int id) {
     if (!StackWalker.getInstance()
@@ -110,21 +116,22 @@ public final class InitializerHooks {
                 .map(StackFrame::getClassName)
                 .dropWhile(Class.class.getName()::equals)
                 .limit(1)
-                .anyMatch(it -> it.equals(InitializerHooks.class.getName()) || find(it) != null))) {
+                .anyMatch(caller ->
+                    caller.equals(InitializerHooks.class.getName()) || find(caller) != null))) {
       useClass(id);
     }
   }
 
-  /** An initializer starts. Enums and interfaces, which keep their own, call this directly. */
+  /** An initializer starts. Enums and interfaces call this from their original initializer. */
   public static void enterInitializer(int id) {
-    byId[id].startedIn = run;
+    byId[id].startedInRun = currentRun;
     byId[id].failure = null;
     INITIALIZING.add(Thread.currentThread());
     HappensBeforeHooks.syncInitializerDepth();
   }
 
   public static void exitInitializer(int id) {
-    byId[id].completedIn = byId[id].failure == null ? run : 0;
+    byId[id].completedInRun = byId[id].failure == null ? currentRun : 0;
     INITIALIZING.remove(Thread.currentThread());
     HappensBeforeHooks.syncInitializerDepth();
   }
@@ -138,9 +145,10 @@ public final class InitializerHooks {
   private static void initialize(Entry entry) {
     Hooks.monitorEnter(entry);
     try {
-      MethodHandle initializer = entry.initializer == null ? load(entry) : entry.initializer;
+      MethodHandle initializer =
+          entry.initializer == null ? findInitializer(entry) : entry.initializer;
       entry.initializer = initializer;
-      if (entry.startedIn != run) {
+      if (entry.startedInRun != currentRun) {
         rerun(entry, initializer);
       } else if (entry.failure != null) {
         Error error = new NoClassDefFoundError("Could not initialize class " + entry.name);
@@ -164,7 +172,7 @@ public final class InitializerHooks {
     }
   }
 
-  private static MethodHandle load(Entry entry) {
+  private static MethodHandle findInitializer(Entry entry) {
     MethodType noArguments = MethodType.methodType(void.class);
     try {
       Class<?> type = Class.forName(entry.name, true, ClassLoader.getSystemClassLoader());

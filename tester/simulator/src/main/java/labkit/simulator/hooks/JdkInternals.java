@@ -41,15 +41,15 @@ public final class JdkInternals {
     loadClass("java.util.SplittableRandom");
   }
 
-  private static final Class<?> VIRTUAL = loadClass("java.lang.VirtualThread");
+  private static final Class<?> VIRTUAL_THREAD = loadClass("java.lang.VirtualThread");
   private static final Constructor<?> NEW_VIRTUAL_THREAD =
       accessible(
           call(() ->
-              VIRTUAL.getDeclaredConstructor(
+              VIRTUAL_THREAD.getDeclaredConstructor(
                   Executor.class, String.class, int.class, Runnable.class)));
-  private static final Field SCHEDULER = field(VIRTUAL, "scheduler");
-  private static final Field INHERITED = field(Thread.class, "inheritableThreadLocals");
-  private static final Field PROBE = field(Thread.class, "threadLocalRandomProbe");
+  private static final Field SCHEDULER = field(VIRTUAL_THREAD, "scheduler");
+  private static final Field INHERITABLE_LOCALS = field(Thread.class, "inheritableThreadLocals");
+  private static final Field RANDOM_PROBE = field(Thread.class, "threadLocalRandomProbe");
   private static final Field TIMER_QUEUES =
       field(loadClass("java.lang.VirtualThread$DelayedTaskSchedulers"), "INSTANCE");
   private static final Method EXCLUSIVE_OWNER =
@@ -63,22 +63,22 @@ public final class JdkInternals {
       staticValue(loadClass("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
   private static final Object TIMER_NUMBER = staticValue(Timer.class, "nextSerialNumber");
 
-  private static final Field STATE = field(VIRTUAL, "state");
-  private static final int BLOCKED = (int) staticValue(VIRTUAL, "BLOCKED");
-  private static final int UNBLOCKED = (int) staticValue(VIRTUAL, "UNBLOCKED");
-  private static final Class<?> SNAPSHOTS = loadClass("jdk.internal.vm.ThreadSnapshot");
-  private static final Method SNAPSHOT = method(SNAPSHOTS, "of", Thread.class);
-  private static final Method THREAD_STATE = method(SNAPSHOTS, "threadState");
-  private static final Method BLOCKED_ON = method(SNAPSHOTS, "blockedOn");
-  private static final Field LOCKS = field(SNAPSHOTS, "locks");
-  private static final Field LOCKED =
+  private static final Field STATE = field(VIRTUAL_THREAD, "state");
+  private static final int BLOCKED = (int) staticValue(VIRTUAL_THREAD, "BLOCKED");
+  private static final int UNBLOCKED = (int) staticValue(VIRTUAL_THREAD, "UNBLOCKED");
+  private static final Class<?> SNAPSHOT_CLASS = loadClass("jdk.internal.vm.ThreadSnapshot");
+  private static final Method TAKE_SNAPSHOT = method(SNAPSHOT_CLASS, "of", Thread.class);
+  private static final Method THREAD_STATE = method(SNAPSHOT_CLASS, "threadState");
+  private static final Method BLOCKED_ON = method(SNAPSHOT_CLASS, "blockedOn");
+  private static final Field LOCKS = field(SNAPSHOT_CLASS, "locks");
+  private static final Field LOCKED_OBJECT =
       field(loadClass("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
 
   private static final Field HOLDER = field(Thread.class, "holder");
   private static final Field TASK = field(loadClass("java.lang.Thread$FieldHolder"), "task");
-  private static final Class<?> WORKER =
+  private static final Class<?> POOL_WORKER =
       loadClass("java.util.concurrent.ThreadPoolExecutor$Worker");
-  private static final Field EXECUTOR = field(WORKER, "this$0");
+  private static final Field EXECUTOR_OF_WORKER = field(POOL_WORKER, "this$0"); // its outer object
 
   private JdkInternals() {}
 
@@ -100,7 +100,7 @@ public final class JdkInternals {
   }
 
   public static void copyInheritableLocals(Thread to, Thread from) {
-    set(INHERITED, to, get(INHERITED, from));
+    set(INHERITABLE_LOCALS, to, get(INHERITABLE_LOCALS, from));
   }
 
   /** Sets the service that wakes sleeping virtual threads. */
@@ -116,15 +116,16 @@ public final class JdkInternals {
   /** The pool that a platform thread works for, if any. */
   public static Optional<ThreadPoolExecutor> executorOf(Thread platform) {
     Object task = call(() -> TASK.get(HOLDER.get(platform)));
-    return WORKER.isInstance(task)
-        ? Optional.of(call(() -> (ThreadPoolExecutor) EXECUTOR.get(task)))
+    return POOL_WORKER.isInstance(task)
+        ? Optional.of(call(() -> (ThreadPoolExecutor) EXECUTOR_OF_WORKER.get(task)))
         : Optional.empty();
   }
 
   /** Seeds the JDK's shared generators. Must be called on the carrier thread. */
   public static void seedRandomness(Random random) {
     ((Random) MATH_RANDOM).setSeed(random.nextLong());
-    set(PROBE, Thread.currentThread(), 1);
+    // ThreadLocalRandom's probe outlives a run, so reset it. Zero would mean uninitialized.
+    set(RANDOM_PROBE, Thread.currentThread(), 1);
     set(SHUFFLE_RANDOM, null, null); // recreated on demand
   }
 
@@ -150,7 +151,7 @@ public final class JdkInternals {
   /** The object on whose monitor the thread is currently blocked, if any. */
   public static Optional<Object> blockedOn(Thread thread) {
     return call(() -> {
-      Object snapshot = SNAPSHOT.invoke(null, thread);
+      Object snapshot = TAKE_SNAPSHOT.invoke(null, thread);
       return snapshot != null && THREAD_STATE.invoke(snapshot) == Thread.State.BLOCKED
           ? Optional.ofNullable(BLOCKED_ON.invoke(snapshot))
           : Optional.empty();
@@ -159,11 +160,11 @@ public final class JdkInternals {
 
   /** The objects whose monitors the thread owns. */
   public static Stream<Object> monitorsOf(Thread thread) {
-    Object snapshot = call(() -> SNAPSHOT.invoke(null, thread));
+    Object snapshot = call(() -> TAKE_SNAPSHOT.invoke(null, thread));
     return snapshot == null
         ? Stream.empty()
         : Arrays.stream(call(() -> (Object[]) LOCKS.get(snapshot)))
-            .map(lock -> get(LOCKED, lock))
+            .map(lock -> get(LOCKED_OBJECT, lock))
             .filter(Objects::nonNull);
   }
 }

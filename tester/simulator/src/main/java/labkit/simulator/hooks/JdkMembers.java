@@ -47,7 +47,7 @@ final class JdkMembers {
     return call(() -> field(type, name).get(null));
   }
 
-  /** Reads an accessible field. Hooks call this, so it avoids lambdas, which need linking. */
+  /** Reads an accessible field. It avoids lambdas, because linking one would reenter the hooks. */
   static @Nullable Object get(Field field, @Nullable Object object) {
     try {
       return field.get(object);

@@ -1,8 +1,8 @@
 package labkit.simulator.hooks;
 
 /**
- * The methods in src/main/java that the simulator hooks by name: to charge virtual time, to log
- * data, or to learn what a thread is waiting for.
+ * The methods of the kit's network, ApplyChannel, Persister and codecs that the simulator hooks by
+ * name: to charge virtual time, to log data, or to learn what a thread is waiting for.
  */
 public enum KitMethod {
   CALL(
@@ -35,7 +35,7 @@ public enum KitMethod {
     this.descriptor = descriptor;
   }
 
-  /** Whether the method reads its whole argument. Only race detection hooks these. */
+  /** Whether the method serializes its argument. Only the race detector hooks such methods. */
   public boolean isEncoder() {
     return method.equals(ENCODE.method);
   }

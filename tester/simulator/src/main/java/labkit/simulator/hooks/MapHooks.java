@@ -35,12 +35,13 @@ public final class MapHooks {
     if (object == null || !detector.hasMapViews) {
       return null;
     }
-    ShadowState entry = detector.objects.find(object);
-    return entry != null && entry.viewOf() instanceof ConcurrentMap<?, ?> map ? map : null;
+    ShadowState shadow = detector.objects.find(object);
+    return shadow != null && shadow.viewOf() instanceof ConcurrentMap<?, ?> map ? map : null;
   }
 
+  /** The key to synchronize on: the call's key where that is safe to hash, otherwise all keys. */
   @SuppressWarnings("ReferenceEquality") // maps go by identity
-  private static Object keyOf(@Nullable Object object, Object map, @Nullable Object key) {
+  private static Object syncKeyOf(@Nullable Object object, Object map, @Nullable Object key) {
     boolean isByKey = object == map || object instanceof Set;
     return isByKey
             && map instanceof ConcurrentHashMap
@@ -71,14 +72,12 @@ public final class MapHooks {
     ThreadState thread = RaceDetector.running;
     Object map = thread == null || thread.ignoreDepth > 0 ? null : backingMap(object);
     if (thread != null && map != null) {
-      thread.release(thread.detector.objects.of(map).syncOf(keyOf(object, map, key)));
+      thread.release(thread.detector.objects.of(map).syncOf(syncKeyOf(object, map, key)));
     }
     return map != null;
   }
 
-  /**
-   * Acquires the key again mid-call, since others may have written while this thread was blocked.
-   */
+  /** Acquires the key again mid-call, in case another thread wrote while this one was blocked. */
   static void reacquire(ThreadState thread) {
     acquire(thread, thread.currentMap, thread.currentMapKey);
   }
@@ -101,22 +100,22 @@ public final class MapHooks {
 
   private static void acquire(ThreadState thread, @Nullable Object object, @Nullable Object key) {
     Object map = backingMap(object);
-    ShadowState entry = map == null ? null : RaceDetector.current().objects.find(map);
-    if (map == null || entry == null) {
+    ShadowState shadow = map == null ? null : RaceDetector.current().objects.find(map);
+    if (map == null || shadow == null) {
       return;
     }
-    Object syncKey = keyOf(object, map, key);
+    Object syncKey = syncKeyOf(object, map, key);
     if (syncKey == SpecialKey.ALL) {
-      for (SyncObject sync : entry.syncs().values()) {
+      for (SyncObject sync : shadow.syncs().values()) {
         thread.acquire(sync);
       }
       return;
     }
-    SyncObject keySync = entry.syncs().get(syncKey);
+    SyncObject keySync = shadow.syncs().get(syncKey);
     if (keySync != null) {
       thread.acquire(keySync);
     }
-    SyncObject allKeysSync = entry.syncs().get(SpecialKey.ALL);
+    SyncObject allKeysSync = shadow.syncs().get(SpecialKey.ALL);
     if (allKeysSync != null) {
       thread.acquire(allKeysSync);
     }

@@ -9,17 +9,17 @@ import java.lang.invoke.MethodHandles;
  */
 final class MarkWord {
 
-  private static final long OFFSET = 0;
-  private static final long HASH_BITS = 0x7FFF_FFFF;
-  private static final long LOCK_BITS = 3;
+  private static final long MARK_WORD_OFFSET = 0;
+  private static final long HASH_MASK = 0x7FFF_FFFF;
+  private static final long LOCK_MASK = 0b11;
 
-  /** The lock is inflated, and the JVM has moved the mark word into the monitor. */
-  private static final long HAS_MONITOR = 2;
+  /** The lock bits of an inflated lock, whose mark word the JVM has moved into the monitor. */
+  private static final long INFLATED = 0b10;
 
   private static final MethodHandle GET = unsafeMethod("getLong", Object.class, long.class);
   private static final MethodHandle COMPARE_AND_SET =
       unsafeMethod("compareAndSetLong", Object.class, long.class, long.class, long.class);
-  private static final int SHIFT = findShift();
+  private static final int HASH_SHIFT = findShift();
 
   private MarkWord() {}
 
@@ -46,7 +46,7 @@ final class MarkWord {
   /** Zero if the object has no hash yet, and negative if the mark word has been moved. */
   static int hash(Object object) {
     long word = get(object);
-    return (word & LOCK_BITS) == HAS_MONITOR ? -1 : (int) (word >>> SHIFT & HASH_BITS);
+    return (word & LOCK_MASK) == INFLATED ? -1 : (int) (word >>> HASH_SHIFT & HASH_MASK);
   }
 
   /** Also true if the mark word has been moved, since the hash cannot be set then. */
@@ -55,28 +55,28 @@ final class MarkWord {
   }
 
   private static boolean hasHash(long word) {
-    return (word & LOCK_BITS) == HAS_MONITOR || (word & HASH_BITS << SHIFT) != 0;
+    return (word & LOCK_MASK) == INFLATED || (word & HASH_MASK << HASH_SHIFT) != 0;
   }
 
   /** Sets a positive hash, unless the object already has one. */
   static void setHash(Object object, int hash) {
     long word = get(object);
-    while (!hasHash(word) && !compareAndSet(object, word, word | (long) hash << SHIFT)) {
+    while (!hasHash(word) && !compareAndSet(object, word, word | (long) hash << HASH_SHIFT)) {
       word = get(object);
     }
   }
 
   static void clearHash(Object object) {
     long word = get(object);
-    while ((word & LOCK_BITS) != HAS_MONITOR
-        && !compareAndSet(object, word, word & ~(HASH_BITS << SHIFT))) {
+    while ((word & LOCK_MASK) != INFLATED
+        && !compareAndSet(object, word, word & ~(HASH_MASK << HASH_SHIFT))) {
       word = get(object);
     }
   }
 
   private static long get(Object object) {
     try {
-      return (long) GET.invokeExact(object, OFFSET);
+      return (long) GET.invokeExact(object, MARK_WORD_OFFSET);
     } catch (Throwable e) {
       throw new IllegalStateException(e);
     }
@@ -84,7 +84,7 @@ final class MarkWord {
 
   private static boolean compareAndSet(Object object, long expected, long word) {
     try {
-      return (boolean) COMPARE_AND_SET.invokeExact(object, OFFSET, expected, word);
+      return (boolean) COMPARE_AND_SET.invokeExact(object, MARK_WORD_OFFSET, expected, word);
     } catch (Throwable e) {
       throw new IllegalStateException(e);
     }

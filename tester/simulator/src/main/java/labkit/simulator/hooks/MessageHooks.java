@@ -13,9 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MessageHooks {
 
+  /** Bounds the walk through a message, which may be cyclic. */
   private static final int MAX_DEPTH = 6;
 
-  /** A class's reference fields, which include the race detector's shadow fields. */
+  /** A class's reference fields, including the hidden ones that hold a {@link VariableState}. */
   private static final ClassValue<Field[]> FIELDS =
       new ClassValue<>() {
         @Override
@@ -46,11 +47,11 @@ public final class MessageHooks {
 
   public static void beforeEncode(@Nullable Object message, int site) {
     if (RaceDetector.running != null && !(message instanceof byte[])) {
-      read(message, site, 0);
+      readRecursively(message, site, 0);
     }
   }
 
-  private static void read(@Nullable Object object, int site, int depth) {
+  private static void readRecursively(@Nullable Object object, int site, int depth) {
     if (object == null || depth > MAX_DEPTH || TrackedCollections.isValue(object)) {
       return;
     }
@@ -59,7 +60,7 @@ public final class MessageHooks {
         && list instanceof RandomAccess
         && TrackedCollections.isJdkObject(list)) {
       for (int i = 0; i < list.size(); i++) {
-        read(list.get(i), site, depth + 1);
+        readRecursively(list.get(i), site, depth + 1);
       }
     }
     for (Field field : FIELDS.get(object.getClass())) {
@@ -67,7 +68,7 @@ public final class MessageHooks {
       if (value instanceof VariableState variable) {
         FieldHooks.readField(variable, site);
       } else {
-        read(value, site, depth + 1);
+        readRecursively(value, site, depth + 1);
       }
     }
   }

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectNames {
 
   // The JDK tracks ownership on a lock's synchronizer, not on the lock itself.
-  private static final Field LOCK = JdkMembers.field(ReentrantLock.class, "sync");
-  private static final Field READ_WRITE_LOCK =
+  private static final Field LOCK_SYNC = JdkMembers.field(ReentrantLock.class, "sync");
+  private static final Field READ_WRITE_LOCK_SYNC =
       JdkMembers.field(ReentrantReadWriteLock.class, "sync");
 
   private ObjectNames() {}
@@ -21,7 +21,7 @@ public final class ObjectNames {
     synchronizerOf(new ReentrantReadWriteLock());
   }
 
-  /** For example, {@code a Raft} or {@code an ArrayList}. */
+  /** For example, {@code a Raft} or {@code an ArrayList}. U takes "a", as in {@code a UUID}. */
   public static String withArticle(String noun) {
     return ("AEIOaeio".indexOf(noun.charAt(0)) >= 0 ? "an " : "a ") + noun;
   }
@@ -33,9 +33,9 @@ public final class ObjectNames {
     } else if (TrackedCollections.isSynchronizedWrapper(value)) {
       ShadowState wrapper = objects.of(value);
       nameIfUnnamed(wrapper, field);
-      Object viewed = wrapper.viewOf();
-      if (viewed != null) {
-        nameIfUnnamed(objects.of(viewed), field);
+      Object wrapped = wrapper.viewOf();
+      if (wrapped != null) {
+        nameIfUnnamed(objects.of(wrapped), field);
       }
     } else if (value.getClass() == Object.class
         || value.getClass().isArray()
@@ -44,9 +44,9 @@ public final class ObjectNames {
     }
   }
 
-  private static void nameIfUnnamed(ShadowState entry, String field) {
-    if (entry.name == null) {
-      entry.name = field;
+  private static void nameIfUnnamed(ShadowState shadow, String field) {
+    if (shadow.name == null) {
+      shadow.name = field;
     }
   }
 
@@ -64,8 +64,10 @@ public final class ObjectNames {
 
   private static @Nullable Object synchronizerOf(Object value) {
     if (value instanceof ReentrantLock) {
-      return JdkMembers.get(LOCK, value);
+      return JdkMembers.get(LOCK_SYNC, value);
     }
-    return value instanceof ReentrantReadWriteLock ? JdkMembers.get(READ_WRITE_LOCK, value) : null;
+    return value instanceof ReentrantReadWriteLock
+        ? JdkMembers.get(READ_WRITE_LOCK_SYNC, value)
+        : null;
   }
 }

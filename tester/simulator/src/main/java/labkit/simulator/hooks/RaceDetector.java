@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the data races in one run from its accesses and happens-before edges, using vector clocks.
- * The thread callbacks do nothing when race detection is off.
+ * Each thread owns a <em>slot</em>, an index into those clocks. The static methods for threads do
+ * nothing when race detection is off.
  */
 public final class RaceDetector {
 
@@ -23,13 +24,13 @@ public final class RaceDetector {
   /** A dead thread's clock slot is reused after this many more threads have died. */
   private static final int SLOT_REUSE_DELAY = 128;
 
-  /** Null between time slices, and when race detection is off. */
+  /** The thread that is running; null between time slices, and when race detection is off. */
   static @Nullable ThreadState running;
 
   /** The latest run's detector; null if race detection is off. */
   static @Nullable RaceDetector current;
 
-  private static int runs;
+  private static int runCount;
 
   /** The classes that rewritten code and the simulator refer to. */
   private static final List<Class<?>> PRELOADED =
@@ -51,12 +52,13 @@ public final class RaceDetector {
           VariableState.class);
 
   /** This run's sequence number within the JVM. */
-  final int run = ++runs;
+  final int run = ++runCount;
 
   final ShadowTable objects = new ShadowTable();
 
   final AccessStacks stacks;
 
+  /** Whether this run has created a view of a concurrent map. If not, lookups can be skipped. */
   boolean hasMapViews;
 
   /** The length of the vector clocks. */
@@ -67,8 +69,8 @@ public final class RaceDetector {
 
   private final Map<DataRace.Pair, DataRace> races = new LinkedHashMap<>();
 
-  private RaceDetector(List<DataRace> earlier) {
-    stacks = new AccessStacks(earlier);
+  private RaceDetector(List<DataRace> knownRaces) {
+    stacks = new AccessStacks(knownRaces);
   }
 
   /**
@@ -83,6 +85,7 @@ public final class RaceDetector {
       throw new IllegalStateException("cannot load one of the race detector's classes", e);
     }
     ObjectNames.load();
+    // Called only to load the classes that they use.
     TrackedCollections.isSynchronizedWrapper(List.of());
     TrackedCollections.isAccessOrdered(null);
   }
@@ -98,7 +101,8 @@ public final class RaceDetector {
   }
 
   /**
-   * Checks that this JVM lets us store IDs in object headers, and that they survive a collection.
+   * Checks that this JVM lets us store IDs in object headers, and that they survive garbage
+   * collection.
    *
    * @throws IllegalStateException if it does not
    */
@@ -111,6 +115,7 @@ public final class RaceDetector {
     }
     System.gc(); // moves the objects
     for (int i = 0; i < objects.length; i++) {
+      // An object's ID takes the place of its hash, and IDs start at 2.
       if (table.find(objects[i]) != entries[i] || objects[i].hashCode() != i + 2) {
         throw new IllegalStateException("the race detector cannot assign ids to objects");
       }
@@ -121,13 +126,13 @@ public final class RaceDetector {
   /**
    * Starts a run with race detection.
    *
-   * @param earlier races from an earlier run of the same seed, whose stacks should be captured
+   * @param knownRaces races from an earlier run of the same seed, whose stacks should be captured
    */
-  public static void beginRun(List<DataRace> earlier) {
+  public static void beginRun(List<DataRace> knownRaces) {
     if (current != null) {
       current.objects.clear();
     }
-    current = new RaceDetector(earlier);
+    current = new RaceDetector(knownRaces);
     running = null;
   }
 
@@ -181,15 +186,15 @@ public final class RaceDetector {
     }
   }
 
-  /** The running thread has checked on another one, which creates an edge if that one has ended. */
-  public static void onJoin(@Nullable ThreadState ended) {
+  /** After a join or isAlive(): creates an edge from the other thread if it has ended. */
+  public static void onJoin(@Nullable ThreadState other) {
     ThreadState thread = running;
     if (thread != null
-        && ended != null
-        && thread != ended
-        && ended.isDead()
+        && other != null
+        && thread != other
+        && other.isDead()
         && thread.ignoreDepth == 0) {
-      thread.join(ended);
+      thread.join(other);
     }
   }
 
@@ -228,7 +233,13 @@ public final class RaceDetector {
     }
   }
 
-  void report(Object variable, Access first, Access second, @Nullable Object owner, int index) {
+  /**
+   * Records a race, unless one is already known for the same two source locations.
+   *
+   * @param variable identifies the variable, to look up the first access's stack
+   * @param container the array or collection; null for a field
+   */
+  void report(Object variable, Access first, Access second, @Nullable Object container, int index) {
     ThreadState thread = running;
     running = null; // ignore the accesses made while reporting
     try {
@@ -237,8 +248,8 @@ public final class RaceDetector {
         races.put(
             pair,
             new DataRace(
-                owner == null ? second.site().field() : objects.nameOf(owner),
-                owner == null ? "" : owner.getClass().getSimpleName(),
+                container == null ? second.site().field() : objects.nameOf(container),
+                container == null ? "" : container.getClass().getSimpleName(),
                 index,
                 side(first, stacks.of(variable, first)),
                 side(second, DataRace.Stack.now(second.context().actor()))));

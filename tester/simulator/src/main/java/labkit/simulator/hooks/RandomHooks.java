@@ -18,12 +18,13 @@ public final class RandomHooks {
 
   private RandomHooks() {}
 
-  /** Zero outside a simulation. */
+  /** A seeded number in a simulation, and zero otherwise. */
   public static long randomLong() {
     return Hooks.active().randomLong();
   }
 
   public static UUID randomUUID() {
+    // The masks set the version (4) and variant bits of a random UUID.
     return Hooks.isActive()
         ? new UUID(randomLong() & ~0xF000L | 0x4000L, randomLong() & ~(0xC0L << 56) | (0x80L << 56))
         : UUID.randomUUID();
@@ -60,6 +61,7 @@ public final class RandomHooks {
     return 0x9E37_79B9L;
   }
 
+  /** Replaces the JDK's random choice of the direction in which those sets and maps iterate. */
   public static boolean isReversed() {
     return false;
   }
@@ -75,7 +77,7 @@ public final class RandomHooks {
     return true;
   }
 
-  /** Null outside a simulation. */
+  /** Seeded bytes in a simulation, and null otherwise. */
   public static byte @Nullable [] randomBytes(int count) {
     byte[] bytes = new byte[Hooks.isActive() ? count : 0];
     return tryFill(bytes) ? bytes : null;
@@ -88,7 +90,7 @@ public final class RandomHooks {
       super(new SeededSpi(), null);
     }
 
-    /** Ignores the seed, which in the original only supplements the entropy. */
+    /** Ignores the seed. A real SecureRandom's output is not determined by its seed either. */
     public SeededSecureRandom(byte[] seed) {
       this();
     }

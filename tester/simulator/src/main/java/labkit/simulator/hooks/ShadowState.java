@@ -6,15 +6,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The race detector's state for a lock, array or collection, which cannot be given shadow fields.
- * The reference is weak, because a run creates millions of arrays, iterators and futures.
+ * The race detector's state for a lock, array or collection. Unlike a user's class, a JDK class
+ * cannot be given extra fields for it. The reference to the object is weak, because a run creates
+ * millions of arrays, iterators and futures.
  */
 final class ShadowState extends WeakReference<Object> {
 
-  /** The next entry in this hash bucket, for objects without an ID. */
+  /** The next entry in the same bucket of {@link ShadowTable}'s hash map. */
   @Nullable ShadowState next;
 
-  /** The first field in which the object was stored. */
+  /** The name of the first field in which the object was stored, for reports. */
   @Nullable String name;
 
   /**
@@ -32,8 +33,8 @@ final class ShadowState extends WeakReference<Object> {
   private @Nullable SyncObject sync;
   private @Nullable Map<Object, SyncObject> syncs;
 
-  ShadowState(Object owner) {
-    super(owner);
+  ShadowState(Object object) {
+    super(object);
   }
 
   /** The backing collection; null if the object is not a view. */
@@ -45,7 +46,7 @@ final class ShadowState extends WeakReference<Object> {
     viewed = new WeakReference<>(collection);
   }
 
-  /** Null if no thread has released the object yet. */
+  /** The object's vector clock as a lock; null if no thread has released it yet. */
   @Nullable SyncObject syncOrNull() {
     return sync;
   }
@@ -66,7 +67,8 @@ final class ShadowState extends WeakReference<Object> {
   }
 
   SyncObject syncOf(Object key) {
-    SyncObject found = syncs().get(key); // linking a lambda here would reenter the hooks
+    // Not computeIfAbsent: linking its lambda would reenter the hooks.
+    SyncObject found = syncs().get(key);
     if (found == null) {
       found = new SyncObject();
       syncs().put(key, found);

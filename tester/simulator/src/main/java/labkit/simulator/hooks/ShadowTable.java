@@ -17,16 +17,17 @@ final class ShadowTable {
   private static final int INITIAL_CAPACITY = 1 << 12;
   private static final int FIRST_PRUNE_ID = 1 << 16;
 
-  /** Not 1, which is every object's default hash (build/sim.args). */
+  /** Not 1, which is the identity hash that the JVM gives every object; see IdentityHashes. */
   private static final int FIRST_ID = 2;
 
+  /** All Class objects share this bucket, whether or not they have a hash yet. */
   private static final int CLASS_BUCKET = 1;
 
   private @Nullable ShadowState[] byId = new ShadowState[INITIAL_CAPACITY];
   private int nextId = FIRST_ID;
   private int pruneAtId = FIRST_PRUNE_ID;
 
-  /** Entries for objects without an ID. */
+  /** Entries for objects whose header holds a real identity hash instead of an ID. */
   private final Map<Integer, ShadowState> byHash = new HashMap<>();
 
   @Nullable ShadowState find(Object object) {

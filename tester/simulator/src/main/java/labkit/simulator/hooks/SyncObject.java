@@ -6,12 +6,15 @@ package labkit.simulator.hooks;
  */
 public final class SyncObject {
 
-  /** Marks a clock that merges concurrent releases. */
+  /** The value of {@link #slot} before the first release, and after concurrent releases. */
   static final int NO_SINGLE_SLOT = -1;
 
   int[] clock = VectorClock.EMPTY;
 
-  /** The latest release. A thread that has seen this slot at this time has seen the whole clock. */
+  /**
+   * The clock index and logical time of the thread that released last. A thread that has seen that
+   * release has seen the whole clock, and can skip merging it.
+   */
   int slot = NO_SINGLE_SLOT;
 
   int time;

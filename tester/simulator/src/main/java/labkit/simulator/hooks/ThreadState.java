@@ -10,16 +10,15 @@ public final class ThreadState {
 
   private static final int SLOT_SHIFT = 32;
 
-  /** An epoch includes the run, so that accesses left over from earlier runs never match. */
+  /** An epoch includes the run's number, so accesses left over from earlier runs never match. */
   private static final int RUN_SHIFT = 52;
 
   private static final int SLOT_MASK = (1 << (RUN_SHIFT - SLOT_SHIFT)) - 1;
 
-  /** Updated by the simulator. */
   final HeldLocks heldLocks;
 
   final RaceDetector detector;
-  private final long run;
+  private final long runBits;
   private final int slot;
   private int time;
 
@@ -32,12 +31,12 @@ public final class ThreadState {
   private final int[] inheritedClock;
 
   /** Whether the thread has acquired or accessed anything since its last release. */
-  private boolean isDirty;
+  private boolean hasUnreleasedWork;
 
   private boolean isDead;
   private @Nullable SyncObject interrupts;
 
-  /** While positive, the thread's synchronization creates no edges. */
+  /** While positive, the thread's synchronization creates no happens-before edges. */
   int ignoreDepth;
 
   /** While positive, the thread is in a static initializer, whose accesses cannot race. */
@@ -53,18 +52,18 @@ public final class ThreadState {
 
   ThreadState(RaceDetector detector, HeldLocks heldLocks) {
     this.detector = detector;
-    run = (long) detector.run << RUN_SHIFT; // the run's high bits overflow harmlessly
+    runBits = (long) detector.run << RUN_SHIFT; // the run's high bits overflow harmlessly
     this.heldLocks = heldLocks;
     ThreadState predecessor = detector.takeReusableSlot();
     slot = predecessor == null ? detector.slotCount++ : predecessor.slot;
     time = predecessor == null ? 1 : predecessor.time + 1;
     inheritedClock = predecessor == null ? VectorClock.EMPTY : predecessor.clock;
-    epoch = epoch();
+    epoch = packEpoch();
     resetClock();
   }
 
-  private long epoch() {
-    return run | (long) slot << SLOT_SHIFT | time;
+  private long packEpoch() {
+    return runBits | (long) slot << SLOT_SHIFT | time;
   }
 
   private static int slotOf(long epoch) {
@@ -87,7 +86,7 @@ public final class ThreadState {
 
   /** Notes an access, which the next release must publish. */
   void onAccess(Object variable, int site) {
-    isDirty = true;
+    hasUnreleasedWork = true;
     detector.stacks.record(variable, this, site);
   }
 
@@ -117,23 +116,23 @@ public final class ThreadState {
     tick();
   }
 
-  /** The time that a release would publish now. */
+  /** The time that a release would publish now. Time advances only if there was new work. */
   private int releasedTime() {
-    return isDirty ? time : time - 1;
+    return hasUnreleasedWork ? time : time - 1;
   }
 
   private void tick() {
-    if (isDirty) {
-      isDirty = false;
+    if (hasUnreleasedWork) {
+      hasUnreleasedWork = false;
       time++;
-      epoch = epoch();
+      epoch = packEpoch();
     }
   }
 
   void acquire(SyncObject sync) {
     if (!hasSeenAllOf(sync)) {
       clock = VectorClock.join(clock, sync.clock, sync.slot, sync.time);
-      isDirty = true;
+      hasUnreleasedWork = true;
     }
   }
 
@@ -147,10 +146,10 @@ public final class ThreadState {
 
   /** Merges another thread's clock, so that all it has done or seen happens-before this point. */
   void join(ThreadState other) {
-    int until = other.releasedTime();
-    if (VectorClock.at(clock, other.slot) < until) {
-      clock = VectorClock.join(clock, other.clock, other.slot, until);
-      isDirty = true;
+    int otherTime = other.releasedTime();
+    if (VectorClock.at(clock, other.slot) < otherTime) {
+      clock = VectorClock.join(clock, other.clock, other.slot, otherTime);
+      hasUnreleasedWork = true;
     }
   }
 
@@ -159,10 +158,10 @@ public final class ThreadState {
     tick();
   }
 
-  /** Drops all edges from other threads. */
+  /** Forgets all happens-before edges from other threads. */
   void resetClock() {
     clock = inheritedClock;
-    isDirty = true;
+    hasUnreleasedWork = true;
   }
 
   SyncObject interrupts() {

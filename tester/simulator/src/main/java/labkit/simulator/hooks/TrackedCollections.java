@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class TrackedCollections {
 
-  private static final Set<String> TRACKED =
+  private static final Set<String> TRACKED_CLASS_NAMES =
       Set.of(
           ("java.util.ArrayDeque java.util.ArrayList java.util.Arrays$ArrayList java.util.BitSet"
                   + " java.util.EnumMap java.util.EnumSet java.util.HashMap java.util.HashSet"
@@ -37,7 +37,7 @@ final class TrackedCollections {
   private static final ClassValue<Boolean> IS_TRACKED =
       cached(type -> {
         Class<?> next = type;
-        while (next != null && !TRACKED.contains(next.getName())) {
+        while (next != null && !TRACKED_CLASS_NAMES.contains(next.getName())) {
           next = next.getSuperclass();
         }
         return next != null;
@@ -70,6 +70,7 @@ final class TrackedCollections {
 
   static boolean isTracked(Object object) {
     Class<?> type = object.getClass();
+    // The two most common classes skip the lookup.
     return type == ArrayList.class || type == HashMap.class || IS_TRACKED.get(type);
   }
 
@@ -96,26 +97,26 @@ final class TrackedCollections {
   }
 
   @SuppressWarnings("ReferenceEquality") // collections go by identity
-  private static @Nullable Object monitorOf(Object object, Object base) {
+  private static @Nullable Object monitorOf(Object object, Object backing) {
     if (object instanceof Vector || object instanceof Hashtable) {
       return object;
     }
-    return object == base || !isSynchronizedWrapper(object)
+    return object == backing || !isSynchronizedWrapper(object)
         ? null
         : get(object instanceof Collection ? COLLECTION_MUTEX : MAP_MUTEX, object);
   }
 
   /**
-   * Acquires the monitor that an internally synchronized collection is about to take.
+   * Tells the race detector about the monitor that a synchronized collection is about to take.
    *
-   * @param base the backing collection
+   * @param backing the collection that the object is, wraps or is a view of
    * @return the monitor to pass to {@link #leave}; null if the object is not synchronized
    */
-  static @Nullable Object enter(ThreadState thread, Object object, Object base) {
-    Object monitor = monitorOf(object, base);
+  static @Nullable Object enter(ThreadState thread, Object object, Object backing) {
+    Object monitor = monitorOf(object, backing);
     if (monitor != null) {
       HappensBeforeHooks.acquire(monitor);
-      thread.heldLocks.add(monitor); // only until leave(), and no other thread runs before then
+      thread.heldLocks.add(monitor); // removed again before any other thread runs
     }
     return monitor;
   }

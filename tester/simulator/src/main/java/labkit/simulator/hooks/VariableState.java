@@ -4,9 +4,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The access history of a field, an array element or a collection's structure: its last write and
- * the reads since. As in FastTrack, a single epoch stands for the reads until two are concurrent.
+ * the reads since. An access is identified by its <em>epoch</em> (thread and logical time; zero for
+ * none) and its <em>site</em> (an {@link AccessSite} ID). As in the FastTrack algorithm, only the
+ * latest read is kept until two reads are concurrent.
  */
 public final class VariableState {
+
+  /** The index of a variable that is not an array or list element. */
+  static final int NO_INDEX = -1;
 
   /** The run that last used the variable. A later run starts with an empty history. */
   private int run;
@@ -22,7 +27,7 @@ public final class VariableState {
   /** Replaces {@link #readEpoch} once two reads are concurrent. */
   private @Nullable ConcurrentAccesses concurrentReads;
 
-  /** The value before the last write, for stale reads. */
+  /** The value before the last write, which a racing read may return if stale reads are on. */
   private @Nullable Object oldValue;
 
   private boolean hasOldValue;
@@ -82,20 +87,21 @@ public final class VariableState {
     return writeEpoch == epoch && readEpoch == 0 && concurrentReads == null;
   }
 
-  void access(Access.Kind kind, ThreadState thread, int site, @Nullable Object owner, int index) {
+  void access(
+      Access.Kind kind, ThreadState thread, int site, @Nullable Object container, int index) {
     if (kind == Access.Kind.READ) {
-      read(thread, site, owner, index);
+      read(thread, site, container, index);
     } else {
-      write(thread, site, owner, index);
+      write(thread, site, container, index);
     }
   }
 
   /**
    * Checks and records a read.
    *
-   * @param owner the enclosing array or collection; null for a field
+   * @param container the enclosing array or collection; null for a field
    */
-  void read(ThreadState thread, int site, @Nullable Object owner, int index) {
+  void read(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;
     if (isReadIn(epoch) || thread.isOptimistic || thread.initializerDepth > 0) {
@@ -107,7 +113,7 @@ public final class VariableState {
     thread.onAccess(this, site);
     if (isConcurrent(writeEpoch, thread)) {
       thread.detector.report(
-          this, lastWrite(), thread.newAccess(Access.Kind.READ, site), owner, index);
+          this, lastWrite(), thread.newAccess(Access.Kind.READ, site), container, index);
     }
     recordRead(thread, site);
   }
@@ -129,7 +135,7 @@ public final class VariableState {
   }
 
   /** Checks and records a write. */
-  void write(ThreadState thread, int site, @Nullable Object owner, int index) {
+  void write(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;
     if (isOnlyWrittenIn(epoch) || thread.initializerDepth > 0) {
@@ -139,7 +145,7 @@ public final class VariableState {
     if (isConcurrent(writeEpoch, thread)
         || isConcurrent(readEpoch, thread)
         || concurrentReads != null) {
-      reportConflicts(thread, thread.newAccess(Access.Kind.WRITE, site), owner, index);
+      reportConflicts(thread, thread.newAccess(Access.Kind.WRITE, site), container, index);
     }
     writeEpoch = epoch;
     writeSite = site;
@@ -154,17 +160,20 @@ public final class VariableState {
   }
 
   /** Reports each earlier access that is concurrent with this write. */
-  private void reportConflicts(ThreadState thread, Access now, @Nullable Object owner, int index) {
+  private void reportConflicts(
+      ThreadState thread, Access current, @Nullable Object container, int index) {
     RaceDetector detector = thread.detector;
     if (isConcurrent(writeEpoch, thread)) {
-      detector.report(this, lastWrite(), now, owner, index);
+      detector.report(this, lastWrite(), current, container, index);
     }
     if (isConcurrent(readEpoch, thread)) {
-      detector.report(this, Access.of(Access.Kind.READ, readSite, reader), now, owner, index);
+      Access lastRead = Access.of(Access.Kind.READ, readSite, reader);
+      detector.report(this, lastRead, current, container, index);
     }
     for (int i = 0; concurrentReads != null && i < concurrentReads.count(); i++) {
       if (!thread.hasSeen(concurrentReads.epoch(i))) {
-        detector.report(this, concurrentReads.access(Access.Kind.READ, i), now, owner, index);
+        Access read = concurrentReads.access(Access.Kind.READ, i);
+        detector.report(this, read, current, container, index);
       }
     }
   }

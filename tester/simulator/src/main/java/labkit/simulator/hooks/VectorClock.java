@@ -3,8 +3,8 @@ package labkit.simulator.hooks;
 import java.util.Arrays;
 
 /**
- * Operations on vector clocks, which are arrays of times indexed by slot; missing entries are zero.
- * The arrays are immutable, so threads with equal clocks can share one.
+ * Operations on vector clocks, which are arrays of times indexed by slot (one per thread); missing
+ * entries are zero. The arrays are immutable, so threads with equal clocks can share one.
  */
 final class VectorClock {
 

@@ -14,8 +14,14 @@ import labkit.simulator.hooks.FieldHooks;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.HookEmitter.Arguments;
 
-/** Emits one method call, with race detection hooks for its accesses and happens-before edges. */
+/**
+ * Emits one method call, with race detection hooks for its accesses and happens-before edges.
+ * Strings name the hooks; see {@link HookEmitter}. As in class files, a method's <em>owner</em> is
+ * the class that the call names.
+ */
 final class CallInstrumenter {
+
+  private static final String NO_FIELD = "";
 
   private static final Set<String> LIST_MUTATORS =
       CollectionMethods.words("sort reverse shuffle swap addAll fill rotate replaceAll");
@@ -27,12 +33,14 @@ final class CallInstrumenter {
       CollectionMethods.words(
           "copyOf copyOfRange equals hashCode toString stream binarySearch compare mismatch");
 
-  private static final Set<String> COPY_CONSTRUCTOR_TYPES =
+  private static final Set<String> COPY_CONSTRUCTOR_PARAMETERS =
       Set.of("Collection", "Map", "SortedMap", "SortedSet", "PriorityQueue");
 
   private final CodeBuilder code;
   private final InvokeInstruction call;
   private final AccessSite site;
+
+  /** The first local variable that the method does not use. */
   private final int freeSlot;
   private final String owner;
   private final String method;
@@ -54,11 +62,10 @@ final class CallInstrumenter {
         || owner.equals("java/util/Random");
   }
 
-  /** The owners are the called class and its superclasses. */
-  void emit(List<String> owners) {
+  void emit(List<String> ownerAndSuperclasses) {
     Optional<String> collection =
-        owners.stream()
-            .filter(each -> CollectionMethods.isCollectionCall(each, method))
+        ownerAndSuperclasses.stream()
+            .filter(candidate -> CollectionMethods.isCollectionCall(candidate, method))
             .findFirst();
     if (method.equals("<init>")) {
       emitConstructor();
@@ -69,9 +76,9 @@ final class CallInstrumenter {
       emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       HookEmitter.withoutEdges(code, call);
     } else if (KitMethod.CALL.matches(owner, method)) {
-      emitWithArgumentHook(1, "beforeEncode");
+      emitWithArgumentHook(1, "beforeEncode"); // argument 1 of ClientEnd.call is the request
     } else if (Stream.of(KitMethod.values())
-        .anyMatch(it -> it.isEncoder() && it.matches(owner, method))) {
+        .anyMatch(kitMethod -> kitMethod.isEncoder() && kitMethod.matches(owner, method))) {
       emitWithArgumentHook(0, "beforeEncode");
     } else if (call.opcode() == Opcode.INVOKESTATIC) {
       emitStaticCall();
@@ -79,7 +86,8 @@ final class CallInstrumenter {
       if (collection.get().equals("java/lang/StringBuilder")) {
         emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       }
-      new CollectionInstrumenter(code, call, collection.get(), site.register(""), freeSlot).emit();
+      int siteId = site.register(NO_FIELD);
+      new CollectionInstrumenter(code, call, collection.get(), siteId, freeSlot).emit();
     } else if (owner.equals("java/lang/invoke/VarHandle") || owner.equals("sun/misc/Unsafe")) {
       emitVarHandleCall();
     } else {
@@ -102,17 +110,17 @@ final class CallInstrumenter {
     MethodTypeDesc type = call.typeSymbol();
     if (owner.startsWith("java/util/")
         && type.parameterCount() == 1
-        && COPY_CONSTRUCTOR_TYPES.contains(type.parameterType(0).displayName())) {
-      HookEmitter.call(code.dup(), "readAll", site.register(""));
+        && COPY_CONSTRUCTOR_PARAMETERS.contains(type.parameterType(0).displayName())) {
+      HookEmitter.call(code.dup(), "readAll", site.register(NO_FIELD));
     }
     code.with(call);
   }
 
   private void emitInstanceCall() {
     if (method.equals("clone") && call.owner().asSymbol().isArray()) {
-      HookEmitter.call(code.dup(), "readArray", site.register(""));
+      HookEmitter.call(code.dup(), "readArray", site.register(NO_FIELD));
     } else if (calls("java/lang/Object", "toString")) {
-      HookEmitter.call(code.dup(), "beforeToString", site.register(""));
+      HookEmitter.call(code.dup(), "beforeToString", site.register(NO_FIELD));
     }
     code.with(call);
     if (calls("java/lang/Thread", "isInterrupted")) {
@@ -162,12 +170,12 @@ final class CallInstrumenter {
     };
   }
 
-  /** Passes one of the call's arguments to a hook first. */
-  private void emitWithArgumentHook(int argument, String hook) {
+  /** Emits the call, preceded by a hook that receives one of its arguments. */
+  private void emitWithArgumentHook(int argumentIndex, String hook) {
     MethodTypeDesc type = call.typeSymbol();
-    if (argument < type.parameterCount() && !type.parameterType(argument).isPrimitive()) {
+    if (argumentIndex < type.parameterCount() && !type.parameterType(argumentIndex).isPrimitive()) {
       Arguments arguments = new Arguments(code, type, freeSlot);
-      HookEmitter.call(arguments.load(argument), hook, site.register(""));
+      HookEmitter.call(arguments.load(argumentIndex), hook, site.register(NO_FIELD));
       arguments.loadAll();
     }
     code.with(call);
@@ -182,7 +190,7 @@ final class CallInstrumenter {
     Arguments arguments = new Arguments(code, type, freeSlot);
     for (int i = 0; i < type.parameterCount(); i++) {
       if (mayBeCollection(type.parameterType(i))) {
-        HookEmitter.call(arguments.load(i), "beforeToString", site.register(""));
+        HookEmitter.call(arguments.load(i), "beforeToString", site.register(NO_FIELD));
       }
     }
     arguments.loadAll();
@@ -201,10 +209,11 @@ final class CallInstrumenter {
   private void emitArraycopy() {
     Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
     for (int array = 0; array <= 2; array += 2) {
-      arguments.load(array);
-      arguments.load(array + 1);
-      arguments.load(4);
-      HookEmitter.call(code, array == 0 ? "readArrayRange" : "writeArrayRange", site.register(""));
+      arguments.load(array); // source, then target
+      arguments.load(array + 1); // from, then to
+      arguments.load(4); // count
+      String hook = array == 0 ? "readArrayRange" : "writeArrayRange";
+      HookEmitter.call(code, hook, site.register(NO_FIELD));
     }
     arguments.loadAll().with(call);
   }
@@ -223,10 +232,11 @@ final class CallInstrumenter {
     if (reads) {
       Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
       arguments.loadAll().with(call);
-      HookEmitter.call(loadObject(arguments), "afterHandleRead");
+      HookEmitter.call(loadAccessedObject(arguments), "afterHandleRead");
     } else if (writes || updates) {
       Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
-      HookEmitter.call(loadObject(arguments), writes ? "beforeHandleWrite" : "beforeHandleUpdate");
+      String hook = writes ? "beforeHandleWrite" : "beforeHandleUpdate";
+      HookEmitter.call(loadAccessedObject(arguments), hook);
       arguments.loadAll().with(call);
     } else {
       code.with(call);
@@ -234,7 +244,7 @@ final class CallInstrumenter {
   }
 
   /** Pushes the object whose field a VarHandle accesses, or null for a static field. */
-  private CodeBuilder loadObject(Arguments arguments) {
+  private CodeBuilder loadAccessedObject(Arguments arguments) {
     boolean isStatic = arguments.types.isEmpty() || arguments.types.getFirst().isPrimitive();
     return isStatic ? code.aconst_null() : arguments.load(0);
   }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Looks up supertypes and fields by parsing class files, without loading any class. */
 final class ClassFiles {
 
-  /** The fields map each name plus descriptor to its access flags. */
+  /** What we need from a class file. {@code fields} maps name plus descriptor to access flags. */
   private record ClassInfo(
       boolean isSimulated,
       @Nullable String superclass,
@@ -81,7 +81,10 @@ final class ClassFiles {
     }
   }
 
-  /** Resolves superclasses without loading them, which is unsafe in the middle of a class load. */
+  /**
+   * A class file parser that resolves superclasses without loading them, since loading is unsafe in
+   * the middle of another class's load.
+   */
   static ClassFile withHierarchyOf(ClassLoader loader) {
     ClassHierarchyResolver resolver =
         ClassHierarchyResolver.ofResourceParsing(loader)
@@ -93,8 +96,9 @@ final class ClassFiles {
   }
 
   /**
-   * Whether these classes are reinitialized on first use in each run. Those of a custom class
-   * loader need no reset, because the loader itself is created during a run.
+   * Whether this loader's classes are reinitialized on first use in each run, as they are in
+   * standalone mode ({@code @SimulatedTest}). A custom loader's classes need no reset, because the
+   * loader itself is created during a run.
    */
   boolean areResetLazily() {
     return Standalone.isOn() && loader.equals(ClassLoader.getSystemClassLoader());
@@ -107,7 +111,7 @@ final class ClassFiles {
         .findFirst();
   }
 
-  /** In the order in which the JVM searches them for a field. */
+  /** The class and its simulated supertypes, in the order in which the JVM looks for a field. */
   private Stream<String> simulatedSupertypes(String name) {
     ClassInfo info = info(name);
     Stream<String> direct =
@@ -143,18 +147,18 @@ final class ClassFiles {
     return info(internalName).isSimulated;
   }
 
-  /** Whether the race detector tracks the class's fields. */
+  /** Whether this is a solution's or test's class, whose fields the race detector tracks. */
   boolean isUserClass(String internalName) {
     return isSimulated(internalName) && !CodeUnderTest.isExemptFromRaces(internalName);
   }
 
   boolean isVolatile(FieldInstruction field) {
-    return (flags(field, false).orElse(0) & ClassFile.ACC_VOLATILE) != 0;
+    return (flags(field, /* userClassesOnly= */ false).orElse(0) & ClassFile.ACC_VOLATILE) != 0;
   }
 
   /** The field's access flags; empty if the race detector does not track it. */
   OptionalInt flagsIfTracked(FieldInstruction field) {
-    OptionalInt flags = flags(field, true);
+    OptionalInt flags = flags(field, /* userClassesOnly= */ true);
     return flags.isPresent() && canRace(flags.getAsInt()) ? flags : OptionalInt.empty();
   }
 

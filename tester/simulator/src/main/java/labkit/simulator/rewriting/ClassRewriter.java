@@ -37,15 +37,15 @@ public final class ClassRewriter implements ClassTransform {
   private static final ClassDesc KIT_METHOD = KitMethod.class.describeConstable().orElseThrow();
 
   private final RewrittenClass type;
-  private final StaticInitializerCopy initializer;
-  private final RaceInstrumenter races;
-  private final MethodReferences references;
+  private final StaticInitializerCopy initializerCopy;
+  private final RaceInstrumenter raceInstrumenter;
+  private final MethodReferences methodReferences;
 
   private ClassRewriter(RewrittenClass type) {
     this.type = type;
-    initializer = new StaticInitializerCopy(type);
-    races = new RaceInstrumenter(type);
-    references = new MethodReferences(type.model(), "$simulator$call$");
+    initializerCopy = new StaticInitializerCopy(type);
+    raceInstrumenter = new RaceInstrumenter(type);
+    methodReferences = new MethodReferences(type.model(), "$simulator$call$");
   }
 
   /** Rewrites a class, dropping optional hooks if a method would exceed the JVM's size limit. */
@@ -96,11 +96,11 @@ public final class ClassRewriter implements ClassTransform {
       case FieldModel field when needsFinalRemoved(field) ->
           builder.transformField(
               field,
-              (to, part) -> {
+              (fieldBuilder, part) -> {
                 if (part instanceof AccessFlags flags) {
-                  to.withFlags(flags.flagsMask() & ~ClassFile.ACC_FINAL);
+                  fieldBuilder.withFlags(flags.flagsMask() & ~ClassFile.ACC_FINAL);
                 } else {
-                  to.with(part);
+                  fieldBuilder.with(part);
                 }
               });
       case ClassFileVersion version -> builder.with(upgraded(version));
@@ -112,8 +112,8 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   /**
-   * Rewritten code loads class constants, which need Java 5. The copy of an interface's static
-   * initializer is a static method, which needs Java 8.
+   * Raises the class file version if necessary. Rewritten code loads class constants, which need
+   * Java 5. The copy of an interface's static initializer is a static method, which needs Java 8.
    */
   private ClassFileVersion upgraded(ClassFileVersion version) {
     int needed =
@@ -128,7 +128,7 @@ public final class ClassRewriter implements ClassTransform {
    */
   private boolean needsFinalRemoved(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
-        ? !initializer.isConstant(field)
+        ? !initializerCopy.isConstant(field)
         : type.model().superclass().stream()
             .flatMap(superclass -> type.classes().ancestors(superclass.asSymbol()).stream())
             .anyMatch("java/lang/Enum"::equals);
@@ -136,14 +136,15 @@ public final class ClassRewriter implements ClassTransform {
 
   @Override
   public void atEnd(ClassBuilder builder) {
-    initializer.addIfMissing(builder);
-    races.atEnd(builder);
-    references.addMethods(builder);
+    initializerCopy.addIfMissing(builder);
+    raceInstrumenter.atEnd(builder);
+    methodReferences.addMethods(builder);
   }
 
   private void rewriteMethod(ClassBuilder builder, MethodModel method) {
     if (method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
-      initializer.rewrite(builder, method.code().orElseThrow(), () -> instructions(method));
+      initializerCopy.rewrite(
+          builder, method.code().orElseThrow(), () -> instructionTransform(method));
     } else if (method.methodName().equalsString("finalize")
         && method.methodType().equalsString("()V")) {
       // Emptied, because the garbage collector would call it at an unpredictable time.
@@ -155,12 +156,13 @@ public final class ClassRewriter implements ClassTransform {
     } else {
       builder.transformMethod(
           method,
-          (to, part) -> {
+          (methodBuilder, part) -> {
             switch (part) {
               case AccessFlags flags ->
-                  to.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED);
-              case CodeModel original -> to.withCode(code -> rewriteBody(code, original, method));
-              default -> to.with(part);
+                  methodBuilder.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED);
+              case CodeModel original ->
+                  methodBuilder.withCode(code -> rewriteBody(code, original, method));
+              default -> methodBuilder.with(part);
             }
           });
     }
@@ -168,7 +170,7 @@ public final class ClassRewriter implements ClassTransform {
 
   private void rewriteBody(CodeBuilder code, CodeModel original, MethodModel method) {
     if (type.classes().areResetLazily()) {
-      guards(method).guardEntry(code);
+      initializerGuards(method).guardEntry(code);
     }
     for (KitMethod kitMethod : KitMethod.values()) {
       if (type.isKit()
@@ -176,15 +178,16 @@ public final class ClassRewriter implements ClassTransform {
           && matches(kitMethod, method)
           && !kitMethod.isEncoder()) {
         code.getstatic(KIT_METHOD, kitMethod.name(), KIT_METHOD);
+        // The hook gets the first argument if that is a byte array, and otherwise the receiver.
         code.aload(kitMethod.descriptor.startsWith("([B") ? 1 : 0);
         HookEmitter.call(code, "onKitMethod");
       }
     }
-    races.emitPrologue(code, method);
+    raceInstrumenter.emitPrologue(code, method);
     if (method.flags().has(AccessFlag.SYNCHRONIZED)) {
       rewriteSynchronizedBody(code, original, method);
     } else {
-      code.transform(original, races.withEpilogue(instructions(method), method));
+      code.transform(original, raceInstrumenter.withEpilogue(instructionTransform(method), method));
     }
   }
 
@@ -202,9 +205,10 @@ public final class ClassRewriter implements ClassTransform {
           }
         });
     Label start = code.newBoundLabel();
-    code.transform(original, races.withEpilogue(instructions(method).andThen(exitMonitor), method));
+    CodeTransform body = instructionTransform(method).andThen(exitMonitor);
+    code.transform(original, raceInstrumenter.withEpilogue(body, method));
     Label end = code.newBoundLabel();
-    code.exceptionCatchAll(start, end, end);
+    code.exceptionCatchAll(start, end, end); // the handler starts where the body ends
     emitMonitorHook(code, method, "monitorExit");
     code.athrow();
   }
@@ -215,22 +219,23 @@ public final class ClassRewriter implements ClassTransform {
     } else {
       code.aload(0);
     }
-    if (races.ignoresEdges) {
+    if (raceInstrumenter.ignoresEdges) {
       HookEmitter.call(code, "ignoreEdges");
     }
     HookEmitter.call(code, hook);
-    if (races.ignoresEdges) {
+    if (raceInstrumenter.ignoresEdges) {
       HookEmitter.call(code, "stopIgnoringEdges");
     }
   }
 
-  private CodeTransform instructions(MethodModel method) {
-    CodeTransform base = CodeTransform.ofStateful(() -> new InstructionRewriter(type, references));
-    return races.withHooks(
-        type.classes().areResetLazily() ? guards(method).andThen(base) : base, method);
+  private CodeTransform instructionTransform(MethodModel method) {
+    CodeTransform base =
+        CodeTransform.ofStateful(() -> new InstructionRewriter(type, methodReferences));
+    return raceInstrumenter.withHooks(
+        type.classes().areResetLazily() ? initializerGuards(method).andThen(base) : base, method);
   }
 
-  private InitializerGuards guards(MethodModel method) {
-    return new InitializerGuards(type, initializer.hasStaticState, method);
+  private InitializerGuards initializerGuards(MethodModel method) {
+    return new InitializerGuards(type, initializerCopy.hasStaticState, method);
   }
 }

@@ -12,15 +12,18 @@ import labkit.KitJar;
 import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
-/** Distinguishes the classes that are simulated from those that only observe. */
+/**
+ * Decides which classes are rewritten and simulated. The rest are the JDK and the
+ * <em>observers</em>: the runner, checkers and libraries that watch a run without taking part.
+ */
 public final class CodeUnderTest {
 
-  private static final String JAR = "jar:";
+  private static final String JAR_SCHEME = "jar:";
 
   /** The prefix of the kit's Maven module jars, which can stand in for kit.jar. */
-  private static final String MODULE_JAR = "labkit-";
+  private static final String MODULE_JAR_PREFIX = "labkit-";
 
-  private static final SolutionJars SOLUTION =
+  private static final SolutionJars SOLUTION_JARS =
       new SolutionJars(System.getProperty("java.class.path", ""), KitJar.path());
 
   private CodeUnderTest() {}
@@ -54,8 +57,8 @@ public final class CodeUnderTest {
     URL file = isObserver(internalName) ? null : loader.getResource(internalName + ".class");
     String location = String.valueOf(file);
     return isSimulatedLocation(
-        location.startsWith(JAR)
-            ? location.substring(JAR.length(), location.indexOf('!'))
+        location.startsWith(JAR_SCHEME)
+            ? location.substring(JAR_SCHEME.length(), location.indexOf('!'))
             : location);
   }
 
@@ -69,28 +72,38 @@ public final class CodeUnderTest {
     return CodeOrigin.isLogging(internalName.replace('/', '.'));
   }
 
-  /** Whether the race detector ignores a simulated class. A log call must not hide a race. */
+  /**
+   * Whether the race detector ignores a simulated class. Otherwise the locks inside the kit or a
+   * logger would order a solution's accesses, and hide its races.
+   */
   static boolean isExemptFromRaces(String internalName) {
     return isKit(internalName) || isLogging(internalName);
   }
 
-  /** Whether an unsimulated test tool reads the clock, as Mockito's {@code timeout} does. */
+  /**
+   * Whether a test library's class reads the clock, as Mockito's {@code timeout} does. Only
+   * standalone mode ({@code @SimulatedTest}) gives such classes virtual time.
+   */
   public static boolean needsVirtualClock(String internalName, byte[] classFile) {
     if (!Standalone.isOn() || CodeOrigin.ofInternal(internalName) != CodeOrigin.LIBRARY) {
       return false;
     }
+    // A crude but fast search of the constant pool for the method names.
     String constants = new String(classFile, StandardCharsets.ISO_8859_1);
     return constants.contains("nanoTime") || constants.contains("currentTimeMillis");
   }
 
-  /** True for a directory, the kit or a solution's jar. JDK classes do not have file URLs. */
+  /**
+   * True for a class directory, the kit or a solution's jar, and in standalone mode for any jar.
+   * JDK classes do not have file URLs.
+   */
   private static boolean isSimulatedLocation(String location) {
     if (Standalone.isOn() || !location.startsWith("file:") || !location.endsWith(".jar")) {
       return location.startsWith("file:");
     }
     return location.endsWith("/" + SolutionJars.KIT_JAR)
-        || location.startsWith(MODULE_JAR, location.lastIndexOf('/') + 1)
-        || SOLUTION.contains(path(location));
+        || location.startsWith(MODULE_JAR_PREFIX, location.lastIndexOf('/') + 1)
+        || SOLUTION_JARS.contains(path(location));
   }
 
   private static Path path(String location) {

@@ -8,9 +8,13 @@ import java.lang.constant.ConstantDescs;
 import java.util.Set;
 import labkit.simulator.rewriting.CollectionMethods.Effect;
 
-/** Emits one call to a collection, with the race detection hooks before and after it. */
+/**
+ * Emits one call to a collection, with the race detection hooks before and after it. Strings name
+ * the hooks; see {@link HookEmitter}.
+ */
 final class CollectionInstrumenter {
 
+  /** Methods that also read every element of the collection passed to them. */
   private static final Set<String> BULK_METHODS =
       Set.of("addAll", "putAll", "removeAll", "retainAll", "containsAll", "equals");
 
@@ -18,18 +22,24 @@ final class CollectionInstrumenter {
   private final InvokeInstruction call;
   private final String owner;
   private final String method;
-  private final int site;
+  private final int siteId;
   private final HookEmitter.Arguments arguments;
   private final int receiverSlot;
   private final int sizeSlot;
 
-  /** The owner is the JDK collection type that the called class is or extends. */
+  /**
+   * Starts emitting at once, by moving the call's arguments into local variables.
+   *
+   * @param owner the JDK collection type that the called class is or extends
+   * @param siteId identifies the call's source location to the hooks
+   * @param freeSlot the first local variable that the method does not use
+   */
   CollectionInstrumenter(
-      CodeBuilder code, InvokeInstruction call, String owner, int site, int freeSlot) {
+      CodeBuilder code, InvokeInstruction call, String owner, int siteId, int freeSlot) {
     this.code = code;
     this.call = call;
     this.owner = owner;
-    this.site = site;
+    this.siteId = siteId;
     method = call.name().stringValue();
     arguments = new HookEmitter.Arguments(code, call.typeSymbol(), freeSlot);
     receiverSlot = arguments.nextFreeSlot();
@@ -40,13 +50,13 @@ final class CollectionInstrumenter {
     code.dup().astore(receiverSlot);
     Effect effect = CollectionMethods.effect(owner, method);
     emitBefore(effect);
-    boolean mayBeMap = CollectionMethods.mayBeConcurrentMap(owner);
-    if (mayBeMap) {
+    boolean mayBeConcurrentMap = CollectionMethods.mayBeConcurrentMap(owner);
+    if (mayBeConcurrentMap) {
       boolean onlyReads = CollectionMethods.isReadOnly(owner, method);
       HookEmitter.call(loadReceiverAndKey(), onlyReads ? "beforeMapRead" : "beforeMapWrite");
     }
     arguments.loadAll().with(call);
-    if (mayBeMap) {
+    if (mayBeConcurrentMap) {
       boolean runsFunction = CollectionMethods.runsFunction(method);
       HookEmitter.call(loadReceiverAndKey(), runsFunction ? "afterMapFunction" : "afterMapCall");
     }
@@ -55,12 +65,13 @@ final class CollectionInstrumenter {
 
   private void emitBefore(Effect effect) {
     switch (effect) {
-      case READS_ALL -> HookEmitter.call(code.aload(receiverSlot), "readAll", site);
-      case READS_STRUCTURE -> HookEmitter.call(code.aload(receiverSlot), "readStructure", site);
-      case CHANGES_STRUCTURE -> HookEmitter.call(code.aload(receiverSlot), "writeStructure", site);
-      case READS_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "readElement", site);
-      case WRITES_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "writeElement", site);
-      case WRITES_VALUE -> HookEmitter.call(code.aload(receiverSlot), "writeEntryValue", site);
+      case READS_ALL -> HookEmitter.call(code.aload(receiverSlot), "readAll", siteId);
+      case READS_STRUCTURE -> HookEmitter.call(code.aload(receiverSlot), "readStructure", siteId);
+      case CHANGES_STRUCTURE ->
+          HookEmitter.call(code.aload(receiverSlot), "writeStructure", siteId);
+      case READS_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "readElement", siteId);
+      case WRITES_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "writeElement", siteId);
+      case WRITES_VALUE -> HookEmitter.call(code.aload(receiverSlot), "writeEntryValue", siteId);
       case PUTS, MAY_ADD_OR_REMOVE -> {
         HookEmitter.call(code.aload(receiverSlot), "sizeOf");
         code.istore(sizeSlot);
@@ -70,7 +81,7 @@ final class CollectionInstrumenter {
     if (BULK_METHODS.contains(method)) {
       for (int i = 0; i < arguments.types.size(); i++) {
         if (!arguments.types.get(i).isPrimitive()) {
-          HookEmitter.call(arguments.load(i), "readAll", site);
+          HookEmitter.call(arguments.load(i), "readAll", siteId);
         }
       }
     }
@@ -78,9 +89,9 @@ final class CollectionInstrumenter {
 
   private void emitAfter(Effect effect) {
     if (effect == Effect.PUTS) {
-      HookEmitter.call(loadReceiverAndKey().iload(sizeSlot), "afterPut", site);
+      HookEmitter.call(loadReceiverAndKey().iload(sizeSlot), "afterPut", siteId);
     } else if (effect == Effect.MAY_ADD_OR_REMOVE) {
-      HookEmitter.call(code.aload(receiverSlot).iload(sizeSlot), "afterAddOrRemove", site);
+      HookEmitter.call(code.aload(receiverSlot).iload(sizeSlot), "afterAddOrRemove", siteId);
     }
     boolean isView = CollectionMethods.returnsView(owner, method);
     if (!call.typeSymbol().returnType().isPrimitive()

@@ -2,22 +2,24 @@ package labkit.simulator.rewriting;
 
 import java.util.Set;
 
-/** Classifies the methods of JDK collections for race detection. */
+/**
+ * Classifies the methods of JDK collections for race detection. An <em>owner</em> is the internal
+ * name of the class that a call names, such as {@code java/util/List}.
+ */
 final class CollectionMethods {
 
-  /** What a call does to the collection. */
+  /** What a call does to the collection. Its <em>structure</em> is which elements exist. */
   enum Effect {
     /** Reads every element, or elements that we cannot identify. */
     READS_ALL,
-    /** Depends only on which elements exist. */
     READS_STRUCTURE,
     READS_ELEMENT,
     WRITES_ELEMENT,
-    /** Adds or replaces an element. */
+    /** Adds or replaces an element, as {@code Map.put} does. */
     PUTS,
     MAY_ADD_OR_REMOVE,
     CHANGES_STRUCTURE,
-    /** Sets the value of a map entry. */
+    /** {@code Map.Entry.setValue}. */
     WRITES_VALUE,
     NONE
   }
@@ -36,19 +38,20 @@ final class CollectionMethods {
               + " removeLast flip ensureCapacity trimToSize append insert delete deleteCharAt"
               + " setLength setCharAt reverse replace");
 
+  /** Methods that count as writes only if they change the size. */
   private static final Set<String> CONDITIONAL_MUTATORS =
       words(
           "add remove putIfAbsent poll pollFirst pollLast offer offerFirst offerLast"
               + " pollFirstEntry pollLastEntry removeFirstOccurrence removeLastOccurrence");
 
-  /** Read-only methods of concurrent maps. Any other method may publish something. */
+  /** Read-only methods of concurrent maps. Any other method is treated as a write. */
   private static final Set<String> MAP_READERS =
       words(
           "get getOrDefault containsKey containsValue contains size isEmpty mappingCount keySet"
               + " values entrySet iterator hasNext next getValue getKey forEach stream firstKey"
               + " lastKey firstEntry lastEntry floorKey ceilingKey headMap tailMap subMap");
 
-  private static final Set<String> VIEWS =
+  private static final Set<String> VIEW_METHODS =
       words(
           "iterator listIterator values keySet entrySet subList headMap tailMap subMap headSet"
               + " tailSet subSet descendingMap descendingSet descendingKeySet navigableKeySet"
@@ -65,6 +68,7 @@ final class CollectionMethods {
   private static final Set<String> REMAPPING_METHODS =
       Set.of("compute", "computeIfAbsent", "computeIfPresent", "merge");
 
+  /** Every other class directly in java.util is assumed to be a collection. */
   private static final Set<String> NON_COLLECTIONS =
       words(
           "Objects Timer TimerTask UUID Random SplittableRandom Scanner Locale Date Calendar"
@@ -72,7 +76,7 @@ final class CollectionMethods {
               + " AbstractMap$SimpleEntry AbstractMap$SimpleImmutableEntry Base64$Encoder"
               + " Base64$Decoder Arrays Collections Currency Properties HexFormat");
 
-  private static final Set<String> MAYBE_CONCURRENT =
+  private static final Set<String> MAYBE_CONCURRENT_TYPES =
       words(
           "Map SortedMap NavigableMap SequencedMap AbstractMap Collection Set SortedSet"
               + " NavigableSet AbstractSet Iterator Map$Entry");
@@ -94,7 +98,7 @@ final class CollectionMethods {
       return INTERMEDIATE_OPERATIONS.contains(method) ? Effect.NONE : Effect.READS_ALL;
     }
     if (isEntry(owner)) {
-      return Effect.WRITES_VALUE;
+      return Effect.WRITES_VALUE; // isCollectionCall accepts no other method of an entry
     }
     return switch (method) {
       case "get", "getOrDefault", "getFirst", "getLast", "charAt" -> Effect.READS_ELEMENT;
@@ -138,10 +142,12 @@ final class CollectionMethods {
   }
 
   static boolean returnsView(String owner, String method) {
-    return isStream(owner) ? INTERMEDIATE_OPERATIONS.contains(method) : VIEWS.contains(method);
+    return isStream(owner)
+        ? INTERMEDIATE_OPERATIONS.contains(method)
+        : VIEW_METHODS.contains(method);
   }
 
-  /** The element may be a map entry, which is a view of its map. */
+  /** Whether the call returns an element. That may be a map entry, which is a view of its map. */
   static boolean returnsElement(String owner, String method) {
     return isIterator(owner) && method.equals("next");
   }
@@ -181,6 +187,6 @@ final class CollectionMethods {
     return isConcurrentMap(owner)
         || owner.equals("java/lang/Iterable")
         || isStream(owner)
-        || MAYBE_CONCURRENT.contains(owner.substring(owner.lastIndexOf('/') + 1));
+        || MAYBE_CONCURRENT_TYPES.contains(owner.substring(owner.lastIndexOf('/') + 1));
   }
 }

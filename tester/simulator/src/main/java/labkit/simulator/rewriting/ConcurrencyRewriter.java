@@ -32,22 +32,24 @@ import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds happens-before hooks to java.util.concurrent at its volatile reads and writes, so that we
- * need not list the guarantees of each method. Concurrent maps are the exception; see {@link
- * labkit.simulator.hooks.MapHooks}.
+ * Adds the race detector's happens-before hooks (<em>edges</em>) to java.util.concurrent at its
+ * volatile reads and writes, so that we need not list the guarantees of each method. Concurrent
+ * maps are the exception; see {@link labkit.simulator.hooks.MapHooks}.
  */
 public final class ConcurrencyRewriter {
 
+  // Prefixes of class names. AQS covers AbstractQueuedSynchronizer and its long variant.
   private static final String JUC = "java/util/concurrent/";
   private static final String AQS = JUC + "locks/AbstractQueued";
   private static final String LOCK = JUC + "locks/ReentrantLock$";
   private static final String READ_WRITE_LOCK = JUC + "locks/ReentrantReadWriteLock$Sync";
 
   /** Collections with synchronized methods, which use real JVM monitors. */
-  private static final Set<String> SYNCHRONIZED = Set.of("java/util/Hashtable", "java/util/Vector");
+  private static final Set<String> SYNCHRONIZED_COLLECTIONS =
+      Set.of("java/util/Hashtable", "java/util/Vector");
 
-  /** Removed in JDK 27. */
-  private static final String JOIN = "java/lang/VirtualThread.joinNanos";
+  /** Hooked only if present: JDK 27 removed this method. */
+  private static final String OPTIONAL_JOIN_METHOD = "java/lang/VirtualThread.joinNanos";
 
   private static final Set<String> STATE_ACCESSORS =
       Set.of("getState", "setState", "compareAndSetState");
@@ -55,7 +57,7 @@ public final class ConcurrencyRewriter {
   /** Keyed by class and method name. */
   private static final Map<String, CodeTransform> METHOD_HOOKS =
       Map.ofEntries(
-          Map.entry(JOIN, atReturn("afterJoin")),
+          Map.entry(OPTIONAL_JOIN_METHOD, atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.alive", atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.threadState", atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.interrupt", atStart("beforeInterrupt")),
@@ -82,7 +84,7 @@ public final class ConcurrencyRewriter {
           Map.entry(READ_WRITE_LOCK + ".tryRelease", atStart("release")),
           Map.entry(READ_WRITE_LOCK + ".tryReleaseShared", atStart("releaseReadLock")));
 
-  /** Each entry is a class name and a field name. */
+  /** The volatile instance fields in java.util.concurrent, as {@code class.field}. */
   private static final Set<String> VOLATILE_FIELDS = new HashSet<>();
 
   private ConcurrencyRewriter() {}
@@ -100,7 +102,7 @@ public final class ConcurrencyRewriter {
         addVolatileFields(ClassFile.of().parse(file));
       }
       for (String method : METHOD_HOOKS.keySet()) {
-        if (!method.equals(JOIN)) {
+        if (!method.equals(OPTIONAL_JOIN_METHOD)) {
           requireMethod(root, method);
         }
       }
@@ -132,21 +134,22 @@ public final class ConcurrencyRewriter {
     String name = method.methodName().stringValue();
     // Acquiring or releasing a lock is one edge, however often the method accesses the state.
     boolean isLock = owner.startsWith(LOCK) || owner.equals(READ_WRITE_LOCK);
-    CodeTransform first = isLock ? base.andThen(ConcurrencyRewriter::ignoreState) : base;
+    CodeTransform withoutStateEdges =
+        isLock ? base.andThen(ConcurrencyRewriter::suppressStateEdges) : base;
     CodeTransform methodHook = METHOD_HOOKS.get(owner + "." + name);
     if (methodHook != null) {
-      return first.andThen(methodHook);
+      return withoutStateEdges.andThen(methodHook);
     }
-    if (SYNCHRONIZED.contains(owner) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
+    if (SYNCHRONIZED_COLLECTIONS.contains(owner) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
       return base.andThen(atStart("acquire")).andThen(atReturn("release"));
     }
     int freeSlot = ((CodeAttribute) code).maxLocals();
-    return isLock || !hasEdges(owner) || name.startsWith("<")
-        ? first
-        : base.andThen((to, part) -> rewriteInstruction(to, part, freeSlot));
+    return isLock || !hasEdges(owner) || name.startsWith("<") // a constructor or initializer
+        ? withoutStateEdges
+        : base.andThen((builder, element) -> rewriteInstruction(builder, element, freeSlot));
   }
 
-  private static void ignoreState(CodeBuilder code, CodeElement element) {
+  private static void suppressStateEdges(CodeBuilder code, CodeElement element) {
     if (element instanceof InvokeInstruction call
         && STATE_ACCESSORS.contains(call.name().stringValue())) {
       HookEmitter.withoutEdges(code, call);
@@ -160,11 +163,13 @@ public final class ConcurrencyRewriter {
    * because waiting in its queue publishes nothing.
    */
   private static boolean hasEdges(String owner) {
+    // Only @SimulatedTest (standalone mode) supports fork/join tasks, whose joins need edges.
+    String excludedForkJoinPrefix = JUC + (Standalone.isOn() ? "ForkJoinPool" : "ForkJoin");
     return owner.startsWith(JUC)
         && !owner.startsWith(AQS)
         && !owner.equals(JUC + "ThreadPerTaskExecutor")
         && !owner.startsWith(JUC + "ConcurrentHashMap")
-        && !owner.startsWith(JUC + (Standalone.isOn() ? "ForkJoinPool" : "ForkJoin"))
+        && !owner.startsWith(excludedForkJoinPrefix)
         && !owner.startsWith(JUC + "locks/LockSupport")
         && !owner.startsWith(JUC + "ThreadLocalRandom");
   }
@@ -189,7 +194,10 @@ public final class ConcurrencyRewriter {
     return HookEmitter.beforeReturn(code -> HookEmitter.call(code.aload(0), hook));
   }
 
-  /** Calls the hook on return, unless the result is false or negative. */
+  /**
+   * Calls the hook on return if the result means success: a positive int (or true), or a long that
+   * is not negative.
+   */
   private static CodeTransform onSuccess(String hook) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction end) {
@@ -218,10 +226,10 @@ public final class ConcurrencyRewriter {
         HookEmitter.call(code.storeLocal(kind, freeSlot).dup(), "release");
         code.loadLocal(kind, freeSlot);
       }
-      case InvokeInstruction call when edgeOf(call) != null -> {
+      case InvokeInstruction call when hookFor(call) != null -> {
         HookEmitter.Arguments arguments =
             new HookEmitter.Arguments(code, call.typeSymbol(), freeSlot);
-        HookEmitter.call(arguments.load(0), String.valueOf(edgeOf(call)));
+        HookEmitter.call(arguments.load(0), String.valueOf(hookFor(call)));
         arguments.loadAll();
       }
       default -> {}
@@ -234,7 +242,8 @@ public final class ConcurrencyRewriter {
         field.owner().asInternalName() + "." + field.name().stringValue());
   }
 
-  private static @Nullable String edgeOf(InvokeInstruction call) {
+  /** The name of the hook for a VarHandle or Unsafe access; null for any other call. */
+  private static @Nullable String hookFor(InvokeInstruction call) {
     String owner = call.owner().asInternalName();
     List<ClassDesc> parameters = call.typeSymbol().parameterList();
     boolean accessesObject =
@@ -243,10 +252,10 @@ public final class ConcurrencyRewriter {
                 || owner.equals("jdk/internal/misc/Unsafe"))
             && !parameters.isEmpty()
             && !parameters.getFirst().isPrimitive();
-    return accessesObject ? edgeOfMethod(call.name().stringValue()) : null;
+    return accessesObject ? hookForAccessMethod(call.name().stringValue()) : null;
   }
 
-  private static @Nullable String edgeOfMethod(String method) {
+  private static @Nullable String hookForAccessMethod(String method) {
     if (method.startsWith("compareAnd")
         || method.startsWith("weakCompareAnd")
         || method.startsWith("getAnd")) {

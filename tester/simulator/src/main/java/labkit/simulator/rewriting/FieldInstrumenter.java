@@ -8,13 +8,18 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.util.OptionalInt;
 import labkit.simulator.hooks.AccessSite;
 
-/** Emits one field access, with its race detection hooks. */
+/**
+ * Emits one field access, with its race detection hooks. Strings name the hooks, which are in
+ * {@link labkit.simulator.hooks.FieldHooks}.
+ */
 final class FieldInstrumenter {
 
   private final ClassFiles classes;
   private final CodeBuilder code;
   private final FieldInstruction field;
   private final AccessSite site;
+
+  /** The first local variable that the method does not use. */
   private final int freeSlot;
   private final TypeKind kind;
   private final boolean isStatic;
@@ -43,7 +48,7 @@ final class FieldInstrumenter {
 
   void emit() {
     if (isWrite(field) && shouldNameValue()) {
-      HookEmitter.call(code.dup(), "nameAfterField", name());
+      HookEmitter.call(code.dup(), "nameAfterField", qualifiedName());
     }
     OptionalInt flags = classes.flagsIfTracked(field);
     boolean isVolatile = (flags.orElse(0) & ClassFile.ACC_VOLATILE) != 0;
@@ -60,7 +65,7 @@ final class FieldInstrumenter {
     }
   }
 
-  private String name() {
+  private String qualifiedName() {
     return field.owner().asSymbol().displayName().replace('$', '.') + "." + field.name();
   }
 
@@ -83,7 +88,7 @@ final class FieldInstrumenter {
     if (allowsStaleReads) {
       code.dup().astore(freeSlot);
     }
-    HookEmitter.call(code, "readField", site.register(name()));
+    HookEmitter.call(code, "readField", site.register(qualifiedName()));
     code.with(field);
     if (allowsStaleReads) {
       HookEmitter.box(code, kind);
@@ -103,17 +108,17 @@ final class FieldInstrumenter {
       HookEmitter.call(code.aload(freeSlot), "saveOldValue");
       code.aload(freeSlot);
     }
-    HookEmitter.call(code, "writeField", site.register(name()));
+    HookEmitter.call(code, "writeField", site.register(qualifiedName()));
     code.loadLocal(kind, valueSlot).with(field);
   }
 
-  /** The hook follows the read, or another thread could write in between. */
+  /** The hook must follow the read, or another thread could write in between. */
   private void emitVolatileRead() {
     if (isStatic) {
-      ShadowFields.emitLoad(code.with(field), field, true).aconst_null();
+      ShadowFields.emitLoad(code.with(field), field, /* isStatic= */ true).aconst_null();
     } else {
       code.dup().astore(freeSlot).with(field);
-      ShadowFields.emitLoad(code.aload(freeSlot), field, false).aload(freeSlot);
+      ShadowFields.emitLoad(code.aload(freeSlot), field, /* isStatic= */ false).aload(freeSlot);
     }
     HookEmitter.call(code, "volatileRead");
   }
@@ -121,9 +126,9 @@ final class FieldInstrumenter {
   private void emitVolatileWrite() {
     code.storeLocal(kind, freeSlot);
     if (isStatic) {
-      ShadowFields.emitLoad(code, field, true).aconst_null();
+      ShadowFields.emitLoad(code, field, /* isStatic= */ true).aconst_null();
     } else {
-      ShadowFields.emitLoad(code.dup().dup(), field, false).swap();
+      ShadowFields.emitLoad(code.dup().dup(), field, /* isStatic= */ false).swap();
     }
     HookEmitter.call(code, "volatileWrite");
     code.loadLocal(kind, freeSlot).with(field);

@@ -33,11 +33,11 @@ import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.RandomHooks;
 
-/** Emits calls to hooks, which it looks up by name. */
+/** Emits calls to hooks: the static methods through which rewritten code calls the simulator. */
 final class HookEmitter {
 
   /** Their public methods are the hooks. A hook's name must be unique across these classes. */
-  private static final List<Class<?>> CLASSES =
+  private static final List<Class<?>> HOOK_CLASSES =
       List.of(
           ArrayHooks.class,
           CollectionHooks.class,
@@ -76,7 +76,7 @@ final class HookEmitter {
   private static final Map<String, Hook> HOOKS = new HashMap<>();
 
   static {
-    for (Class<?> hooks : CLASSES) {
+    for (Class<?> hooks : HOOK_CLASSES) {
       for (Method method : hooks.getDeclaredMethods()) {
         if (Modifier.isPublic(method.getModifiers())) {
           Hook hook = Hook.of(method);
@@ -108,15 +108,15 @@ final class HookEmitter {
   }
 
   /** Calls a hook with a constant as its last argument. */
-  static void call(CodeBuilder code, String name, ConstantDesc last) {
-    call(code.loadConstant(last), name);
+  static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
+    call(code.loadConstant(lastArgument), name);
   }
 
   /** Inserts code before every return instruction. */
-  static CodeTransform beforeReturn(Consumer<CodeBuilder> added) {
+  static CodeTransform beforeReturn(Consumer<CodeBuilder> emitter) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction) {
-        added.accept(code);
+        emitter.accept(code);
       }
       code.with(element);
     };
@@ -193,7 +193,7 @@ final class HookEmitter {
     };
   }
 
-  /** Emits a call whose synchronization is ignored, whether it returns or throws. */
+  /** Emits a call whose synchronization the race detector ignores, whether it returns or throws. */
   static void withoutEdges(CodeBuilder code, InvokeInstruction invocation) {
     Label handler = code.newLabel();
     Label after = code.newLabel();

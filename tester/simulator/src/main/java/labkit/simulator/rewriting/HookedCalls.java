@@ -39,11 +39,14 @@ final class HookedCalls {
           .map(name -> "java/util/" + name)
           .collect(Collectors.toUnmodifiableSet());
 
-  /** Standalone tests see the real system properties and environment variables. */
-  private static final Set<String> ENVIRONMENT =
+  /** Not hooked under {@code @SimulatedTest}, which sees the real properties and environment. */
+  private static final Set<String> ENVIRONMENT_METHODS =
       Set.of("getBoolean", "getInteger", "getLong", "getProperty", "getenv");
 
-  /** A hook replaces the static method with its name and type. Keyed by class, name and type. */
+  /**
+   * The hooks for the JDK's static methods, keyed by class, name and descriptor. A hook replaces
+   * the method that has the same name and descriptor.
+   */
   private static final Map<String, Hook> STATIC_HOOKS = new HashMap<>();
 
   static {
@@ -61,7 +64,7 @@ final class HookedCalls {
       for (Method method : type.getMethods()) {
         if (Modifier.isStatic(method.getModifiers())
             && HookEmitter.hasHook(method.getName())
-            && !(Standalone.isOn() && ENVIRONMENT.contains(method.getName()))) {
+            && !(Standalone.isOn() && ENVIRONMENT_METHODS.contains(method.getName()))) {
           Hook original = Hook.of(method);
           String key = original.name() + original.type().descriptorString();
           HookEmitter.find(original.name(), original.type())
@@ -94,10 +97,10 @@ final class HookedCalls {
         || owner.equals("sun/misc/Unsafe")
         || (owner.equals("java/lang/invoke/MethodHandle")
             && call.name().stringValue().startsWith("invoke"))
-        || (call.opcode() == Opcode.INVOKEVIRTUAL && extendsSynchronizer(classes, call));
+        || (call.opcode() == Opcode.INVOKEVIRTUAL && extendsConcurrentClass(classes, call));
   }
 
-  private static boolean extendsSynchronizer(ClassFiles classes, InvokeInstruction call) {
+  private static boolean extendsConcurrentClass(ClassFiles classes, InvokeInstruction call) {
     List<String> ancestors = classes.ancestors(call.owner().asSymbol());
     return ancestors.stream().anyMatch(name -> name.startsWith(CONCURRENT))
         && !ancestors.contains("java/lang/Throwable")
@@ -105,9 +108,9 @@ final class HookedCalls {
   }
 
   /**
-   * Whether a method reference, such as {@code counter::set}, may update an atomic variable. A
-   * switch before the update is enough to expose a lost update. The labs' tests use {@code ::get},
-   * so a switch there would change what existing seeds do for every solution.
+   * Whether a method reference, such as {@code counter::set}, may update an atomic variable, and so
+   * needs a preemption point to expose lost updates. {@code ::get} is left out: the labs' tests use
+   * it, so preempting there would change the run of every existing seed.
    */
   static boolean mayUpdateAtomic(ClassFiles classes, DirectMethodHandleDesc method) {
     return method.kind() == DirectMethodHandleDesc.Kind.VIRTUAL
@@ -116,7 +119,7 @@ final class HookedCalls {
             .anyMatch(name -> name.startsWith(CONCURRENT + "atomic/"));
   }
 
-  /** Whether the call targets a collection, which may be concurrent or missing its lock. */
+  /** Whether the call targets a collection, which other threads may be using without a lock. */
   static boolean isCollectionCall(InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
         && COLLECTIONS.contains(call.owner().asInternalName());
@@ -131,10 +134,11 @@ final class HookedCalls {
 
   private static Optional<Hook> monitorHook(String name, MethodTypeDesc type) {
     return Optional.ofNullable(MONITOR_METHODS.get(name + type.descriptorString()))
-        .flatMap(hook -> withReceiver(hook, ConstantDescs.CD_Object, type));
+        .flatMap(hook -> instanceHook(hook, ConstantDescs.CD_Object, type));
   }
 
-  private static Optional<Hook> withReceiver(String hook, ClassDesc owner, MethodTypeDesc type) {
+  /** Finds the hook for an instance method, which takes the receiver as its first parameter. */
+  private static Optional<Hook> instanceHook(String hook, ClassDesc owner, MethodTypeDesc type) {
     return HookEmitter.find(hook, type.insertParameterTypes(0, owner));
   }
 
@@ -148,15 +152,15 @@ final class HookedCalls {
         call.opcode() == Opcode.INVOKESTATIC);
   }
 
-  /** The hook that replaces a method reference, if any. Handles to record fields are left alone. */
+  /** The hook that replaces a method reference, if any. */
   static Optional<Hook> replacement(ClassFiles classes, DirectMethodHandleDesc method) {
-    if (!method.lookupDescriptor().startsWith("(")) {
+    if (!method.lookupDescriptor().startsWith("(")) { // a handle to a field, as in a record
       return Optional.empty();
     }
     String name = method.methodName();
     MethodTypeDesc type = MethodTypeDesc.ofDescriptor(method.lookupDescriptor());
     if (name.equals("hashCode") && type.parameterCount() == 0) {
-      return withReceiver(name, ConstantDescs.CD_Object, type);
+      return instanceHook(name, ConstantDescs.CD_Object, type);
     }
     boolean isStatic =
         method.kind() == DirectMethodHandleDesc.Kind.STATIC
@@ -177,13 +181,13 @@ final class HookedCalls {
           .findFirst();
     }
     if (owner.equals(RUNTIME) || owner.equals(ConstantDescs.CD_Class)) {
-      return withReceiver(name, owner, type).or(() -> monitorHook(name, type));
+      return instanceHook(name, owner, type).or(() -> monitorHook(name, type));
     }
     if (name.equals("parallelStream")) {
-      return withReceiver(name, COLLECTION, type);
+      return instanceHook(name, COLLECTION, type);
     }
     if (name.equals("parallel") && STREAMS.contains(owner.displayName())) {
-      return withReceiver(name, type.returnType(), type);
+      return instanceHook(name, type.returnType(), type);
     }
     return monitorHook(name, type);
   }

@@ -17,7 +17,7 @@ import labkit.simulator.hooks.InitializerHooks;
 record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodModel method)
     implements CodeTransform {
 
-  /** Must precede everything else in the method, including a {@code synchronized} modifier. */
+  /** Must come first in the method, even before a synchronized method enters its monitor. */
   void guardEntry(CodeBuilder code) {
     if (hasStaticState && initializesOwnClass()) {
       HookEmitter.call(code, "useClass", InitializerHooks.idOf(type.name()));

@@ -27,17 +27,21 @@ import labkit.Standalone;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Rewrites the instructions of one method in the code under test. */
+/**
+ * Rewrites the instructions of one method in the code under test. Strings name hooks; see {@link
+ * HookEmitter}. A <em>yield</em> is a point where the thread may be preempted, and to
+ * <em>refuse</em> a call is to throw because the simulator does not support it.
+ */
 final class InstructionRewriter implements CodeTransform {
 
   private static final ClassDesc SECURE_RANDOM = ClassDesc.of("java.security.SecureRandom");
-  private static final ClassDesc SEEDED =
+  private static final ClassDesc SEEDED_SECURE_RANDOM =
       RandomHooks.SeededSecureRandom.class.describeConstable().orElseThrow();
 
   private final ClassFiles classes;
   private final MethodReferences references;
-  private final boolean isKit;
-  private final boolean yieldsAfter;
+  private final boolean isKit; // the kit's own code is never preempted
+  private final boolean yieldsAfterSync;
 
   /** A jump to one of these is a loop's back edge. */
   private final Set<Label> seenLabels = new HashSet<>();
@@ -49,7 +53,7 @@ final class InstructionRewriter implements CodeTransform {
     this.references = references;
     classes = type.classes();
     isKit = type.isKit();
-    yieldsAfter = type.yieldsAfter();
+    yieldsAfterSync = type.yieldsAfter();
   }
 
   @Override
@@ -72,7 +76,8 @@ final class InstructionRewriter implements CodeTransform {
       case InvokeInstruction call -> rewriteCall(code, call);
       case InvokeDynamicInstruction lambda -> rewriteInvokeDynamic(code, lambda);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
-        // javac retries a monitorexit that throws. With a hook in its place, that would never end.
+        // Dropped: javac makes this handler cover itself, to retry a monitorexit that throws. With
+        // a hook in place of monitorexit, the retries would never end.
       }
       case FieldInstruction field when isStandardInput(field) -> {
         HookEmitter.call(code, "refuse", "System.in");
@@ -107,7 +112,7 @@ final class InstructionRewriter implements CodeTransform {
     ClassDesc type = instruction.className().asSymbol();
     refuseIfNeeded(code, type, "<init>");
     if (type.equals(SECURE_RANDOM)) {
-      code.new_(SEEDED);
+      code.new_(SEEDED_SECURE_RANDOM);
     } else {
       code.with(instruction);
     }
@@ -134,6 +139,7 @@ final class InstructionRewriter implements CodeTransform {
       if (Standalone.isOn()
           && owner.equals(ConstantDescs.CD_Class)
           && name.matches("get(Declared)?(Methods|Constructors)")) {
+        // Libraries under @SimulatedTest use reflection, whose order varies between JVMs.
         HookEmitter.call(code.dup(), "sortMembers");
       }
     }
@@ -143,7 +149,7 @@ final class InstructionRewriter implements CodeTransform {
     if (!isKit && HookedCalls.isSynchronizer(classes, call)) {
       HookEmitter.call(code, "maybeYield");
       emitYieldAfter(code.with(call));
-    } else if (yieldsAfter && HookedCalls.isCollectionCall(call)) {
+    } else if (yieldsAfterSync && HookedCalls.isCollectionCall(call)) {
       HookEmitter.call(code, "maybeYieldIfUnlocked");
       HookEmitter.call(code.with(call), "maybeYieldIfUnlocked");
     } else {
@@ -151,21 +157,21 @@ final class InstructionRewriter implements CodeTransform {
     }
   }
 
-  /** Whatever the thread does next may not be protected by a lock. */
+  /** Yields after synchronization, since the next access may not be protected by a lock. */
   private void emitYieldAfter(CodeBuilder code) {
-    if (yieldsAfter) {
+    if (yieldsAfterSync) {
       HookEmitter.call(code, "maybeYieldAfter");
     }
   }
 
-  /** Also covers a subclass's super(...) call. A {@code new} has already been checked. */
+  /** Checks again what {@link #rewriteNew} checked, because super(...) has no {@code new}. */
   private void rewriteConstructorCall(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
     refuseIfNeeded(code, owner, ConstantDescs.INIT_NAME);
     if (RefusedCalls.readsFile(owner, call.typeSymbol())) {
       HookEmitter.call(code, "refuse", owner.displayName());
     }
     if (owner.equals(SECURE_RANDOM)) {
-      code.invokespecial(SEEDED, "<init>", call.typeSymbol());
+      code.invokespecial(SEEDED_SECURE_RANDOM, "<init>", call.typeSymbol());
     } else {
       code.with(call);
     }

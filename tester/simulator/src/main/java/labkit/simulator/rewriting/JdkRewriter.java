@@ -25,11 +25,13 @@ public final class JdkRewriter {
 
   private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
 
-  private static final String STANDALONE_ONLY =
+  /** Only {@code @SimulatedTest} supports shutdown hooks and weak references; labs refuse them. */
+  private static final String STANDALONE_ONLY_CLASSES =
       " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
           + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference java/lang/ref/WeakReference";
 
-  private static final Set<String> OTHERS =
+  /** Individual classes that use a clock, a thread, randomness, a monitor or a socket. */
+  private static final Set<String> OTHER_CLASSES =
       CollectionMethods.words(
           "java/io/PrintStream java/io/PrintWriter java/lang/Thread"
               + " java/lang/Thread$ThreadIdentifiers java/lang/VirtualThread java/lang/ref/Cleaner"
@@ -37,10 +39,10 @@ public final class JdkRewriter {
               + " java/util/GregorianCalendar java/util/Random java/util/SplittableRandom"
               + " java/util/Timer java/util/TimerTask java/util/TimerThread sun/nio/ch/Net"
               + " sun/util/locale/provider/CalendarProviderImpl"
-              + (Standalone.isOn() ? STANDALONE_ONLY : ""));
+              + (Standalone.isOn() ? STANDALONE_ONLY_CLASSES : ""));
 
   /** Classes that call hashCode() on their arguments or elements. */
-  private static final Set<String> HASHING =
+  private static final Set<String> HASHING_CLASSES =
       CollectionMethods.words(
           "java/lang/Enum java/lang/Object java/util/AbstractList"
               + " java/util/AbstractMap$SimpleEntry java/util/AbstractMap$SimpleImmutableEntry"
@@ -69,15 +71,15 @@ public final class JdkRewriter {
         || internalName.startsWith("java/util/Collections$Synchronized")
         || internalName.startsWith("java/time/Clock")
         || internalName.startsWith("jdk/internal/random/")
-        || HASHING.contains(internalName)
-        || OTHERS.contains(internalName);
+        || HASHING_CLASSES.contains(internalName)
+        || OTHER_CLASSES.contains(internalName);
   }
 
   /** Preloads classes that might otherwise load during a transformation and escape rewriting. */
   public static void load(RaceInstrumentation level) {
     instrumentation = level;
     try {
-      for (String name : OTHERS) {
+      for (String name : OTHER_CLASSES) {
         Class.forName(name.replace('/', '.'), false, null);
       }
     } catch (ClassNotFoundException e) {
@@ -106,10 +108,11 @@ public final class JdkRewriter {
     boolean callsWait =
         owner.startsWith("java/util/Timer")
             || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
-    CodeTransform base = (to, element) -> rewriteInstruction(to, owner, callsWait, element);
-    boolean hasEdges = instrumentation != RaceInstrumentation.NONE;
+    CodeTransform base =
+        (builder, element) -> rewriteInstruction(builder, owner, callsWait, element);
+    boolean detectsRaces = instrumentation != RaceInstrumentation.NONE;
     code.transform(
-        original, hasEdges ? ConcurrencyRewriter.withEdges(base, owner, original) : base);
+        original, detectsRaces ? ConcurrencyRewriter.withEdges(base, owner, original) : base);
   }
 
   private static void rewriteInstruction(
@@ -118,13 +121,15 @@ public final class JdkRewriter {
     switch (element) {
       case MonitorInstruction monitor when !isJavaLang -> rewriteMonitor(code, callsWait, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
-        // As in InstructionRewriter.
+        // Dropped: this handler covers itself, and would retry a throwing monitor hook forever.
       }
       case InvokeInstruction call when !isJavaLang && HookedCalls.monitorHook(call).isPresent() ->
           HookedCalls.monitorHook(call).orElseThrow().call(code);
       case InvokeInstruction call -> rewriteCall(code, owner, call);
-      case FieldInstruction field when isRead(field, "SALT32L") -> HookEmitter.call(code, "salt");
-      case FieldInstruction field when isRead(field, "REVERSE") ->
+      // These two fields randomize the iteration order of Set.of and Map.of.
+      case FieldInstruction field when readsImmutableCollectionsField(field, "SALT32L") ->
+          HookEmitter.call(code, "salt");
+      case FieldInstruction field when readsImmutableCollectionsField(field, "REVERSE") ->
           HookEmitter.call(code, "isReversed");
       default -> code.with(element);
     }
@@ -132,7 +137,7 @@ public final class JdkRewriter {
 
   private static void rewriteCall(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
-    if (CLOCKS.contains(called) && !rewrites(owner)) { // see CodeUnderTest.needsVirtualClock
+    if (CLOCKS.contains(called) && !rewrites(owner)) { // a test library, such as Mockito
       HookEmitter.call(code, "beforeToolReadsClock");
     }
     if (called.equals("java/lang/System.identityHashCode")) {
@@ -180,7 +185,7 @@ public final class JdkRewriter {
     code.with(monitor);
   }
 
-  private static boolean isRead(FieldInstruction field, String name) {
+  private static boolean readsImmutableCollectionsField(FieldInstruction field, String name) {
     return field.opcode() == Opcode.GETSTATIC
         && field.owner().asInternalName().equals("java/util/ImmutableCollections")
         && field.name().equalsString(name);

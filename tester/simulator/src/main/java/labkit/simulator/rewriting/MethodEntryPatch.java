@@ -10,7 +10,10 @@ import java.util.Set;
 import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Inserts hooks at the start of selected JDK methods. */
+/**
+ * Inserts hooks at the start of selected JDK methods. The number after a hook's name is the local
+ * variable that holds its first argument; see {@link #emitHook}.
+ */
 final class MethodEntryPatch {
 
   private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
@@ -35,7 +38,8 @@ final class MethodEntryPatch {
   void emit(String owner) {
     String method = owner + "." + name;
     switch (OVERLOADED.contains(method) ? method + type.descriptorString() : method) {
-      // A platform thread never really starts. Its methods delegate to its virtual twin.
+      // A platform thread never really starts. Its methods delegate to its twin, the virtual thread
+      // that runs in its place.
       case "java/lang/Thread.start" -> emitHook("tryStartTwin", 0);
       case "java/lang/Thread.interrupt",
           "java/lang/Thread.isInterrupted",
@@ -66,9 +70,9 @@ final class MethodEntryPatch {
           "java/lang/ref/SoftReference.<init>",
           "java/lang/ref/WeakReference.<init>" ->
           emitHook("retainReferent", 1);
-      // A run never reaches JVM shutdown, so its shutdown hooks are dropped.
+      // A run never reaches JVM shutdown, so add() returns at once on a simulated thread.
       case "java/lang/ApplicationShutdownHooks.add" -> emitHook("isActive", 0);
-      // The common pool outlives a run.
+      // The common pool's real threads outlive a run, so its tasks must run elsewhere.
       case JUC + "ForkJoinPool.poolSubmit" -> forkOrRefuse("ForkJoinPool", 2);
       case JUC + "ForkJoinTask.fork" -> forkOrRefuse("ForkJoinTask.fork", 0);
       case JUC + "ForkJoinPool.execute(Ljava/lang/Runnable;)V" -> emitHook("tryRunAsync", 1);
@@ -81,11 +85,12 @@ final class MethodEntryPatch {
     }
   }
 
-  private void forkOrRefuse(String what, int taskSlot) {
+  /** Only standalone mode ({@code @SimulatedTest}) supports fork/join tasks. */
+  private void forkOrRefuse(String operation, int taskSlot) {
     if (Standalone.isOn()) {
       emitHook("fork", taskSlot);
     } else {
-      HookEmitter.call(code, "refuse", what);
+      HookEmitter.call(code, "refuse", operation);
     }
   }
 
@@ -127,7 +132,7 @@ final class MethodEntryPatch {
     code.ifnull(noTwin);
     HookEmitter.call(code.aload(0), "twinOf");
     if (type.parameterCount() == 1) {
-      code.lload(1);
+      code.lload(1); // the timeout of join(long)
     }
     code.invokevirtual(THREAD, name, type).return_(TypeKind.from(type.returnType()));
     code.labelBinding(noTwin);

@@ -26,12 +26,13 @@ final class RaceInstrumenter {
   private static final String JUC = "java/util/concurrent/";
 
   /** Solutions rely on the ApplyChannel for synchronization, so its edges count. */
-  private static final String CHANNEL = KitMethod.SEND.owner;
+  private static final String APPLY_CHANNEL = KitMethod.SEND.owner;
 
   /** Interfaces that may be backed by a concurrent collection. */
   private static final Set<String> COLLECTIONS =
       Set.of("java/util/Collection", "java/util/Deque", "java/util/Map", "java/util/Queue");
 
+  /** Collection methods that take no lambda, so ignoring their edges hides none of the user's. */
   private static final Set<String> CALLBACK_FREE_METHODS =
       Set.of("add", "addLast", "get", "isEmpty", "offer", "poll", "put", "remove", "size");
 
@@ -45,7 +46,8 @@ final class RaceInstrumenter {
 
   RaceInstrumenter(RewrittenClass type) {
     this.type = type;
-    boolean isChannel = type.name().equals(CHANNEL) || type.name().startsWith(CHANNEL + "$");
+    boolean isChannel =
+        type.name().equals(APPLY_CHANNEL) || type.name().startsWith(APPLY_CHANNEL + "$");
     boolean isInstrumented = type.instrumentation() != RaceInstrumentation.NONE && !isChannel;
     ignoresEdges = isInstrumented && CodeUnderTest.isExemptFromRaces(type.name());
     hasShadowFields = isInstrumented && !ignoresEdges;
@@ -58,9 +60,10 @@ final class RaceInstrumenter {
     if (!ignoresEdges && !reportsAccesses) {
       return base;
     }
+    // The prologue of a method that builds a string takes one more local variable.
     int freeSlot = maxLocals(method) + (buildsString(method) ? 1 : 0);
     String name = method.methodName().stringValue();
-    return base.andThen(CodeTransform.ofStateful(RaceInstrumenter::reportCatches))
+    return base.andThen(CodeTransform.ofStateful(RaceInstrumenter::catchHooks))
         .andThen(
             ignoresEdges
                 ? this::suppressKitEdges
@@ -68,7 +71,7 @@ final class RaceInstrumenter {
                     () -> new UserMethodInstrumenter(type, references, name, freeSlot)));
   }
 
-  private static CodeTransform reportCatches() {
+  private static CodeTransform catchHooks() {
     Set<Label> handlers = new HashSet<>();
     return (code, element) -> {
       code.with(element);
@@ -80,7 +83,7 @@ final class RaceInstrumenter {
     };
   }
 
-  /** Adds shadow fields and synthetic methods. */
+  /** Adds the hidden fields that hold access histories, and wrappers for method references. */
   void atEnd(ClassBuilder builder) {
     if (hasShadowFields) {
       ShadowFields.add(builder, type.model());
@@ -148,12 +151,12 @@ final class RaceInstrumenter {
       return CALLBACK_FREE_METHODS.contains(method);
     }
     return type.name().startsWith("labkit/")
-        ? shouldIgnoreEdgesInTester(owner, method)
+        ? shouldIgnoreEdgesInHarness(owner, method)
         : owner.startsWith(JUC) || owner.startsWith("com/google/");
   }
 
-  /** Edges still count in the JDK classes with which a test hands its clerks to other threads. */
-  private static boolean shouldIgnoreEdgesInTester(String owner, String method) {
+  /** Edges still count where a test hands objects, such as clients, to its other threads. */
+  private static boolean shouldIgnoreEdgesInHarness(String owner, String method) {
     if (owner.equals("java/lang/Thread")) {
       return !Set.of("start", "join", "sleep", "ofVirtual", "ofPlatform").contains(method);
     }

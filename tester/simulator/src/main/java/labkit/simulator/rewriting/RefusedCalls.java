@@ -73,7 +73,7 @@ final class RefusedCalls {
       java/lang/System load loadLibrary console getProperties
       """;
 
-  /** File contents can differ between runs. Writing files is harmless. */
+  /** File contents can differ between runs. Writing is harmless, and standalone mode may read. */
   private static final String FILE_READS =
       """
       java/io/File createTempFile deleteOnExit lastModified length exists canRead canWrite \
@@ -96,8 +96,8 @@ final class RefusedCalls {
       """;
 
   /**
-   * Standalone mode permits these classes, which ordinary libraries need, and reading files. It
-   * still refuses sockets that they open, inside the JDK.
+   * Standalone mode ({@code @SimulatedTest}) permits these classes, which ordinary libraries need.
+   * If one of them opens a socket, {@link MethodEntryPatch} still refuses that.
    */
   private static final Set<String> PERMITTED_STANDALONE =
       CollectionMethods.words(
@@ -117,7 +117,7 @@ final class RefusedCalls {
       """;
 
   /** The refused methods of each class. An empty set means all of them. */
-  private static final Map<String, Set<String>> CALLS =
+  private static final Map<String, Set<String>> REFUSED_METHODS =
       Stream.of(
               REAL_THREADS,
               BLOCKING_IO,
@@ -132,7 +132,7 @@ final class RefusedCalls {
                   (_, later) -> later));
 
   /** Packages that are refused entirely. */
-  private static final List<String> PACKAGES =
+  private static final List<String> REFUSED_PACKAGES =
       List.of(
           "java/net/http/",
           "com/sun/net/httpserver/",
@@ -175,10 +175,10 @@ final class RefusedCalls {
         && (PERMITTED_STANDALONE.contains(owner) || owner.contains("/management/"))) {
       return false;
     }
-    Set<String> methods = CALLS.get(owner);
+    Set<String> methods = REFUSED_METHODS.get(owner);
     return methods != null
         ? methods.isEmpty() || methods.contains(method)
-        : PACKAGES.stream().anyMatch(owner::startsWith);
+        : REFUSED_PACKAGES.stream().anyMatch(owner::startsWith);
   }
 
   private static String simpleName(String internalName) {

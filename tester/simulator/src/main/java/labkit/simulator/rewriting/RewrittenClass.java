@@ -9,7 +9,7 @@ record RewrittenClass(
   /** How many hooks to insert. Later levels are fallbacks for methods that grow too large. */
   enum Detail {
     ALL,
-    /** Preemption points only before synchronization, not after it. */
+    /** Preemption points come only before synchronization, not after it. */
     FEWER_YIELDS,
     /** In addition, the class's accesses are hidden from the race detector. */
     NO_ACCESS_HOOKS
@@ -19,7 +19,7 @@ record RewrittenClass(
     return model.thisClass().asInternalName();
   }
 
-  /** Kit classes are never preempted, so threads switch only where they block. */
+  /** Whether this is the kit's own code. There, a thread is never preempted; it can only block. */
   boolean isKit() {
     return CodeUnderTest.isKit(name());
   }

@@ -26,7 +26,7 @@ import labkit.KitJar;
  */
 public final class RewrittenClasses {
 
-  private static final Path FILE = Path.of("target", "simulated.classes");
+  private static final Path CACHE_FILE = Path.of("target", "simulated.classes");
   private static final String CLASS_SUFFIX = ".class";
 
   private RewrittenClasses() {}
@@ -38,9 +38,10 @@ public final class RewrittenClasses {
 
   static Map<String, byte[]> read(String fingerprint) {
     try (DataInputStream in =
-        new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(FILE)))) {
+        new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(CACHE_FILE)))) {
       Map<String, byte[]> classes = new HashMap<>();
-      for (int left = in.readUTF().equals(fingerprint) ? in.readInt() : 0; left > 0; left--) {
+      int count = in.readUTF().equals(fingerprint) ? in.readInt() : 0;
+      for (int i = 0; i < count; i++) {
         classes.put(in.readUTF(), in.readNBytes(in.readInt()));
       }
       return classes;
@@ -50,8 +51,8 @@ public final class RewrittenClasses {
   }
 
   /**
-   * Identifies the JDK and kit. Compared for equality, since a newer kit can have an older
-   * timestamp when it comes from an archive.
+   * Identifies the JDK and kit. Checking that the cache is newer would not do, because a kit
+   * unpacked from an archive can have an older timestamp.
    */
   private static String fingerprint() {
     File kit = KitJar.path().toFile();
@@ -73,7 +74,7 @@ public final class RewrittenClasses {
     Map<String, byte[]> classes = new TreeMap<>();
     addJdk(classes);
     addKit(classes);
-    AtomicFile.write(FILE, out -> write(classes, new DataOutputStream(out)));
+    AtomicFile.write(CACHE_FILE, out -> write(classes, new DataOutputStream(out)));
   }
 
   private static void write(Map<String, byte[]> classes, DataOutputStream out) throws IOException {

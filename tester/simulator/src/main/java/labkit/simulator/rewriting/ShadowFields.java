@@ -13,8 +13,8 @@ import java.lang.constant.MethodTypeDesc;
 import labkit.simulator.hooks.VariableState;
 
 /**
- * Gives each field that can race a shadow field, which holds its {@link VariableState}, and a
- * getter that creates the state on first use.
+ * Gives each field that can race a hidden <em>shadow field</em>, which holds its access history
+ * ({@link VariableState}), and a getter that creates the state on first use.
  */
 final class ShadowFields {
 
@@ -36,20 +36,20 @@ final class ShadowFields {
 
   static void add(ClassBuilder builder, ClassModel model) {
     ClassDesc self = model.thisClass().asSymbol();
-    int getter = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
+    int getterFlags = ClassFile.ACC_PUBLIC | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
     for (FieldModel field : model.fields()) {
       int flags = field.flags().flagsMask();
       if (ClassFiles.canRace(flags)) {
         String name = PREFIX + field.fieldName().stringValue();
-        int isStatic = flags & ClassFile.ACC_STATIC;
+        int staticFlag = flags & ClassFile.ACC_STATIC;
         builder.withField(
-            name, VARIABLE, ClassFile.ACC_SYNTHETIC | ClassFile.ACC_TRANSIENT | isStatic);
-        if (isStatic == 0) {
+            name, VARIABLE, ClassFile.ACC_SYNTHETIC | ClassFile.ACC_TRANSIENT | staticFlag);
+        if (staticFlag == 0) {
           builder.withMethodBody(
-              name, INSTANCE_GETTER, getter, code -> emitInstanceGetter(code, self, name));
+              name, INSTANCE_GETTER, getterFlags, code -> emitInstanceGetter(code, self, name));
         } else {
           builder.withMethodBody(
-              name, STATIC_GETTER, getter, code -> emitStaticGetter(code, self, name));
+              name, STATIC_GETTER, getterFlags, code -> emitStaticGetter(code, self, name));
         }
       }
     }

@@ -16,38 +16,44 @@ import labkit.KitJar;
  * Decides which jars belong to the solution, and are therefore simulated along with it.
  *
  * <p>Normally the kit's libraries precede kit.jar on the class path, and every other jar is the
- * solution's. In a handout an editor may reorder them, so the kit also lists its libraries. In the
- * kit's own repository, an editor uses class directories instead of kit.jar and adds jars of its
- * own; there, the solution's jars are those listed in {@code solution.jars}, which comes from
- * pom.xml.
+ * solution's. In a handout (the project that students get), an IDE may reorder the class path, so
+ * the libraries named in kit.jar's manifest count as the kit's too.
+ *
+ * <p>In the kit's own repository, an IDE uses class directories instead of kit.jar and adds jars of
+ * its own. There, the solution's jars are those that the build lists in {@code solution.jars}.
  */
 final class SolutionJars {
 
   static final String KIT_JAR = "kit.jar";
-  private static final String LIST = "solution.jars";
+  private static final String SOLUTION_JAR_LIST = "solution.jars";
 
-  /** The kit's jars if kit.jar is on the class path, otherwise the solution's. */
-  private final Set<Path> listedJars;
+  private final boolean isKitJarOnClassPath;
 
-  private final boolean hasKit;
+  /** Used if kit.jar is on the class path. */
+  private final Set<Path> kitJars;
 
-  SolutionJars(String classPath, Path kit) {
+  /** Used otherwise. */
+  private final Set<Path> listedSolutionJars;
+
+  /** {@code kitJar} is where the build puts kit.jar, with {@code solution.jars} next to it. */
+  SolutionJars(String classPath, Path kitJar) {
     List<Path> entries = paths(classPath.lines());
     int kitIndex = entries.stream().map(Path::getFileName).toList().indexOf(Path.of(KIT_JAR));
-    hasKit = kitIndex >= 0;
-    listedJars = Set.copyOf(hasKit ? kitJars(entries.subList(0, kitIndex + 1)) : listed(kit));
+    isKitJarOnClassPath = kitIndex >= 0;
+    kitJars = isKitJarOnClassPath ? findKitJars(entries.subList(0, kitIndex + 1)) : Set.of();
+    listedSolutionJars = isKitJarOnClassPath ? Set.of() : Set.copyOf(readSolutionJars(kitJar));
   }
 
-  private static Set<Path> kitJars(List<Path> before) {
-    Set<Path> jars = new HashSet<>(before);
+  private static Set<Path> findKitJars(List<Path> entriesThroughKitJar) {
+    Set<Path> jars = new HashSet<>(entriesThroughKitJar);
     if (KitJar.isInHandout()) {
-      KitJar.classPath().forEach(jar -> jars.add(real(jar)));
+      KitJar.classPath().forEach(jar -> jars.add(realPath(jar)));
     }
     return jars;
   }
 
-  private static List<Path> listed(Path kit) {
-    Path list = kit.resolveSibling(LIST);
+  private static List<Path> readSolutionJars(Path kitJar) {
+    Path list = kitJar.resolveSibling(SOLUTION_JAR_LIST);
     try {
       return Files.exists(list) ? paths(Files.readAllLines(list).stream()) : List.of();
     } catch (IOException e) {
@@ -59,15 +65,16 @@ final class SolutionJars {
     return classPaths
         .flatMap(line -> Arrays.stream(line.split(File.pathSeparator)))
         .filter(entry -> !entry.isBlank())
-        .map(entry -> real(Path.of(entry)))
+        .map(entry -> realPath(Path.of(entry)))
         .toList();
   }
 
   boolean contains(Path jar) {
-    return hasKit != listedJars.contains(real(jar));
+    Path path = realPath(jar);
+    return isKitJarOnClassPath ? !kitJars.contains(path) : listedSolutionJars.contains(path);
   }
 
-  private static Path real(Path path) {
+  private static Path realPath(Path path) {
     try {
       return path.toRealPath();
     } catch (IOException _) { // the file does not exist

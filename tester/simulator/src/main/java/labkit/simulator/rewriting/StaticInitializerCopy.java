@@ -30,8 +30,8 @@ import labkit.simulator.hooks.InitializerHooks;
  */
 final class StaticInitializerCopy {
 
-  private static final ClassDesc STATE = StaticState.class.describeConstable().orElseThrow();
-  private static final MethodTypeDesc RENEW =
+  private static final ClassDesc STATIC_STATE = StaticState.class.describeConstable().orElseThrow();
+  private static final MethodTypeDesc RENEW_DESCRIPTOR =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
 
   final boolean hasStaticState;
@@ -43,13 +43,16 @@ final class StaticInitializerCopy {
   /** The static fields that cannot be reassigned. */
   private final Set<String> constants;
 
-  /** The class's ID in {@link InitializerHooks}; empty if {@link StaticState} resets it. */
-  private final OptionalInt lazyId;
+  /**
+   * The class's ID if {@link InitializerHooks} resets it on first use in each run; empty if {@link
+   * StaticState} resets it when a run starts.
+   */
+  private final OptionalInt lazyResetId;
 
   StaticInitializerCopy(RewrittenClass type) {
     this.type = type;
     model = type.model();
-    lazyId =
+    lazyResetId =
         type.classes().areResetLazily()
             ? OptionalInt.of(InitializerHooks.idOf(type.name()))
             : OptionalInt.empty();
@@ -67,7 +70,10 @@ final class StaticInitializerCopy {
         .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
   }
 
-  /** The JVM caches enum constants, and an interface's fields must be final. */
+  /**
+   * Whether a static field cannot be reassigned. The JVM caches enum constants, and an interface's
+   * fields must be final.
+   */
   boolean isConstant(FieldModel field) {
     return model.flags().has(AccessFlag.INTERFACE)
         || field.flags().has(AccessFlag.ENUM)
@@ -76,21 +82,21 @@ final class StaticInitializerCopy {
 
   /** Adds the initializer and its copy to the class, with rewritten instructions. */
   void rewrite(ClassBuilder builder, CodeModel original, Supplier<CodeTransform> instructions) {
-    add(
+    addCopyAndInitializer(
         builder,
         code -> code.transform(original, instructions.get().andThen(this::resetConstants)),
         code -> code.transform(original, instructions.get().andThen(reportCompletion())));
   }
 
-  /** A class whose static fields all start at zero has no initializer of its own. */
+  /** Covers a class that has static fields but no initializer, because they all start at zero. */
   void addIfMissing(ClassBuilder builder) {
     if (hasStaticState && !hasInitializer()) {
       Consumer<CodeBuilder> empty = CodeBuilder::return_;
-      add(builder, empty, code -> code.transforming(reportCompletion(), empty));
+      addCopyAndInitializer(builder, empty, code -> code.transforming(reportCompletion(), empty));
     }
   }
 
-  private void add(
+  private void addCopyAndInitializer(
       ClassBuilder builder, Consumer<CodeBuilder> copy, Consumer<CodeBuilder> initializer) {
     builder.withMethodBody(
         InitializerHooks.RESET,
@@ -106,20 +112,20 @@ final class StaticInitializerCopy {
         ConstantDescs.MTD_void,
         ClassFile.ACC_STATIC,
         code -> {
-          if (lazyId.isEmpty()) {
+          if (lazyResetId.isEmpty()) {
             initializer.accept(code);
           } else if (constants.isEmpty()) {
-            HookEmitter.call(code, "onFirstUse", lazyId.getAsInt());
+            HookEmitter.call(code, "onFirstUse", lazyResetId.getAsInt());
             code.return_();
           } else { // only the real initializer can assign the constants
-            HookEmitter.call(code, "enterInitializer", lazyId.getAsInt());
+            HookEmitter.call(code, "enterInitializer", lazyResetId.getAsInt());
             initializer.accept(code);
           }
         });
   }
 
   private void initializeSuperclasses(CodeBuilder code) {
-    if (lazyId.isPresent()) {
+    if (lazyResetId.isPresent()) {
       type.classes().ancestors(self).reversed().stream()
           .filter(name -> !name.equals(type.name()) && type.classes().isSimulated(name))
           .forEach(name -> HookEmitter.call(code, "useClass", InitializerHooks.idOf(name)));
@@ -149,7 +155,7 @@ final class StaticInitializerCopy {
 
   private CodeTransform reportCompletion() {
     return HookEmitter.beforeReturn(code ->
-        lazyId.ifPresentOrElse(
+        lazyResetId.ifPresentOrElse(
             id -> HookEmitter.call(code, "exitInitializer", id),
             () -> HookEmitter.call(code, "onInitialized", self)));
   }
@@ -166,7 +172,7 @@ final class StaticInitializerCopy {
       code.with(StackInstruction.of(isWide ? Opcode.POP2 : Opcode.POP));
     } else {
       code.getstatic(self, field.name().stringValue(), field.typeSymbol());
-      code.invokestatic(STATE, "renew", RENEW);
+      code.invokestatic(STATIC_STATE, "renew", RENEW_DESCRIPTOR);
     }
   }
 }

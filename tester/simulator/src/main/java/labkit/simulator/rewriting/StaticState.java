@@ -29,13 +29,13 @@ import org.jspecify.annotations.Nullable;
  * their JIT-compiled code.
  *
  * <p>Enum constants and interface fields cannot be reassigned, so their objects are reset field by
- * field. This misses mutable objects inside an interface constant's immutable collection or record,
- * and objects to which an enum constructor has passed {@code this}.
+ * field. Two cases are missed: a mutable object inside an immutable collection or record that an
+ * interface constant holds, and an object to which an enum constructor passed {@code this}.
  */
 public final class StaticState {
 
   /** The JDK packages that build/sim.args opens to reflection. */
-  private static final Set<String> OPENED =
+  private static final Set<String> OPENED_PACKAGES =
       Set.of(
           "java.util",
           "java.util.concurrent",
@@ -45,7 +45,7 @@ public final class StaticState {
   /** Every class that a simulation in this JVM has initialized, in order. */
   private static final List<Class<?>> INITIALIZED = new ArrayList<>();
 
-  private static final List<FailedInitializer> FAILED = new ArrayList<>();
+  private static final List<FailedInitializer> FAILED_INITIALIZERS = new ArrayList<>();
 
   private final ClassLoader loader;
   private final List<String> roots;
@@ -61,8 +61,8 @@ public final class StaticState {
   public void initialize() throws ClassNotFoundException {
     Hooks.initializedEarly().forEach(this::registerInitializer);
     Set<String> reachable = reachable();
-    for (Class<?> type :
-        INITIALIZED) { // initialized for earlier roots that share classes with these
+    // The JVM initializes a class only once, perhaps already for an earlier StaticState.
+    for (Class<?> type : INITIALIZED) {
       if (reachable.contains(type.getName())) {
         registerInitializer(type);
       }
@@ -71,9 +71,9 @@ public final class StaticState {
       try {
         Class.forName(name, true, loader);
       } catch (LinkageError e) {
-        // As in real time, only code that uses the class fails.
+        // Carry on: as on a plain JVM, only code that uses the class should fail.
         if (!isCausedByEarlierFailure(e)) {
-          FAILED.add(FailedInitializer.of(name, e));
+          FAILED_INITIALIZERS.add(FailedInitializer.of(name, e));
         }
       }
     }
@@ -86,7 +86,7 @@ public final class StaticState {
 
   /** The classes that failed to initialize. The JVM never retries them. */
   public static List<FailedInitializer> failedInitializers() {
-    return List.copyOf(FAILED);
+    return List.copyOf(FAILED_INITIALIZERS);
   }
 
   /** Called when a class's original static initializer has finished. */
@@ -125,7 +125,7 @@ public final class StaticState {
       System.arraycopy(fresh, 0, old, 0, length);
       return;
     }
-    for (Class<?> type = old.getClass(); isMutable(type); type = type.getSuperclass()) {
+    for (Class<?> type = old.getClass(); canOverwriteFields(type); type = type.getSuperclass()) {
       for (Field field : type.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers())) {
           copy(field, fresh, old);
@@ -135,9 +135,10 @@ public final class StaticState {
   }
 
   /**
-   * False for JDK value types, whose instances may be shared, and for records, which are read-only.
+   * Whether we may overwrite a class's fields: true for non-JDK classes and for the JDK's mutable
+   * collections, atomics and locks. Other JDK objects may be shared, and records are read-only.
    */
-  private static boolean isMutable(@Nullable Class<?> type) {
+  private static boolean canOverwriteFields(@Nullable Class<?> type) {
     return type != null
         && type != Object.class
         && type != Enum.class
@@ -146,7 +147,7 @@ public final class StaticState {
         && ((Standalone.isOn()
                 ? !type.getModule().isNamed()
                 : type.getModule() != Object.class.getModule())
-            || (OPENED.contains(type.getPackageName())
+            || (OPENED_PACKAGES.contains(type.getPackageName())
                 && !type.getName().startsWith("java.util.ImmutableCollections")));
   }
 

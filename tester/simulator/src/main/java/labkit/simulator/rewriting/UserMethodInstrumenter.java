@@ -22,24 +22,31 @@ import java.util.Optional;
 import labkit.MethodReferences;
 import labkit.simulator.hooks.AccessSite;
 
-/** Adds race detection hooks to one method of a user class. */
+/**
+ * Adds race detection hooks to one method of a solution or test. Strings name the hooks; see {@link
+ * HookEmitter}.
+ */
 final class UserMethodInstrumenter implements CodeTransform {
 
-  private static final ClassDesc CONCATENATION =
+  private static final String NO_FIELD = "";
+  private static final ClassDesc STRING_CONCAT_FACTORY =
       ClassDesc.of("java.lang.invoke.StringConcatFactory");
 
   private final RewrittenClass type;
   private final MethodReferences references;
+
+  /** The first local variable that the method does not use. */
   private final int freeSlot;
-  private final boolean isInitializer;
+  private final boolean isStaticInitializer;
   private AccessSite site;
 
-  /**
-   * True in a constructor until it calls super(...) or this(...). Until then, {@link
-   * #pendingAllocations} counts the new objects whose constructor calls look just like that call.
-   */
-  private boolean isUnderConstruction;
+  /** True in a constructor until it calls super(...) or this(...). */
+  private boolean isBeforeSuperCall;
 
+  /**
+   * The objects of this class or its superclass that have been allocated but not constructed, as in
+   * {@code super(new Base())}. Their constructor calls look just like super(...) or this(...).
+   */
   private int pendingAllocations;
 
   UserMethodInstrumenter(
@@ -53,13 +60,13 @@ final class UserMethodInstrumenter implements CodeTransform {
             .map(attribute -> attribute.sourceFile().stringValue())
             .orElse(type.name());
     site = new AccessSite("", file, 0, type.name(), method);
-    isUnderConstruction = method.equals(ConstantDescs.INIT_NAME);
-    isInitializer = method.equals(ConstantDescs.CLASS_INIT_NAME);
+    isBeforeSuperCall = method.equals(ConstantDescs.INIT_NAME);
+    isStaticInitializer = method.equals(ConstantDescs.CLASS_INIT_NAME);
   }
 
   @Override
   public void atStart(CodeBuilder code) {
-    if (isInitializer) {
+    if (isStaticInitializer) {
       HookEmitter.call(code, "onInitializerStart");
     }
   }
@@ -68,11 +75,11 @@ final class UserMethodInstrumenter implements CodeTransform {
   public void accept(CodeBuilder code, CodeElement element) {
     switch (element) {
       case InvokeInstruction call -> emitCall(code, call);
-      case InvokeDynamicInstruction link
-          when !link.bootstrapMethod().owner().equals(CONCATENATION) ->
-          references.write(code, link, site.line(), this::withHooks);
-      case FieldInstruction field when !(isUnderConstruction && FieldInstrumenter.isWrite(field)) ->
-          // Before super(...), no other thread can see the object, and no hook may receive it.
+      case InvokeDynamicInstruction lambda
+          when !lambda.bootstrapMethod().owner().equals(STRING_CONCAT_FACTORY) ->
+          references.write(code, lambda, site.line(), this::hookedBody);
+      // Before super(...), no other thread can see the object, and the JVM lets no hook receive it.
+      case FieldInstruction field when !(isBeforeSuperCall && FieldInstrumenter.isWrite(field)) ->
           new FieldInstrumenter(type, code, field, site, freeSlot).emit();
       default -> {
         emitBefore(code, element);
@@ -87,15 +94,16 @@ final class UserMethodInstrumenter implements CodeTransform {
       case LineNumber line -> site = site.atLine(line.line());
       case NewObjectInstruction allocation when mayBeSuperOrThis(allocation.className()) ->
           pendingAllocations++;
-      case ReturnInstruction _ when isInitializer -> HookEmitter.call(code, "onInitializerEnd");
+      case ReturnInstruction _ when isStaticInitializer ->
+          HookEmitter.call(code, "onInitializerEnd");
       case InvokeDynamicInstruction concatenation ->
           CallInstrumenter.emitToStringHooks(code, concatenation.typeSymbol(), site, freeSlot);
       case ArrayLoadInstruction _ ->
-          HookEmitter.call(code.dup2(), "readArrayElement", site.register(""));
+          HookEmitter.call(code.dup2(), "readArrayElement", site.register(NO_FIELD));
       case ArrayStoreInstruction store -> {
         TypeKind kind = store.typeKind().asLoadable();
         code.storeLocal(kind, freeSlot);
-        HookEmitter.call(code.dup2(), "writeArrayElement", site.register(""));
+        HookEmitter.call(code.dup2(), "writeArrayElement", site.register(NO_FIELD));
         code.loadLocal(kind, freeSlot);
       }
       default -> {}
@@ -104,7 +112,7 @@ final class UserMethodInstrumenter implements CodeTransform {
 
   private void emitCall(CodeBuilder code, InvokeInstruction call) {
     if (call.name().equalsString(ConstantDescs.INIT_NAME) && mayBeSuperOrThis(call.owner())) {
-      isUnderConstruction = pendingAllocations > 0;
+      isBeforeSuperCall = pendingAllocations > 0;
       pendingAllocations = Math.max(0, pendingAllocations - 1);
     }
     new CallInstrumenter(code, call, site, freeSlot)
@@ -113,7 +121,7 @@ final class UserMethodInstrumenter implements CodeTransform {
 
   /** Whether a constructor call on this class could be the pending super(...) or this(...). */
   private boolean mayBeSuperOrThis(ClassEntry other) {
-    return isUnderConstruction
+    return isBeforeSuperCall
         && (other.equals(type.model().thisClass())
             || type.model().superclass().filter(other::equals).isPresent());
   }
@@ -121,7 +129,7 @@ final class UserMethodInstrumenter implements CodeTransform {
   /**
    * The body of a method that replaces a reference such as {@code list::add}, if it needs hooks.
    */
-  private Optional<MethodReferences.Body> withHooks(DirectMethodHandleDesc method) {
+  private Optional<MethodReferences.Body> hookedBody(DirectMethodHandleDesc method) {
     AccessSite here = site;
     return switch (method.kind()) {
       case VIRTUAL, INTERFACE_VIRTUAL, STATIC, INTERFACE_STATIC -> {
