@@ -17,14 +17,14 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
-/** The list of monitors that run for each group of servers. */
+/** The list of monitors that run for each Raft group. */
 final class AllMonitors {
 
   private AllMonitors() {}
 
   /**
-   * The log model comes first, so that it is up to date when others consult it. Otherwise, the
-   * order only breaks ties: list the monitor with the better explanation first.
+   * {@link AppliedOperations} comes first, so that it is up to date when other monitors consult it.
+   * Otherwise, the order only breaks ties: list the monitor with the better explanation first.
    */
   static List<Monitor> of(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
@@ -65,6 +65,7 @@ final class AllMonitors {
                 new ServerSuspicions.RepeatedTasks(),
                 new ServerSuspicions.FailedLookups(),
                 new ServerSuspicions.KeptOverRestarts().withId(RuleId.KEPT_OVER_RESTARTS)));
+    // These monitors have timeouts, so they would blame a server that was merely paused.
     if (pace == MonitorRunner.Pace.STEADY) {
       all.addAll(
           List.of(
@@ -90,12 +91,12 @@ final class AllMonitors {
     return all;
   }
 
-  /** Whether other monitors depend on this one's state, and so cannot continue without it. */
+  /** Whether other monitors depend on this monitor's state, and so cannot continue without it. */
   static boolean isSharedTracker(Monitor monitor) {
     return monitor instanceof AppliedOperations || monitor instanceof RequestNumbers;
   }
 
-  /** Reports the violations that a lab's own tests record with {@code TestRun.breaksRule}. */
+  /** Reports the violations that a custom lab's tests record with {@code TestRun.breaksRule}. */
   private static final class OwnRules extends Monitor implements Listener.AnyEvent {
 
     @Override

@@ -24,8 +24,9 @@ final class ApplyRules {
    * announced the commit index (Figure 2); or a leader's snapshot covers the entry. An entry that
    * really is committed is always allowed.
    *
-   * <p>Misses a commit index that is never sent. Checks nothing unless indices start at 1, messages
-   * have prevLogIndex and success, and there are no custom RPCs.
+   * <p>Cannot detect a wrong commit index that is never sent. Checks nothing unless indices start
+   * at 1, messages have prevLogIndex and success, and servers use only the paper's RPCs and
+   * PreVote.
    */
   static final class CommitRule extends Monitor implements Listener.RequestSent, Listener.Applied {
 
@@ -37,19 +38,20 @@ final class ApplyRules {
       if (rpc.leaderCommit > from.maxLegalCommitIndex()
           && !facts.committed.mayApply(
               rpc.leaderCommit, from.leadership().termAt(rpc.leaderCommit))) {
-        Evidence headline =
+        Evidence fallback =
             about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
-        reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, headline));
+        reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, fallback));
       }
     }
 
-    /** Replaces the headline with a more specific cause, if one is known. */
-    private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence headline) {
+    /** Returns evidence for a more specific cause, or else the fallback. */
+    private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence fallback) {
       int term = leader.leadership().termAt(index);
       int acks = leader.leadership().followersWith(index);
       long recipients = leader.recipientsOf(index);
       RaftExchange staleAck = leader.leadership().staleAck();
-      Evidence evidence = headline;
+      Evidence evidence = fallback;
+      // The leader counts itself (+ 1), and may also have counted a stale acknowledgment (+ 2).
       if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership().term) {
         evidence =
             about(
@@ -83,17 +85,18 @@ final class ApplyRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (!canCheck()
+          // The first comparison only avoids the cost of the second.
           || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
           || facts.committed.mayApply(index, server.log.term(index))) {
         return;
       }
-      Evidence headline = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
+      Evidence fallback = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
       AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
       reportViolation(
           server.leadership().term > announced.term()
-              ? diagnoseEarlyCommit(server, index, headline)
-              : headline.because(
+              ? diagnoseEarlyCommit(server, index, fallback)
+              : fallback.because(
                   "it has accepted entries through index %d from the leader of term %d, whose"
                       + " leaderCommit was %d",
                   announced.lastIndex(), announced.term(), announced.leaderCommit()));
@@ -119,15 +122,15 @@ final class ApplyRules {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      boolean isFirst = server.lastApplied() == 0;
-      if (isFirst && index > server.maxSnapshotIndex() + 1) {
+      boolean isFirstSinceStart = server.lastApplied() == 0;
+      if (isFirstSinceStart && index > server.maxSnapshotIndex() + 1) {
         reportViolation(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
             .atEntries(server.maxApplied() + 1)
             .because(
                 "it had applied entries only through index %d, and has received no snapshot"
                     + " that covers later ones",
                 server.maxApplied());
-      } else if (!isFirst && index != server.lastApplied() + 1) {
+      } else if (!isFirstSinceStart && index != server.lastApplied() + 1) {
         reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied())
             .atEntries(server.lastApplied() + 1);
       }
@@ -156,18 +159,18 @@ final class ApplyRules {
 
     private record FirstApplied(LogCommand command, int server) {}
 
-    private final List<FirstApplied> sequence = new ArrayList<>();
+    private final List<FirstApplied> firstAppliedByIndex = new ArrayList<>();
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      if (index == sequence.size() + 1) {
-        sequence.add(new FirstApplied(command, server.id));
+      if (index == firstAppliedByIndex.size() + 1) {
+        firstAppliedByIndex.add(new FirstApplied(command, server.id));
         return;
       }
-      if (index < 1 || index > sequence.size()) {
+      if (index < 1 || index > firstAppliedByIndex.size()) {
         return;
       }
-      FirstApplied first = sequence.get(index - 1);
+      FirstApplied first = firstAppliedByIndex.get(index - 1);
       if (first.command.isReadable()
           && command.isReadable()
           && !first.command.text().equals(command.text())) {
@@ -184,10 +187,10 @@ final class ApplyRules {
         return about(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
 
-      boolean isReplaced = first.log.hasReplaced(index);
-      if (isReplaced != second.log.hasReplaced(index)
+      boolean wasFirstReplaced = first.log.hasReplaced(index);
+      if (wasFirstReplaced != second.log.hasReplaced(index)
           && first.log.term(index) == second.log.term(index)) {
-        int culprit = isReplaced ? first.id : second.id;
+        int culprit = wasFirstReplaced ? first.id : second.id;
         return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, culprit, index)
             .at(first.id, second.id);
       }

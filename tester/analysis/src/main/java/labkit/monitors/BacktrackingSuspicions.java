@@ -11,7 +11,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about log backtracking, in which a leader finds where a follower's log matches. */
+/**
+ * Heuristic checks on log backtracking, in which a leader finds where a follower's log matches its
+ * own. They report suspicions: behavior that a correct run rarely shows.
+ */
 final class BacktrackingSuspicions {
 
   private BacktrackingSuspicions() {}
@@ -23,41 +26,41 @@ final class BacktrackingSuspicions {
    */
   static final class RefusedAgain extends Monitor implements Listener.ReplyReceived {
 
-    private static final int REJECTION_THRESHOLD = 21;
+    private static final int REJECTIONS_TO_REPORT = 21;
 
-    private record Refused(int term, int prevLogIndex) {}
+    private record RejectedRequest(int term, int prevLogIndex) {}
 
     /** The last request that a follower accepted, and when the leader got the reply. */
     private record Accepted(RaftExchange rpc, long nanos) {}
 
-    private final Streaks<Refused> refusals = new Streaks<>();
-    private final Map<Link, Accepted> accepted = new HashMap<>();
+    private final Streaks<RejectedRequest> rejections = new Streaks<>();
+    private final Map<Link, Accepted> lastAccepted = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-
       if (rpc.isFromLeader() && rpc.isAccepted()) {
-        accepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
+        lastAccepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
       }
       if (!rpc.isAppend()) {
         return;
       }
       if (!rpc.isRejectedInTerm()) {
-        refusals.end(rpc.link());
+        rejections.end(rpc.link());
         return;
       }
-      Streak<Refused> streak =
-          refusals.add(rpc.link(), new Refused(rpc.term, rpc.prevLogIndex), facts.nanos());
-      if (streak.count() == REJECTION_THRESHOLD) {
+      Streak<RejectedRequest> streak =
+          rejections.add(
+              rpc.link(), new RejectedRequest(rpc.term, rpc.prevLogIndex), facts.nanos());
+      if (streak.count() == REJECTIONS_TO_REPORT) {
         Evidence evidence =
             reportSuspicion(diagnose(rpc).at(rpc.to))
                 .because(
                     "S%1$d has rejected the same request %2$d times in term %4$d, starting at %3$.3f s",
                     rpc.to, streak.count(), streak.sinceNanos() / 1e9, rpc.term)
                 .since(streak.sinceNanos());
-        Accepted last = accepted.get(rpc.link());
-        if (last != null
-            && last.rpc.term == rpc.term) { // the leader's nextIndex derives from that reply
+        Accepted last = lastAccepted.get(rpc.link());
+        if (last != null && last.rpc.term == rpc.term) {
+          // The leader's nextIndex derives from that reply, so the bug dates from there.
           evidence
               .since(last.nanos)
               .because(
@@ -118,7 +121,7 @@ final class BacktrackingSuspicions {
   static final class OneEntryAHeartbeat extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
 
-    private static final int STEP_THRESHOLD = 8;
+    private static final int SLOW_STEPS_TO_REPORT = 8;
 
     /** Longer than an immediate retry takes, and shorter than a heartbeat interval. */
     private static final long SLOW_RETRY_NANOS = 25_000_000;
@@ -126,16 +129,15 @@ final class BacktrackingSuspicions {
     /**
      * Consecutive slow backtracking steps.
      *
-     * @param refused the last rejected request
-     * @param refusedNanos when the leader got that rejection, or -1 if it has retried since
+     * @param rejected the last rejected request
+     * @param rejectedNanos when the leader got that rejection, or -1 if it has retried since
      */
-    private record Steps(RaftExchange refused, long refusedNanos, int count, long sinceNanos) {}
+    private record Steps(RaftExchange rejected, long rejectedNanos, int count, long sinceNanos) {}
 
     private final Map<Link, Steps> steps = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-
       if (!rpc.isAppend() || !rpc.isRejectedInTerm() || rpc.prevLogIndex <= 0) {
         steps.remove(rpc.link());
         return;
@@ -143,33 +145,32 @@ final class BacktrackingSuspicions {
       Steps last = steps.get(rpc.link());
       steps.put(
           rpc.link(),
-          last != null && last.refused.term == rpc.term
+          last != null && last.rejected.term == rpc.term
               ? new Steps(rpc, facts.nanos(), last.count, last.sinceNanos)
               : new Steps(rpc, facts.nanos(), 0, facts.nanos()));
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-
       Steps last = steps.get(rpc.link());
-      if (last == null || last.refusedNanos < 0 || !rpc.isFromLeader()) {
+      if (last == null || last.rejectedNanos < 0 || !rpc.isFromLeader()) {
         return;
       }
       boolean isSlowStep =
           rpc.isAppend()
-              && rpc.prevLogIndex == last.refused.prevLogIndex - 1
-              && facts.nanos() - last.refusedNanos > SLOW_RETRY_NANOS;
+              && rpc.prevLogIndex == last.rejected.prevLogIndex - 1
+              && facts.nanos() - last.rejectedNanos > SLOW_RETRY_NANOS;
       if (!isSlowStep) {
         steps.remove(rpc.link());
         return;
       }
-      steps.put(rpc.link(), new Steps(last.refused, -1, last.count + 1, last.sinceNanos));
-      if (last.count + 1 == STEP_THRESHOLD) {
+      steps.put(rpc.link(), new Steps(last.rejected, -1, last.count + 1, last.sinceNanos));
+      if (last.count + 1 == SLOW_STEPS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
             .because(
                 "S%d has rejected every prevLogIndex from %d down to %d, starting at %.3f s, and each retry waited for the next heartbeat",
                 rpc.to,
-                rpc.prevLogIndex + STEP_THRESHOLD,
+                rpc.prevLogIndex + SLOW_STEPS_TO_REPORT,
                 rpc.prevLogIndex + 1,
                 last.sinceNanos / 1e9)
             .since(last.sinceNanos);
@@ -186,56 +187,59 @@ final class BacktrackingSuspicions {
   static final class AcknowledgedSnapshots extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived, Listener.AnyEvent {
 
-    private static final int RESEND_THRESHOLD = 5;
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    private static final int RESENDS_TO_REPORT = 5;
+    private static final long MAX_RESEND_PERIOD_NANOS = 1_000_000_000;
 
-    private record Acknowledged(int term, int end, long atNanos, int resends) {}
+    private record Acknowledged(int term, int lastIncludedIndex, long atNanos, int resends) {}
 
-    private final Map<Link, Acknowledged> snapshots = new HashMap<>();
+    private final Map<Link, Acknowledged> lastAcknowledged = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Link link = rpc.link();
-      Acknowledged last = snapshots.get(link);
+      Acknowledged last = lastAcknowledged.get(link);
       if (rpc.isSnapshot() && rpc.isAccepted() && rpc.lastIndex > 0) {
-        if (last == null || last.term != rpc.term || last.end != rpc.lastIndex) {
-          snapshots.put(link, new Acknowledged(rpc.term, rpc.lastIndex, facts.nanos(), 0));
+        if (last == null || last.term != rpc.term || last.lastIncludedIndex != rpc.lastIndex) {
+          lastAcknowledged.put(link, new Acknowledged(rpc.term, rpc.lastIndex, facts.nanos(), 0));
         }
-      } else if (last != null && rpc.isAppend() && (!rpc.isAccepted() || rpc.end() > last.end)) {
+      } else if (last != null && rpc.isAppend()
+          && (!rpc.isAccepted() || rpc.end() > last.lastIncludedIndex)) {
         // The follower has moved on, or reports that it lacks the snapshot's entries.
-        snapshots.remove(link);
+        lastAcknowledged.remove(link);
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Link link = rpc.link();
-      Acknowledged last = snapshots.get(link);
-      if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.lastIndex != last.end) {
+      Acknowledged last = lastAcknowledged.get(link);
+      if (last == null || !rpc.isSnapshot() || rpc.term != last.term
+          || rpc.lastIndex != last.lastIncludedIndex) {
         return;
       }
       int resends = last.resends + 1;
-      snapshots.put(link, new Acknowledged(last.term, last.end, last.atNanos, resends));
-      boolean hasMoreToSend = from.log.last() > last.end;
-      if (resends >= RESEND_THRESHOLD
+      lastAcknowledged.put(
+          link, new Acknowledged(last.term, last.lastIncludedIndex, last.atNanos, resends));
+      boolean hasMoreToSend = from.log.last() > last.lastIncludedIndex;
+      if (resends >= RESENDS_TO_REPORT
           && hasMoreToSend
-          && facts.nanos() - last.atNanos > TIMEOUT_NANOS) {
+          && facts.nanos() - last.atNanos > MAX_RESEND_PERIOD_NANOS) {
         ServerFacts follower = facts.server(rpc.to);
-        reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.end)
+        reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.lastIncludedIndex)
             .because(
                 "it was resent %d times after the reply arrived; entry %d should come next, so check that"
                     + " the reply advances nextIndex",
-                resends, last.end + 1)
+                resends, last.lastIncludedIndex + 1)
             .since(last.atNanos)
-            .lastsWhile(() -> follower.lastApplied() <= last.end);
-        snapshots.remove(link);
+            .lastsWhile(() -> follower.lastApplied() <= last.lastIncludedIndex);
+        lastAcknowledged.remove(link);
       }
     }
 
     @Override
     public void onEvent(Event event) {
       if (event instanceof Event.Crashed(int server)) {
-        snapshots.keySet().removeIf(link -> link.from() == server || link.to() == server);
+        lastAcknowledged.keySet().removeIf(link -> link.from() == server || link.to() == server);
       }
     }
   }

@@ -14,7 +14,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about how candidates ask for votes. */
+/**
+ * Heuristic checks on how candidates ask for votes. They report suspicions: behavior that a correct
+ * run rarely shows.
+ */
 final class CandidateSuspicions {
 
   private CandidateSuspicions() {}
@@ -28,13 +31,17 @@ final class CandidateSuspicions {
   static final class VotesInParallel extends Monitor
       implements Listener.RequestSent, Listener.CustomRpc, Listener.AnyEvent {
 
-    private static final int UNFINISHED_THRESHOLD = 2;
+    private static final int INCOMPLETE_ELECTIONS_TO_REPORT = 2;
 
     /** Longer than a reachable server takes to reply. */
-    private static final long TIMEOUT_NANOS = 300_000_000;
+    private static final long MAX_STALL_NANOS = 300_000_000;
 
-    /** {@code unfinished} counts the consecutive earlier elections that skipped a server. */
-    private record Campaign(int term, Set<Integer> asked, int unfinished, long sinceNanos) {}
+    /**
+     * A candidate's latest election.
+     *
+     * @param incompleteStreak how many elections in a row, just before this one, skipped a server
+     */
+    private record Campaign(int term, Set<Integer> asked, int incompleteStreak, long sinceNanos) {}
 
     private final Map<Integer, Campaign> campaigns = new HashMap<>();
 
@@ -68,11 +75,11 @@ final class CandidateSuspicions {
       if (isCandidate
           && campaign.asked.size() == 1
           && facts.size() > 2
-          && facts.nanos() - campaign.sinceNanos > TIMEOUT_NANOS) {
+          && facts.nanos() - campaign.sinceNanos > MAX_STALL_NANOS) {
         reportSuspicion(candidate, ViolationKind.ASKED_ONE_VOTER, names(campaign.asked))
             .because(
                 "%.1f s have passed since it became a candidate in term %d; send the requests to all peers in parallel",
-                TIMEOUT_NANOS / 1e9, campaign.term)
+                MAX_STALL_NANOS / 1e9, campaign.term)
             .since(campaign.sinceNanos)
             .lastsWhile(() ->
                 candidate.maxLeaderTerm() < campaign.term
@@ -85,19 +92,19 @@ final class CandidateSuspicions {
       return servers.stream().map(id -> "S" + id).collect(Collectors.joining(", "));
     }
 
-    /** The message might be a RequestVote. */
+    /** An unrecognized RPC might be a RequestVote. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
       campaigns.remove(from.id);
     }
 
     private void onElectionStarted(ServerFacts candidate, RaftExchange rpc, Campaign last) {
-      boolean isUnfinished = rpc.term == last.term + 1 && last.asked.size() < facts.size() - 1;
-      int unfinished = isUnfinished ? last.unfinished + 1 : 0;
+      boolean skippedServer = rpc.term == last.term + 1 && last.asked.size() < facts.size() - 1;
+      int incompleteStreak = skippedServer ? last.incompleteStreak + 1 : 0;
       campaigns.put(
           candidate.id,
-          new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), unfinished, facts.nanos()));
-      if (unfinished == UNFINISHED_THRESHOLD) {
+          new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), incompleteStreak, facts.nanos()));
+      if (incompleteStreak == INCOMPLETE_ELECTIONS_TO_REPORT) {
         reportSuspicion(candidate, ViolationKind.SKIPPED_VOTERS)
             .because(
                 "in term %d it asked only %s before starting its next election",
@@ -117,46 +124,46 @@ final class CandidateSuspicions {
           Listener.ReplyReceived,
           Listener.AnyEvent {
 
-    private static final int WIN_THRESHOLD = 2;
+    private static final int UNUSED_WINS_TO_REPORT = 2;
 
     /** Longer than a candidate takes to count a vote. */
     private static final long GRACE_NANOS = 100_000_000;
 
-    /** A server's latest win, and how many consecutive wins before it were wasted. */
-    private record Won(int term, long atNanos, int earlierWins) {}
+    /** A server's latest win, and how many wins in a row before it did not make the server lead. */
+    private record Win(int term, long atNanos, int earlierWins) {}
 
-    private final Map<Integer, Won> elections = new HashMap<>();
+    private final Map<Integer, Win> unusedWins = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      Won last = elections.get(sender.id);
+      Win last = unusedWins.get(sender.id);
       if (rpc.isGrantedInTerm()
           && rpc.term == sender.maxTerm()
           && rpc.term > sender.leadership().term
           && (last == null || last.term < rpc.term)
           && sender.voters(rpc.term).size() >= facts.majority()) {
         int earlierWins = last != null && last.term == rpc.term - 1 ? last.earlierWins + 1 : 0;
-        elections.put(sender.id, new Won(rpc.term, facts.nanos(), earlierWins));
+        unusedWins.put(sender.id, new Win(rpc.term, facts.nanos(), earlierWins));
       }
     }
 
     /** A later term legitimately cancels a win. */
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      Won last = elections.get(to.id);
+      Win last = unusedWins.get(to.id);
       if (last != null && rpc.term > last.term) {
-        elections.remove(to.id);
+        unusedWins.remove(to.id);
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      Won last = elections.get(from.id);
+      Win last = unusedWins.get(from.id);
       if (last == null || rpc.isFromLeader()) {
-        elections.remove(from.id);
+        unusedWins.remove(from.id);
       } else if (from.isNewElection(rpc)
           && rpc.term == last.term + 1
-          && last.earlierWins + 1 == WIN_THRESHOLD
+          && last.earlierWins + 1 == UNUSED_WINS_TO_REPORT
           && facts.nanos() - last.atNanos > GRACE_NANOS) {
         reportSuspicion(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
@@ -168,18 +175,18 @@ final class CandidateSuspicions {
       }
     }
 
-    /** The message might be a heartbeat. */
+    /** An unrecognized RPC might be a heartbeat. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
-      elections.remove(from.id);
+      unusedWins.remove(from.id);
     }
 
     @Override
     public void onEvent(Event event) {
       switch (event) {
         case Event.StateObserved(int server, int _, boolean isLeader) when isLeader ->
-            elections.remove(server);
-        case Event.Crashed(int server) -> elections.remove(server);
+            unusedWins.remove(server);
+        case Event.Crashed(int server) -> unusedWins.remove(server);
         default -> {}
       }
     }
@@ -188,12 +195,12 @@ final class CandidateSuspicions {
   /** A server's term keeps rising according to {@code getState()}, but it sends no RPCs (§5.2). */
   static final class SilentCandidates extends Monitor implements Listener.AnyEvent {
 
-    private static final int ELECTION_THRESHOLD = 3;
+    private static final int SILENT_ELECTIONS_TO_REPORT = 3;
 
     private record SilentElections(int count, long sinceNanos) {}
 
     private final Map<Integer, SilentElections> silentElections = new HashMap<>();
-    private final Map<Integer, Integer> terms = new HashMap<>();
+    private final Map<Integer, Integer> lastObservedTerms = new HashMap<>();
 
     @Override
     public void onEvent(Event event) {
@@ -203,10 +210,10 @@ final class CandidateSuspicions {
         case Event.Delivered(long _, int server) -> silentElections.remove(server);
         case Event.Crashed(int server) -> silentElections.remove(server);
         case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
-          if (term > terms.getOrDefault(server, 0)) {
+          if (term > lastObservedTerms.getOrDefault(server, 0)) {
             onTermIncreased(facts.server(server), term);
           }
-          terms.put(server, term);
+          lastObservedTerms.put(server, term);
         }
         default -> {}
       }
@@ -217,7 +224,7 @@ final class CandidateSuspicions {
           silentElections.getOrDefault(server.id, new SilentElections(0, facts.nanos()));
       SilentElections now = new SilentElections(before.count + 1, before.sinceNanos);
       silentElections.put(server.id, now);
-      if (now.count == ELECTION_THRESHOLD && facts.size() > 1) {
+      if (now.count == SILENT_ELECTIONS_TO_REPORT && facts.size() > 1) {
         reportSuspicion(server, ViolationKind.SILENT_CANDIDATE)
             .because("its term has risen to %d, but it has sent no RPCs", term)
             .since(now.sinceNanos)
@@ -233,12 +240,12 @@ final class CandidateSuspicions {
   static final class TermsOfCampaigns extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
 
-    private static final int REPEAT_THRESHOLD = 3;
+    private static final int REPEATS_TO_REPORT = 3;
 
     private record Refusal(int candidate, int term, int voter) {}
 
     private final Set<Refusal> refusals = new HashSet<>();
-    private final Map<Refusal, Integer> askedAgain = new HashMap<>();
+    private final Map<Refusal, Integer> repeatCounts = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
@@ -255,11 +262,11 @@ final class CandidateSuspicions {
       Refusal refusal = new Refusal(from.id, rpc.term, rpc.to);
       if (rpc.isVote()
           && refusals.contains(refusal)
-          && askedAgain.merge(refusal, 1, Integer::sum) == REPEAT_THRESHOLD) {
+          && repeatCounts.merge(refusal, 1, Integer::sum) == REPEATS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTION_WITHOUT_NEW_TERM, rpc.term)
             .because(
                 "S%d had already denied its vote and was asked %d more times",
-                rpc.to, REPEAT_THRESHOLD);
+                rpc.to, REPEATS_TO_REPORT);
       }
     }
   }

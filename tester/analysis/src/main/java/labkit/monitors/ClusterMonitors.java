@@ -17,7 +17,10 @@ import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.clients.WaitingCalls;
 import labkit.monitors.facts.ClusterFacts;
 
-/** Runs a separate set of monitors for each group, since each has its own log and majority. */
+/**
+ * Runs a separate set of monitors for each Raft group, since each has its own log and majority.
+ * Only Lab 5 has groups other than group 0.
+ */
 public final class ClusterMonitors implements EventListener {
 
   private static final int ALL_GROUPS = -1;
@@ -25,17 +28,17 @@ public final class ClusterMonitors implements EventListener {
   private final MonitorRunner.Pace pace;
   private final MonitorRunner.FailureHandler onFailure;
   private final MonitorRunner groupZero;
-  private final TreeMap<Integer, MonitorRunner> groups = new TreeMap<>();
+  private final TreeMap<Integer, MonitorRunner> runnersByGroup = new TreeMap<>();
 
-  /** The shard monitors see the requests to all groups. */
-  private final ClusterFacts sharedFacts = new ClusterFacts();
+  /** For the shard monitors, which see the requests to all groups. */
+  private final ClusterFacts crossGroupFacts = new ClusterFacts();
 
-  private final ShardMonitors shardMonitors = new ShardMonitors(sharedFacts);
-  private final WaitingCalls waiting = shardMonitors.waitingCalls();
+  private final ShardMonitors shardMonitors = new ShardMonitors(crossGroupFacts);
+  private final WaitingCalls waitingCalls = shardMonitors.waitingCalls();
   private final List<Violation> removedGroupViolations = new ArrayList<>();
 
   /** Replayed to each new group's monitors. */
-  private final List<RecordedEvent> networkSettings = new ArrayList<>();
+  private final List<RecordedEvent> networkModeEvents = new ArrayList<>();
 
   private boolean isSingleGroup = true;
 
@@ -52,16 +55,16 @@ public final class ClusterMonitors implements EventListener {
     this.onFailure = onFailure;
     groupZero = new MonitorRunner(pace, onFailure);
     lastNotified = List.of(groupZero);
-    groups.put(0, groupZero);
+    runnersByGroup.put(0, groupZero);
   }
 
   @Override
   public void onEvent(RecordedEvent entry) {
-    waiting.onEvent(entry);
+    waitingCalls.onEvent(entry);
     switch (entry.event()) {
-      case Event.GroupAdded(int group, int _) -> add(group);
-      case Event.GroupRemoved(int group) -> remove(group);
-      case Event.NetworkModeChanged _ -> networkSettings.add(entry);
+      case Event.GroupAdded(int group, int _) -> addGroup(group);
+      case Event.GroupRemoved(int group) -> removeGroup(group);
+      case Event.NetworkModeChanged _ -> networkModeEvents.add(entry);
       default -> {}
     }
     if (isSingleGroup) {
@@ -70,26 +73,26 @@ public final class ClusterMonitors implements EventListener {
     }
     shardMonitors.onEvent(entry);
     int group = groupOf(entry.event());
-    MonitorRunner runner = groups.get(group);
+    MonitorRunner runner = runnersByGroup.get(group);
     if (group == ALL_GROUPS) {
-      lastNotified = groups.values();
+      lastNotified = runnersByGroup.values();
     } else {
       lastNotified = runner == null ? List.of() : List.of(runner);
     }
     lastNotified.forEach(monitors -> monitors.onEvent(entry));
   }
 
-  private void add(int group) {
-    remove(group);
+  private void addGroup(int group) {
+    removeGroup(group);
     MonitorRunner added = new MonitorRunner(pace, onFailure);
-    networkSettings.forEach(added::onEvent);
-    groups.put(group, added);
-    groups.values().forEach(MonitorRunner::dropSingleGroupMonitors);
+    networkModeEvents.forEach(added::onEvent);
+    runnersByGroup.put(group, added);
+    runnersByGroup.values().forEach(MonitorRunner::dropSingleGroupMonitors);
     isSingleGroup = false;
   }
 
-  private void remove(int group) {
-    MonitorRunner leaving = groups.remove(group);
+  private void removeGroup(int group) {
+    MonitorRunner leaving = runnersByGroup.remove(group);
     if (leaving != null) {
       removedGroupViolations.addAll(leaving.violations());
     }
@@ -118,7 +121,7 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public Optional<String> describeBlockedClient() {
-    return waiting.describe();
+    return waitingCalls.describe();
   }
 
   @Override
@@ -126,7 +129,7 @@ public final class ClusterMonitors implements EventListener {
     return isSingleGroup
         ? groupZero.latestViolations()
         : Stream.concat(
-                sharedFacts.latestViolations().stream(),
+                crossGroupFacts.latestViolations().stream(),
                 lastNotified.stream().flatMap(monitors -> monitors.latestViolations().stream()))
             .toList();
   }
@@ -137,8 +140,8 @@ public final class ClusterMonitors implements EventListener {
       return groupZero.violations();
     }
     return Stream.concat(
-            Stream.concat(sharedFacts.violations().stream(), removedGroupViolations.stream()),
-            groups.values().stream().flatMap(monitors -> monitors.violations().stream()))
+            Stream.concat(crossGroupFacts.violations().stream(), removedGroupViolations.stream()),
+            runnersByGroup.values().stream().flatMap(monitors -> monitors.violations().stream()))
         .sorted(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos))
         .toList();
   }

@@ -14,14 +14,20 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about when elections begin. */
+/**
+ * Heuristic checks on when elections begin. They report suspicions: behavior that a correct run
+ * rarely shows.
+ */
 final class ElectionSuspicions {
 
   private ElectionSuspicions() {}
 
   /**
-   * Elections keep failing although a majority is connected by a reliable network. Election
-   * timeouts must be randomized, and much longer than the heartbeat interval (§5.2).
+   * Election timeouts must be randomized, and much longer than the heartbeat interval (§5.2).
+   *
+   * <p>On any network, reports an election that starts right after a restart or right after the
+   * server's previous election. If a majority is connected by a reliable network, also reports
+   * elections that start right after a heartbeat, start simultaneously, or keep failing.
    */
   static final class EndlessElections extends Monitor
       implements Listener.RequestSent,
@@ -29,70 +35,74 @@ final class ElectionSuspicions {
           Listener.RequestDelivered,
           Listener.AnyEvent {
 
-    private static final int TERM_THRESHOLD = 16;
-    private static final int TIE_THRESHOLD = 4;
-    private static final int TOO_SOON_THRESHOLD = 5;
-    private static final long TIMEOUT_NANOS = 5_000_000_000L;
-    private static final long TIE_NANOS = 10_000_000;
-    private static final long TOO_SOON_NANOS = 60_000_000;
+    private static final int FAILED_ELECTIONS_TO_REPORT = 16;
+    private static final int TIES_TO_REPORT = 4;
+    private static final int EARLY_ELECTIONS_TO_REPORT = 5;
+    private static final long MAX_LEADERLESS_NANOS = 5_000_000_000L;
+    private static final long TIE_WINDOW_NANOS = 10_000_000;
+    private static final long MIN_ELECTION_TIMEOUT_NANOS = 60_000_000;
 
-    private static final Pattern FORCED = Pattern.compile("(try )?(campaign|elect) .*");
+    /** Matches the commands of a test script that force an election. */
+    private static final Pattern FORCED_ELECTION = Pattern.compile("(try )?(campaign|elect) .*");
 
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
     private final Map<Integer, Campaigns> campaigns = new HashMap<>();
 
-    private record Campaigns(long lastNanos, int tooSoon) {}
+    /** When a server last started an election, and how many in a row started too quickly. */
+    private record Campaigns(long lastNanos, int backToBackCount) {}
 
-    /** By term and candidate, when it first asked for votes. */
-    private final Map<Integer, Map<Integer, Long>> candidates = new HashMap<>();
+    /** By term and candidate, when the candidate first asked for votes. */
+    private final Map<Integer, Map<Integer, Long>> startNanosByTerm = new HashMap<>();
 
-    /** The servers on the majority side of the partition, or empty if there is no partition. */
+    /** The servers on the majority side of the partition, or empty until the first partition. */
     private Set<Integer> majoritySide = Set.of();
 
-    private final Set<Integer> terms = new HashSet<>();
-    private long sinceNanos;
+    private final Set<Integer> failedElectionTerms = new HashSet<>();
+    private long leaderlessSinceNanos;
 
     /** Whether a script is forcing an election, regardless of timeouts. */
     private boolean isForced;
 
-    private int tooSoon;
-    private int ties;
+    private int electionsRightAfterHeartbeat;
+    private int consecutiveTies;
 
     @Override
     public void onEvent(Event event) {
       switch (event) {
         case Event.PartitionChanged(List<List<Integer>> sides) -> {
-          majoritySide = new HashSet<>(List.of(-1));
+          majoritySide = new HashSet<>(List.of(-1)); // nonempty even without a majority
           sides.stream()
               .filter(side -> side.size() >= facts.majority())
               .forEach(majoritySide::addAll);
-          reset();
+          restartLeaderlessPeriod();
         }
-        case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ -> reset();
-        case Event.ScriptLine(int _, String text) -> isForced = FORCED.matcher(text).matches();
+        case Event.NetworkModeChanged _, Event.Started _,
+            Event.Crashed _ -> restartLeaderlessPeriod();
+        case Event.ScriptLine(int _, String text) -> isForced =
+            FORCED_ELECTION.matcher(text).matches();
         default -> {}
       }
     }
 
-    private void reset() {
-      terms.clear();
-      sinceNanos = facts.nanos();
+    private void restartLeaderlessPeriod() {
+      failedElectionTerms.clear();
+      leaderlessSinceNanos = facts.nanos();
     }
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isFromLeader()) {
-        reset();
+        restartLeaderlessPeriod();
         if (rpc.term >= to.maxTerm()) {
           lastHeartbeatNanos.put(to.id, facts.nanos());
         }
       }
     }
 
-    /** The message might come from a leader. */
+    /** An unrecognized RPC might come from a leader. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
-      reset();
+      restartLeaderlessPeriod();
     }
 
     @Override
@@ -108,38 +118,40 @@ final class ElectionSuspicions {
       if (!rpc.isVote() || !isInMajority) {
         return;
       }
-      Map<Integer, Long> startTimes = candidates.computeIfAbsent(rpc.term, _ -> new HashMap<>());
+      Map<Integer, Long> startTimes =
+          startNanosByTerm.computeIfAbsent(rpc.term, _ -> new HashMap<>());
       if (startTimes.putIfAbsent(from.id, facts.nanos()) != null) {
         return;
       }
-      terms.add(rpc.term);
+      failedElectionTerms.add(rpc.term);
       countTies(rpc.term, startTimes);
       if (facts.isOn(Event.NetworkMode.UNRELIABLE)
           || facts.isOn(Event.NetworkMode.LONG_REORDERING)) {
         return;
       }
       checkAfterHeartbeat(rpc, from);
-      if (ties >= TIE_THRESHOLD) {
+      if (consecutiveTies >= TIES_TO_REPORT) {
         reportSuspicion(evidenceAt(from, ViolationKind.SIMULTANEOUS_ELECTIONS))
             .because(
                 "%d times in a row, two started within 10 ms of each other; randomize the"
                     + " election timeout to avoid split votes",
-                ties);
-      } else if (terms.size() >= TERM_THRESHOLD && facts.nanos() - sinceNanos > TIMEOUT_NANOS) {
+                consecutiveTies);
+      } else if (failedElectionTerms.size() >= FAILED_ELECTIONS_TO_REPORT
+          && facts.nanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
         reportSuspicion(evidenceAt(from, ViolationKind.ENDLESS_ELECTIONS))
             .because(
                 "%d elections since %.3f s, although a majority of the servers can communicate",
-                terms.size(), sinceNanos / 1e9)
-            .since(sinceNanos);
+                failedElectionTerms.size(), leaderlessSinceNanos / 1e9)
+            .since(leaderlessSinceNanos);
       }
     }
 
     private void countTies(int term, Map<Integer, Long> startTimes) {
       if (startTimes.size() > 1) {
         long first = startTimes.values().stream().mapToLong(Long::longValue).min().orElseThrow();
-        ties = facts.nanos() - first < TIE_NANOS ? ties + 1 : 0;
-      } else if (candidates.getOrDefault(term - 1, Map.of()).size() == 1) {
-        ties = 0;
+        consecutiveTies = facts.nanos() - first < TIE_WINDOW_NANOS ? consecutiveTies + 1 : 0;
+      } else if (startNanosByTerm.getOrDefault(term - 1, Map.of()).size() == 1) {
+        consecutiveTies = 0;
       }
     }
 
@@ -147,7 +159,7 @@ final class ElectionSuspicions {
       long sinceStart = facts.nanos() - from.startedNanos();
       if (from.isRestarted()
           && from.campaignTerms().isEmpty()
-          && sinceStart < TOO_SOON_NANOS
+          && sinceStart < MIN_ELECTION_TIMEOUT_NANOS
           && facts.size() > 1) {
         reportSuspicion(from, ViolationKind.ELECTION_RIGHT_AFTER_RESTART)
             .because(
@@ -158,11 +170,12 @@ final class ElectionSuspicions {
     }
 
     private void checkBackToBack(ServerFacts from) {
-      Campaigns before = campaigns.getOrDefault(from.id, new Campaigns(-TOO_SOON_NANOS, 0));
+      Campaigns before =
+          campaigns.getOrDefault(from.id, new Campaigns(-MIN_ELECTION_TIMEOUT_NANOS, 0));
       long pauseNanos = facts.nanos() - before.lastNanos;
-      int count = pauseNanos < TOO_SOON_NANOS ? before.tooSoon + 1 : 0;
+      int count = pauseNanos < MIN_ELECTION_TIMEOUT_NANOS ? before.backToBackCount + 1 : 0;
       campaigns.put(from.id, new Campaigns(facts.nanos(), count));
-      if (count == TOO_SOON_THRESHOLD) {
+      if (count == EARLY_ELECTIONS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTIONS_WITHOUT_PAUSE)
             .because(
                 "it started one %d ms after the previous one, and has done so %d times in a row",
@@ -171,19 +184,20 @@ final class ElectionSuspicions {
     }
 
     private void checkAfterHeartbeat(RaftExchange rpc, ServerFacts from) {
-      Long heard = lastHeartbeatNanos.get(from.id);
-      if (heard == null
-          || facts.nanos() - heard >= TOO_SOON_NANOS
+      Long heartbeatNanos = lastHeartbeatNanos.get(from.id);
+      if (heartbeatNanos == null
+          || facts.nanos() - heartbeatNanos >= MIN_ELECTION_TIMEOUT_NANOS
           || from.leadership().term >= rpc.term - 1) {
         return;
       }
-      tooSoon++;
-      if (tooSoon >= TOO_SOON_THRESHOLD) {
+      electionsRightAfterHeartbeat++;
+      if (electionsRightAfterHeartbeat >= EARLY_ELECTIONS_TO_REPORT) {
         reportSuspicion(evidenceAt(from, ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
             .because(
                 "S%d started one %d ms after a heartbeat, and this has happened %d times;"
                     + " check the election timeout and when it is reset",
-                from.id, (facts.nanos() - heard) / 1_000_000, tooSoon);
+                from.id, (facts.nanos() - heartbeatNanos) / 1_000_000,
+                    electionsRightAfterHeartbeat);
       }
     }
   }
@@ -199,16 +213,19 @@ final class ElectionSuspicions {
           Listener.ReplySent,
           Listener.AnyEvent {
 
-    private static final long TIMEOUT_NANOS = 3_000_000_000L;
+    private static final long MAX_QUIET_NANOS = 3_000_000_000L;
 
-    /** For each running server, when its election timer was last reset. */
-    private final Map<Integer, Long> quietSince = new HashMap<>();
+    /**
+     * For each running server, when its election timer was last reset, on the clock that skips
+     * pauses of the host.
+     */
+    private final Map<Integer, Long> quietSinceNanos = new HashMap<>();
 
     /** The latest term that each server has received or started. */
     private final Map<Integer, Integer> knownTerms = new HashMap<>();
 
     private final Set<Integer> leaders = new HashSet<>();
-    private boolean hasAnyLed;
+    private boolean hasAnyServerLed;
     private boolean hasSeenLeaderRpc;
 
     /** False in labs without Raft, which hold no elections. */
@@ -222,17 +239,18 @@ final class ElectionSuspicions {
       switch (event) {
         case Event.Started(int server) -> resetTimer(server);
         case Event.Crashed(int server) -> {
-          quietSince.remove(server);
+          quietSinceNanos.remove(server);
           leaders.remove(server);
         }
         case Event.StateObserved(int server, int term, boolean isLeader) -> {
           hasRaft = true;
-          if (term > knownTerms.getOrDefault(server, 0)) { // so it started an election
+          if (term > knownTerms.getOrDefault(server, 0)) { // the server started an election
             knownTerms.put(server, term);
             resetTimer(server);
           }
-          hasAnyLed |= isLeader;
-          if (isLeader ? leaders.add(server) : leaders.remove(server)) {
+          hasAnyServerLed |= isLeader;
+          boolean hasRoleChanged = isLeader ? leaders.add(server) : leaders.remove(server);
+          if (hasRoleChanged) {
             resetTimer(server);
           }
         }
@@ -252,7 +270,7 @@ final class ElectionSuspicions {
       }
     }
 
-    /** The message might come from a leader. */
+    /** An unrecognized RPC might come from a leader. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
       resetTimer(to.id);
@@ -266,22 +284,23 @@ final class ElectionSuspicions {
     }
 
     private void resetTimer(int server) {
-      if (facts.server(server).isUp() || quietSince.containsKey(server)) {
-        quietSince.put(server, facts.steadyNanos());
+      if (facts.server(server).isUp() || quietSinceNanos.containsKey(server)) {
+        quietSinceNanos.put(server, facts.steadyNanos());
       }
     }
 
     private void checkTimer(int server) {
-      Long since = quietSince.get(server);
-      boolean canCheck = facts.size() > 1 && (hasSeenLeaderRpc || !hasAnyLed);
+      Long since = quietSinceNanos.get(server);
+      // If a server has led but no leader's RPC was seen, heartbeats have an unknown format.
+      boolean canCheck = facts.size() > 1 && (hasSeenLeaderRpc || !hasAnyServerLed);
       if (since != null
           && canCheck
           && !leaders.contains(server)
-          && facts.steadyNanos() - since > TIMEOUT_NANOS) {
+          && facts.steadyNanos() - since > MAX_QUIET_NANOS) {
         reportSuspicion(facts.server(server), ViolationKind.NO_ELECTION)
             .because(
                 "it has neither heard from a leader nor granted a vote for %d s",
-                TIMEOUT_NANOS / 1_000_000_000)
+                MAX_QUIET_NANOS / 1_000_000_000)
             .since(facts.nanosAt(since));
         resetTimer(server);
       }

@@ -16,30 +16,31 @@ import labkit.events.Violation;
  * comes from code that monitors share, all are switched off: they could otherwise report false
  * violations based on half-updated facts. Violations found earlier are kept.
  *
- * <p>The kit's own tests use {@link ClusterMonitors} directly, which lets the exception through.
+ * <p>The monitors' own tests use {@link ClusterMonitors}, which lets the exception through.
  */
 public final class GuardedMonitors implements EventListener {
 
   /** The prefix of the note that reports a failed monitor. */
   public static final String NOTE = "note: the kit switched off ";
 
-  private final Consumer<String> notes;
+  private final Consumer<String> noteSink;
   private final EventListener monitors;
   private volatile boolean isDisabled;
 
-  /** {@code notes} receives a line for the user whenever a monitor is disabled. */
-  public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> notes) {
-    this.notes = notes;
+  /** {@code noteSink} receives a line for the user whenever a monitor is disabled. */
+  public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {
+    this.noteSink = noteSink;
     monitors =
         new ClusterMonitors(
             pace,
-            (monitor, thrown) -> notes.accept(note("its monitor " + monitor.id().name(), thrown)));
+            (monitor, thrown) ->
+                noteSink.accept(formatNote("its monitor " + monitor.id().name(), thrown)));
   }
 
-  private static String note(String what, Throwable thrown) {
+  private static String formatNote(String disabledMonitors, Throwable thrown) {
     return ("%s%s for the rest of this run after an internal error, which does not affect"
             + " the result: %s")
-        .formatted(NOTE, what, OneLine.of(thrown.toString()));
+        .formatted(NOTE, disabledMonitors, OneLine.of(thrown.toString()));
   }
 
   @Override
@@ -93,7 +94,7 @@ public final class GuardedMonitors implements EventListener {
   private void disable(Throwable thrown) {
     if (!isDisabled) {
       isDisabled = true;
-      notes.accept(note("its monitors", thrown));
+      noteSink.accept(formatNote("its monitors", thrown));
     }
   }
 }

@@ -16,7 +16,10 @@ import labkit.monitors.facts.OpenCalls;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about what a leader sends and commits. */
+/**
+ * Heuristic checks on what a leader sends and commits. They report suspicions: behavior that a
+ * correct run rarely shows.
+ */
 final class LeaderSuspicions {
 
   private LeaderSuspicions() {}
@@ -25,56 +28,58 @@ final class LeaderSuspicions {
    * A leader fails to commit an entry from its term that a majority has (§5.3), or commits it but
    * never advances leaderCommit (Figure 2), so that no follower applies it.
    *
-   * <p>Checks nothing if messages lack leaderCommit or prevLogIndex, or if there are custom RPCs.
+   * <p>Checks nothing if messages lack leaderCommit or prevLogIndex, or if any RPC is unrecognized.
    */
   static final class CommitsInTime extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
 
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    private static final long MAX_COMMIT_DELAY_NANOS = 1_000_000_000;
 
     /** A few messages may have been built before the leader saw the majority. */
-    private static final int MESSAGE_THRESHOLD = 5;
+    private static final int MESSAGES_TO_REPORT = 5;
 
-    private final Map<Integer, Due> due = new HashMap<>();
+    private final Map<Integer, DueCommit> dueByLeader = new HashMap<>();
 
-    /** An entry that should be committed, and how many messages have failed to say so. */
-    private record Due(int term, int index, long sinceNanos, int messages) {
-      Due plusMessage() {
-        return new Due(term, index, sinceNanos, messages + 1);
+    /** An entry that should be committed, and how many AppendEntries have failed to announce it. */
+    private record DueCommit(int term, int index, long sinceNanos, int messages) {
+      DueCommit plusMessage() {
+        return new DueCommit(term, index, sinceNanos, messages + 1);
       }
     }
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      Due known = due.get(sender.id);
+      DueCommit known = dueByLeader.get(sender.id);
       if (rpc.term == sender.leadership().term
           && sender.leadership().isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
-        due.put(
-            sender.id, new Due(rpc.term, sender.leadership().majorityIndex(), facts.nanos(), 0));
+        dueByLeader.put(
+            sender.id,
+                new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nanos(), 0));
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      Due first = due.get(from.id);
-      if (first == null || !rpc.isAppend() || rpc.leaderCommit < 0 || facts.hasCustomRpcs()) {
+      DueCommit due = dueByLeader.get(from.id);
+      if (due == null || !rpc.isAppend() || rpc.leaderCommit < 0 || facts.hasCustomRpcs()) {
         return;
       }
-      if (first.term != rpc.term || rpc.leaderCommit >= first.index) {
-        due.remove(from.id);
+      if (due.term != rpc.term || rpc.leaderCommit >= due.index) {
+        dueByLeader.remove(from.id);
         return;
       }
-      due.put(from.id, first.plusMessage());
-      if (first.messages >= MESSAGE_THRESHOLD && facts.nanos() - first.sinceNanos > TIMEOUT_NANOS) {
-        reportSuspicion(from, kindOf(from, first), first.index)
+      dueByLeader.put(from.id, due.plusMessage());
+      if (due.messages >= MESSAGES_TO_REPORT
+          && facts.nanos() - due.sinceNanos > MAX_COMMIT_DELAY_NANOS) {
+        reportSuspicion(from, kindOf(from, due), due.index)
             .because("its AppendEntries still carry leaderCommit %d", rpc.leaderCommit)
-            .since(first.sinceNanos);
-        due.remove(from.id);
+            .since(due.sinceNanos);
+        dueByLeader.remove(from.id);
       }
     }
 
-    private static ViolationKind kindOf(ServerFacts leader, Due entry) {
+    private static ViolationKind kindOf(ServerFacts leader, DueCommit entry) {
       return leader.lastApplied() >= entry.index
           ? ViolationKind.COMMIT_NOT_ANNOUNCED
           : ViolationKind.COMMIT_OVERDUE;
@@ -95,38 +100,40 @@ final class LeaderSuspicions {
 
     private record LastRequest(RaftExchange rpc, long atNanos) {}
 
-    private final Map<Link, LastRequest> requests = new HashMap<>();
-    private final Map<Integer, Long> lastSent = new HashMap<>();
+    private final Map<Link, LastRequest> lastRequests = new HashMap<>();
 
-    private final OpenCalls calls = new OpenCalls();
-    private final Set<Integer> silent = new HashSet<>();
+    /** By leader, when it last sent a request, was seen to lead, or was reported as silent. */
+    private final Map<Integer, Long> silentSinceNanos = new HashMap<>();
+
+    private final OpenCalls openCalls = new OpenCalls();
+    private final Set<Integer> reportedLeaders = new HashSet<>();
 
     /** Each server's side of the current partition. A missing server can reach everyone. */
     private final Map<Integer, List<Integer>> sides = new HashMap<>();
 
-    private long partitionNanos;
+    private long partitionChangedNanos;
 
     @Override
     public void onEvent(Event event) {
-      calls.onEvent(event, facts.isOn(Event.NetworkMode.LONG_DELAYS));
+      openCalls.onEvent(event, facts.isOn(Event.NetworkMode.LONG_DELAYS));
       switch (event) {
         case Event.StateObserved(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
-            lastSent.put(server, facts.nanos());
+            silentSinceNanos.put(server, facts.nanos());
           } else {
             stopTracking(server);
           }
         }
         case Event.Crashed(int server) -> stopTracking(server);
         case Event.PartitionChanged(List<List<Integer>> all) -> {
-          partitionNanos = facts.nanos();
+          partitionChangedNanos = facts.nanos();
           sides.clear();
           all.forEach(side -> side.forEach(server -> sides.put(server, side)));
         }
         default -> {}
       }
       if (facts.size() > 1) {
-        lastSent.forEach((server, since) -> {
+        silentSinceNanos.forEach((server, since) -> {
           if (facts.nanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
             reportSilence(server, since, about(facts.server(server), ViolationKind.SILENT_LEADER));
           }
@@ -141,40 +148,41 @@ final class LeaderSuspicions {
     }
 
     private void stopTracking(int server) {
-      lastSent.remove(server);
-      silent.remove(server);
+      silentSinceNanos.remove(server);
+      reportedLeaders.remove(server);
     }
 
     private void onLeaderSent(int server) {
-      lastSent.replace(server, facts.nanos());
-      silent.remove(server);
+      silentSinceNanos.replace(server, facts.nanos());
+      reportedLeaders.remove(server);
     }
 
-    private void reportSilence(int server, long sinceNanos, Evidence otherwise) {
-      int awaited = awaitedBy(server);
+    private void reportSilence(int server, long sinceNanos, Evidence fallback) {
+      int awaitedPeer = awaitedPeer(server);
       reportSuspicion(
-              awaited == OpenCalls.NOBODY
-                  ? otherwise
-                  : about(facts.server(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
+              awaitedPeer == OpenCalls.NOBODY
+                  ? fallback
+                  : about(
+                      facts.server(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaitedPeer))
           .because("the gap has lasted %.1f s", (facts.nanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
-          .lastsWhile(() -> silent.contains(server));
-      lastSent.replace(server, facts.nanos());
-      silent.add(server);
+          .lastsWhile(() -> reportedLeaders.contains(server));
+      silentSinceNanos.replace(server, facts.nanos());
+      reportedLeaders.add(server);
     }
 
     /** The peer whose reply may be holding up the leader's other RPCs, or {@code NOBODY}. */
-    private int awaitedBy(int server) {
-      return facts.size() > 2 ? calls.onlyAwaitedPeer(server) : OpenCalls.NOBODY;
+    private int awaitedPeer(int server) {
+      return facts.size() > 2 ? openCalls.onlyAwaitedPeer(server) : OpenCalls.NOBODY;
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
         onLeaderSent(from.id);
-        requests.put(rpc.link(), new LastRequest(rpc, facts.nanos()));
+        lastRequests.put(rpc.link(), new LastRequest(rpc, facts.nanos()));
       } else if (from.isNewElection(rpc)) {
-        lastSent.forEach((server, since) -> {
+        silentSinceNanos.forEach((server, since) -> {
           if (server != from.id) {
             diagnoseElection(facts.server(server), since, from);
           }
@@ -182,17 +190,17 @@ final class LeaderSuspicions {
       }
     }
 
-    /** The message might be a heartbeat. */
+    /** An unrecognized RPC might be a heartbeat. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
       onLeaderSent(from.id);
-      requests.remove(new Link(from.id, to.id));
+      lastRequests.remove(new Link(from.id, to.id));
     }
 
     /** Reports the leader if its silence, rather than a partition, caused this election. */
     private void diagnoseElection(ServerFacts leader, long sinceNanos, ServerFacts follower) {
       List<Integer> side = sides.get(leader.id);
-      if (partitionNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
+      if (partitionChangedNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
         return;
       }
 
@@ -203,17 +211,18 @@ final class LeaderSuspicions {
             about(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
         return;
       }
-      LastRequest last = requests.get(new Link(leader.id, follower.id));
+      LastRequest last = lastRequests.get(new Link(leader.id, follower.id));
       if (last != null
           && last.rpc.term == leader.leadership().term
           && last.rpc.isReplyReceived() // otherwise the follower may be unreachable or slow
           && facts.nanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
-        int awaited = awaitedBy(leader.id);
+        int awaitedPeer = awaitedPeer(leader.id);
         reportSuspicion(
-                awaited == OpenCalls.NOBODY
+                awaitedPeer == OpenCalls.NOBODY
                     ? about(leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
                     : about(
-                        leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id, awaited))
+                        leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id,
+                            awaitedPeer))
             .because("the gap has lasted %.1f s", (facts.nanos() - last.atNanos) / 1e9)
             .since(last.atNanos);
       }
@@ -227,7 +236,7 @@ final class LeaderSuspicions {
   static final class HeartbeatPace extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
 
-    private static final int MAX_HEARTBEATS = 25;
+    private static final int MAX_HEARTBEATS_PER_WINDOW = 25;
     private static final long WINDOW_NANOS = 1_000_000_000;
 
     /** Streaks of messages with the same leaderCommit. */
@@ -250,11 +259,11 @@ final class LeaderSuspicions {
           rpc.link(),
           streak -> rpc.entryCount() > 0 || facts.nanos() - streak.sinceNanos() > WINDOW_NANOS);
       Streak<Integer> current = heartbeats.add(rpc.link(), rpc.leaderCommit, facts.nanos());
-      if (current.count() == MAX_HEARTBEATS + 1) {
+      if (current.count() == MAX_HEARTBEATS_PER_WINDOW + 1) {
         reportSuspicion(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
             .because(
                 "%d heartbeats in %.3f s",
-                MAX_HEARTBEATS, (facts.nanos() - current.sinceNanos()) / 1e9)
+                MAX_HEARTBEATS_PER_WINDOW, (facts.nanos() - current.sinceNanos()) / 1e9)
             .harms(Harm.MESSAGES)
             .since(current.sinceNanos());
       }

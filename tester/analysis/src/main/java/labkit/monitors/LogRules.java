@@ -47,6 +47,7 @@ final class LogRules {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      // A request that has arrived since this one may have made the logs match.
       if (rpc.rejectionReason() != null
           && rpc.isAppend()
           && rpc.isAccepted()
@@ -78,14 +79,14 @@ final class LogRules {
 
     private void checkVoteRequest(RaftExchange rpc, ServerFacts from) {
       int index = from.log.last();
+      // Skip entries that may have arrived after the server built this RequestVote.
       while (index > 0 && from.log.leaderTerm(index) >= rpc.term) {
         index--;
       }
       int term = from.log.term(index);
       boolean hasLogFields = rpc.lastIndex >= 0 && rpc.lastTerm >= 0;
-      boolean isCovered =
-          index <= from.maxSnapshotReceived(); // a snapshot may have discarded the entry
-      if (!isCovered
+      boolean mayBeCompacted = index <= from.maxSnapshotReceived();
+      if (!mayBeCompacted
           && term > 0
           && hasLogFields
           && VoteRules.UpToDateVotes.isBehind(rpc, index, term)) {
@@ -137,15 +138,19 @@ final class LogRules {
     }
 
     /**
-     * @param other the index of an entry that the server now has, at or after the lost one
-     * @param otherTerm that entry's term, or -1 if unknown
+     * Reports that the server no longer has the acknowledged entry at {@code index}.
+     *
+     * @param shownIndex the index of an entry that the server has now shown, or 0 if none
+     * @param shownTerm that entry's term, or -1 if unknown
+     * @param contradiction describes the message that revealed the loss
      */
     private void reportLoss(
-        ServerFacts server, int index, int other, int otherTerm, String contradiction) {
-      boolean isKept = other >= index && server.log.hasReplaced(other, otherTerm);
+        ServerFacts server, int index, int shownIndex, int shownTerm, String contradiction) {
+      boolean keptConflictingEntry =
+          shownIndex >= index && server.log.hasReplaced(shownIndex, shownTerm);
       Evidence evidence =
-          isKept
-              ? about(server, ViolationKind.KEPT_CONFLICTING_ENTRY, other, otherTerm)
+          keptConflictingEntry
+              ? about(server, ViolationKind.KEPT_CONFLICTING_ENTRY, shownIndex, shownTerm)
               : diagnoseLoss(server, index);
       reportViolation(evidence)
           .because(
@@ -182,7 +187,7 @@ final class LogRules {
   static final class LeaderAppendOnly extends Monitor
       implements Listener.RequestSent, Listener.AnyEvent {
 
-    private final Map<ServerTerm, Set<Integer>> accepted = new HashMap<>();
+    private final Map<ServerTerm, Set<Integer>> indexesFromStart = new HashMap<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -206,7 +211,7 @@ final class LogRules {
     public void onEvent(Event event) {
       if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm leaderTerm = new ServerTerm(server, term);
-        if (!accepted.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {
+        if (!indexesFromStart.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {
           reportViolation(
               Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index).at(server));
         }
@@ -224,23 +229,23 @@ final class LogRules {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       for (int i = Math.max(1, rpc.prevLogIndex); rpc.hasKnownEntries() && i <= rpc.end(); i++) {
         int term = rpc.termAt(i);
-        int committed = facts.committed.term(i);
+        int committedTerm = facts.committed.term(i);
         if (term > 0
-            && committed > 0
-            && committed != term
+            && committedTerm > 0
+            && committedTerm != term
             && rpc.term > facts.committed.committedIn(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
                   "the new leader's entry at that index is from term %d, but an entry from term %d was committed there in term %d",
-                  term, committed, facts.committed.committedIn(i));
+                  term, committedTerm, facts.committed.committedIn(i));
           break;
         }
       }
     }
 
     /**
-     * At least one of the leader's voters had the entry. If the only such voter is the server that
-     * committed it and has since restarted, the crash lost the entry.
+     * At least one of the leader's voters had the entry. If no voter is known to have it now, and
+     * one of them committed it and has since restarted, that voter's crash lost the entry.
      */
     private Evidence diagnoseLoss(RaftExchange rpc, ServerFacts leader, int index) {
       Set<Integer> voters = leader.voters(rpc.term);

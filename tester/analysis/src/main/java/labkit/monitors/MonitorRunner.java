@@ -10,7 +10,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.Subscribers;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
-/** Runs all monitors on the events of one group of servers. */
+/** Runs all monitors on the events of one Raft group. */
 public final class MonitorRunner implements EventListener {
 
   private final ClusterFacts facts = new ClusterFacts();
@@ -35,7 +35,7 @@ public final class MonitorRunner implements EventListener {
     updater = new FactsUpdater(facts, monitors);
   }
 
-  /** Whether servers may be paused for long. If so, monitors with timeouts are not run. */
+  /** Whether servers may be paused for a long time. If so, monitors with timeouts are not run. */
   public enum Pace {
     STEADY,
     MAY_PAUSE

@@ -36,10 +36,10 @@ final class PersistenceRules {
       implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
 
     /**
-     * A later term that a reply failed to show. One such reply is tolerated, because a handler may
-     * fill in its term before adopting the new one.
+     * A request's later term, which the server's reply did not adopt. The first such reply is
+     * tolerated, because a handler may fill in the reply's term before it updates its own.
      */
-    private record IgnoredTerm(int term, int starts, long replyEvent) {}
+    private record IgnoredTerm(int term, int incarnation, long replyEventNumber) {}
 
     private final Map<Integer, IgnoredTerm> ignoredTerms = new HashMap<>();
 
@@ -66,11 +66,12 @@ final class PersistenceRules {
     }
 
     private void onSaved(ServerFacts server) {
-      int now = server.saved().term();
-      int before = server.previousSaved().term();
-      boolean isTerm = before == server.maxTerm(); // otherwise the field is not currentTerm
-      if (isTerm && now >= 0 && now < before) {
-        reportViolation(server, ViolationKind.TERM_DECREASED, before, now)
+      int savedTerm = server.saved().term();
+      int previousTerm = server.previousSaved().term();
+      // The field was recognized only by name, so check that it really holds currentTerm.
+      boolean isCurrentTermField = previousTerm == server.maxTerm();
+      if (isCurrentTermField && savedTerm >= 0 && savedTerm < previousTerm) {
+        reportViolation(server, ViolationKind.TERM_DECREASED, previousTerm, savedTerm)
             .because("it persisted the lower term, but terms must never decrease");
       }
     }
@@ -95,8 +96,8 @@ final class PersistenceRules {
     private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
       IgnoredTerm ignored = ignoredTerms.get(receiver.id);
-      if (ignored != null && ignored.starts == receiver.starts() && term < ignored.term) {
-        if (rpc.deliveredEvent() > ignored.replyEvent) {
+      if (ignored != null && ignored.incarnation == receiver.starts() && term < ignored.term) {
+        if (rpc.deliveredEvent() > ignored.replyEventNumber) {
           reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
               .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
@@ -106,24 +107,26 @@ final class PersistenceRules {
       }
     }
 
-    private void reportLostTerm(ServerFacts server, String what) {
+    private void reportLostTerm(ServerFacts server, String observation) {
       reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
-          .because("before the restart it was in term %d; now %s", server.termBeforeStart(), what)
+          .because(
+              "before the restart it was in term %d; now %s", server.termBeforeStart(), observation)
           .harms(Harm.DATA_OVER_RESTART);
     }
   }
 
   /**
    * A server persists a new term, vote or entry before it sends a message that depends on it
-   * (Figure 2). This only counts saves; {@link SavedTermAndVote} checks their contents.
+   * (Figure 2). This only counts writes; {@link SavedTermAndVote} checks their contents.
    */
   static final class SavedFirst extends Monitor
       implements Listener.RequestSent, Listener.ReplySent {
 
+    /** How long to wait for a RequestVote that would show a suspect to be innocent. */
     private static final long CONFIRMATION_NANOS = 1_000_000_000;
 
     /** A server that replied with a term without having persisted since it first saw that term. */
-    private record Suspect(ServerFacts server, int starts, int term, long nanos) {}
+    private record Suspect(ServerFacts server, int incarnation, int term, long nanos) {}
 
     private record Vote(int candidate, int term, int voter) {}
 
@@ -133,9 +136,10 @@ final class PersistenceRules {
     private final List<Suspect> suspects = new ArrayList<>();
 
     /** The violation is harmful only if the server crashes before its next save. */
-    private Evidence reportUnpersisted(ServerFacts server, ViolationKind kind, Object... values) {
+    private Evidence reportUnpersisted(
+        ServerFacts server, ViolationKind kind, Object... headlineArgs) {
       int saves = server.saves();
-      return reportViolation(server, kind, values)
+      return reportViolation(server, kind, headlineArgs)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves() == saves);
     }
@@ -145,13 +149,13 @@ final class PersistenceRules {
       if (!rpc.isVote()) {
         return;
       }
-      int campaigns =
+      int electionCount =
           from.campaignTerms().size() + (from.campaignTerms().contains(rpc.term) ? 0 : 1);
-      if (from.saves() - from.savesBeforeStart() < campaigns) {
+      if (from.saves() - from.savesBeforeStart() < electionCount) {
         reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
                 "since it came up, it has started %s and %s",
-                Counted.of(campaigns, "election", "elections"),
+                Counted.of(electionCount, "election", "elections"),
                 from.saves() == from.savesBeforeStart()
                     ? "never persisted its state"
                     : "persisted its state "
@@ -188,8 +192,8 @@ final class PersistenceRules {
 
     /**
      * Defers the report, because the server may have persisted this term for its own election,
-     * which its RequestVote will reveal later. A custom RPC may also have delivered the term
-     * earlier.
+     * which its RequestVote will reveal later. Skips solutions with RPCs beyond the paper's, which
+     * may have delivered the term earlier.
      */
     private void suspectUnpersistedTerm(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
@@ -203,22 +207,22 @@ final class PersistenceRules {
     }
 
     private void resolveSuspects(ServerFacts server) {
-      for (Iterator<Suspect> all = suspects.iterator(); all.hasNext(); ) {
-        Suspect suspect = all.next();
+      for (Iterator<Suspect> iterator = suspects.iterator(); iterator.hasNext(); ) {
+        Suspect suspect = iterator.next();
         if (suspect.server != server) {
           continue;
         }
-        boolean isCleared =
-            suspect.starts != server.starts() || server.campaignTerms().contains(suspect.term);
-        boolean isSure = facts.nanos() - suspect.nanos > CONFIRMATION_NANOS;
-        if (!isCleared && isSure) {
+        boolean isExonerated =
+            suspect.incarnation != server.starts() || server.campaignTerms().contains(suspect.term);
+        boolean isConfirmed = facts.nanos() - suspect.nanos > CONFIRMATION_NANOS;
+        if (!isExonerated && isConfirmed) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
                   "it persisted nothing between seeing the new term and replying at %.6f s",
                   suspect.nanos / 1e9);
         }
-        if (isCleared || isSure) {
-          all.remove();
+        if (isExonerated || isConfirmed) {
+          iterator.remove();
         }
       }
     }
@@ -245,7 +249,7 @@ final class PersistenceRules {
       isVoteFieldConfirmed |=
           from.saved().term() == rpc.term
               && from.saved().vote() == from.id
-              && ServerId.numberOf(from.id) > 0;
+              && ServerId.numberOf(from.id) > 0; // 0 might be just the field's default value
       if (isTermFieldConfirmed && from.saved().term() < rpc.term) {
         reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because("the last term it persisted is %d", from.saved().term())

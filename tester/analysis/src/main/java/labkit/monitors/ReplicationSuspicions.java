@@ -15,7 +15,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about entries that reach a server late or never. */
+/**
+ * Heuristic checks for entries that reach a server late or never. They report suspicions: behavior
+ * that a correct run rarely shows.
+ */
 final class ReplicationSuspicions {
 
   private ReplicationSuspicions() {}
@@ -24,7 +27,7 @@ final class ReplicationSuspicions {
    * A leader often pauses before it sends a new entry or applies a replicated one. It is probably
    * waiting for its next heartbeat or polling in a loop.
    *
-   * <p>Not checked with several groups, where a request may be waiting for its shard to move.
+   * <p>Not checked in Lab 5, where a request may be waiting for its shard to move.
    */
   static final class DelayedEntries extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived, Listener.Applied, Listener.AnyEvent {
@@ -44,30 +47,33 @@ final class ReplicationSuspicions {
       /** By index, when the entry reached a majority. */
       private final TreeMap<Integer, Long> replicatedNanos = new TreeMap<>();
 
-      private final Delays sending = new Delays();
-      private final Delays applying = new Delays();
+      private final Delays sendDelays = new Delays();
+      private final Delays applyDelays = new Delays();
     }
 
     private static final class Delays {
       private int count;
       private int slowCount;
-      private long sumNanos;
+      private long slowSumNanos;
 
-      /** Returns the mean delay in ms after a full sample that is at least a third slow, or 0. */
+      /**
+       * Adds a delay to the sample. If that completes the sample and at least a third of it is
+       * slow, returns the mean of the slow delays in ms. Otherwise returns 0.
+       */
       private long add(long nanos) {
         count++;
         if (nanos >= SLOW_NANOS) {
           slowCount++;
-          sumNanos += nanos;
+          slowSumNanos += nanos;
         }
         if (count < SAMPLE_SIZE) {
           return 0;
         }
-        long average = slowCount * 3 >= count ? sumNanos / slowCount / 1_000_000 : 0;
+        long meanMs = slowCount * 3 >= count ? slowSumNanos / slowCount / 1_000_000 : 0;
         count = 0;
         slowCount = 0;
-        sumNanos = 0;
-        return average;
+        slowSumNanos = 0;
+        return meanMs;
       }
     }
 
@@ -102,11 +108,11 @@ final class ReplicationSuspicions {
       timings.lastSentIndex = rpc.end();
       if (!timings.requestNanos.isEmpty()) {
         // Use the latest request, because an earlier one may be waiting for something else.
-        long delay =
-            timings.sending.add(facts.nanos() - timings.requestNanos.lastEntry().getValue());
+        long meanDelayMs =
+            timings.sendDelays.add(facts.nanos() - timings.requestNanos.lastEntry().getValue());
         timings.requestNanos.clear();
-        if (delay > 0) {
-          reportSuspicion(from, ViolationKind.SLOW_REPLICATION, delay)
+        if (meanDelayMs > 0) {
+          reportSuspicion(from, ViolationKind.SLOW_REPLICATION, meanDelayMs)
               .because(
                   "this affects at least a third of %d operations; check whether the leader waits for the next heartbeat",
                   SAMPLE_SIZE)
@@ -138,9 +144,9 @@ final class ReplicationSuspicions {
       if (since == null) {
         return;
       }
-      long delay = timings.applying.add(facts.nanos() - since);
-      if (delay > 0) {
-        reportSuspicion(server, ViolationKind.SLOW_APPLIER, delay)
+      long meanDelayMs = timings.applyDelays.add(facts.nanos() - since);
+      if (meanDelayMs > 0) {
+        reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
                 "this affects at least a third of %d operations; check that advancing"
                     + " commitIndex wakes the applier",
@@ -159,18 +165,19 @@ final class ReplicationSuspicions {
   static final class LeftBehind extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
 
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
-    private static final int REPLY_THRESHOLD = 5;
+    private static final long MAX_LAG_NANOS = 1_000_000_000;
+    private static final int MAX_LAGGING_REPLIES = 5;
 
-    /** A request's term and last index. */
-    private record Position(int term, int end) {}
+    /** Where a leader's request ends. */
+    private record Position(int term, int lastIndex) {}
 
-    private final Streaks<Position> behind = new Streaks<>();
+    private final Streaks<Position> laggingReplies = new Streaks<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
-        behind.endIf(rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.value().end);
+        laggingReplies.endIf(
+            rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.value().lastIndex);
       }
     }
 
@@ -182,16 +189,17 @@ final class ReplicationSuspicions {
           || rpc.end() < 0
           || Math.max(rpc.end(), follower.lastApplied()) >= rpc.leaderCommit
           || !facts.areIndicesComparable()) {
-        behind.end(rpc.link());
+        laggingReplies.end(rpc.link());
         return;
       }
       Streak<Position> streak =
-          behind.add(rpc.link(), new Position(rpc.term, rpc.end()), facts.nanos());
-      if (streak.count() > REPLY_THRESHOLD && facts.nanos() - streak.sinceNanos() > TIMEOUT_NANOS) {
+          laggingReplies.add(rpc.link(), new Position(rpc.term, rpc.end()), facts.nanos());
+      if (streak.count() > MAX_LAGGING_REPLIES
+          && facts.nanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
         reportSuspicion(diagnose(rpc, follower).at(sender.id))
             .because("S%d has committed entry %d", sender.id, rpc.leaderCommit)
             .since(streak.sinceNanos());
-        behind.end(rpc.link());
+        laggingReplies.end(rpc.link());
       }
     }
 
@@ -214,9 +222,9 @@ final class ReplicationSuspicions {
   static final class CommittedNotApplied extends Monitor
       implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
 
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    private static final long MAX_APPLY_DELAY_NANOS = 1_000_000_000;
 
-    /** By server and commit index, when the server learned of it. */
+    /** By server and commit index, when the server learned that the index was committed. */
     private final Map<Integer, TreeMap<Integer, Long>> commitTimes = new HashMap<>();
 
     @Override
@@ -237,8 +245,8 @@ final class ReplicationSuspicions {
 
     private void recordCommit(ServerFacts server, int index) {
       // A restarted server resumes after its snapshot, whose last index no event reveals.
-      boolean isCovered = server.lastApplied() == 0 && index <= server.maxSnapshotIndex();
-      if (index > server.lastApplied() && !isCovered && facts.areIndicesComparable()) {
+      boolean mayBeInSnapshot = server.lastApplied() == 0 && index <= server.maxSnapshotIndex();
+      if (index > server.lastApplied() && !mayBeInSnapshot && facts.areIndicesComparable()) {
         TreeMap<Integer, Long> unapplied =
             commitTimes.computeIfAbsent(server.id, _ -> new TreeMap<>());
         if (unapplied.isEmpty() || unapplied.lastKey() < index) {
@@ -254,7 +262,8 @@ final class ReplicationSuspicions {
       }
       unapplied.headMap(server.lastApplied(), true).clear();
       Map.Entry<Integer, Long> first = unapplied.firstEntry();
-      if (first != null && server.isUp() && facts.nanos() - first.getValue() > TIMEOUT_NANOS) {
+      if (first != null && server.isUp()
+          && facts.nanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
         Evidence evidence =
             server.isStalledAfterShortAppend()
                 ? stalledAfterTruncation(server)

@@ -16,7 +16,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about servers that ignore or reject clients. */
+/**
+ * Heuristic checks for servers that ignore or reject clients. They report suspicions: behavior that
+ * a correct run rarely shows.
+ */
 final class RequestSuspicions {
 
   private RequestSuspicions() {}
@@ -28,13 +31,13 @@ final class RequestSuspicions {
 
   /**
    * A client is still waiting although its server has applied its whole log. Either the waiting
-   * handler was not notified or the applier has died. Checks nothing if the log is unreadable.
+   * handler was not notified or the applier has died. Requires readable Raft messages.
    */
   static final class AnswersInTime extends Monitor implements Listener.AnyEvent {
 
-    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    private static final long MAX_IDLE_NANOS = 1_000_000_000;
 
-    /** Keyed by operation number for submit() calls, and by negated ID for RPCs. */
+    /** Keyed by a submit() call's operation number, or by an RPC's negated number. */
     private final Map<Long, Waiting> waiting = new HashMap<>();
 
     /**
@@ -43,9 +46,10 @@ final class RequestSuspicions {
      * @param leaderTerm the term that the server was leading, or -1
      */
     private record Waiting(
-        int server, String what, int leaderTerm, int lastIndex, int applied, long sinceNanos) {
-      Waiting restartedAt(long nanos) {
-        return new Waiting(server, what, leaderTerm, lastIndex, applied, nanos);
+        int server, String description, int leaderTerm, int lastIndex, int lastApplied,
+            long idleSinceNanos) {
+      Waiting withIdleSince(long nanos) {
+        return new Waiting(server, description, leaderTerm, lastIndex, lastApplied, nanos);
       }
     }
 
@@ -69,14 +73,14 @@ final class RequestSuspicions {
       }
     }
 
-    private void onRequest(long key, int server, String what) {
+    private void onRequest(long key, int server, String description) {
       ServerFacts target = facts.server(server);
       int leaderTerm = target.isLeader() ? target.leadership().term : -1;
       waiting.put(
           key,
           new Waiting(
               server,
-              what,
+              description,
               leaderTerm,
               target.log.last(),
               target.lastApplied(),
@@ -87,20 +91,20 @@ final class RequestSuspicions {
     private Waiting checkTimeout(long key, Waiting request) {
       ServerFacts server = facts.server(request.server);
       if (server.log.last() <= server.lastApplied()) {
-        if (facts.steadyNanos() - request.sinceNanos <= TIMEOUT_NANOS) {
+        if (facts.steadyNanos() - request.idleSinceNanos <= MAX_IDLE_NANOS) {
           return request;
         }
-        reportSuspicion(server, kindOf(server, request), request.what)
+        reportSuspicion(server, kindOf(server, request), request.description)
             .because(
-                server.lastApplied() > request.applied
+                server.lastApplied() > request.lastApplied
                     ? "it has applied %s and has been idle for %d s; check that the service executes the operation and wakes the waiting handler"
                     : "it has applied its whole log (%s) and has been idle for %d s",
                 Counted.entries(server.lastApplied()),
-                TIMEOUT_NANOS / 1_000_000_000)
-            .since(facts.nanosAt(request.sinceNanos))
+                MAX_IDLE_NANOS / 1_000_000_000)
+            .since(facts.nanosAt(request.idleSinceNanos))
             .lastsWhile(() -> waiting.containsKey(key));
       }
-      return request.restartedAt(facts.steadyNanos());
+      return request.withIdleSince(facts.steadyNanos());
     }
 
     // An operation that a leader has started stays in its log for the rest of its term.
@@ -114,7 +118,7 @@ final class RequestSuspicions {
       if (server.log.last() == request.lastIndex) {
         return ViolationKind.OPERATION_NOT_APPENDED;
       }
-      return server.lastApplied() > request.applied
+      return server.lastApplied() > request.lastApplied
           ? ViolationKind.NO_REPLY_AFTER_APPLYING
           : ViolationKind.NO_REPLY_WITH_NOTHING_TO_APPLY;
     }
@@ -127,21 +131,27 @@ final class RequestSuspicions {
   static final class LeaderRefuses extends Monitor
       implements Listener.RequestDelivered, Listener.ReplyReceived, Listener.AnyEvent {
 
-    private static final int REFUSAL_THRESHOLD = 5;
+    private static final int REFUSALS_TO_REPORT = 5;
 
-    /** Keyed by operation number for submit() calls, and by negated ID for RPCs. */
+    /** Keyed by a submit() call's operation number, or by an RPC's negated number. */
     private final Map<Long, Request> requests = new HashMap<>();
 
     private final Map<Integer, Refusals> refusals = new HashMap<>();
     private final Map<Integer, Integer> maxTermReceived = new HashMap<>();
 
-    private record Request(int server, int term, int applied) {}
+    private record Request(int server, int term, int lastApplied) {}
 
-    /** A leader's refusals in one term, how many of them followed an apply, and its followers. */
+    /**
+     * A leader's refusals in one term.
+     *
+     * @param afterApplyCount how many came after the leader applied an entry during the request
+     * @param followers the peers that have accepted its AppendEntries since the first refusal
+     */
     private record Refusals(
-        int term, int count, int applied, long sinceNanos, Set<Integer> followers) {
+        int term, int count, int afterApplyCount, long sinceNanos, Set<Integer> followers) {
       Refusals plusOne(boolean hasApplied) {
-        return new Refusals(term, count + 1, applied + (hasApplied ? 1 : 0), sinceNanos, followers);
+        return new Refusals(
+            term, count + 1, afterApplyCount + (hasApplied ? 1 : 0), sinceNanos, followers);
       }
     }
 
@@ -199,7 +209,7 @@ final class RequestSuspicions {
           && server.leadership().term >= maxTermReceived.getOrDefault(server.id, 0);
     }
 
-    private void onReply(long key, boolean isRefused, String callers) {
+    private void onReply(long key, boolean isRefused, String callerDescription) {
       Request request = requests.remove(key);
       if (request == null || !isRefused) {
         return;
@@ -213,13 +223,13 @@ final class RequestSuspicions {
           (before != null && before.term == request.term
                   ? before
                   : new Refusals(request.term, 0, 0, facts.nanos(), new HashSet<>()))
-              .plusOne(leader.lastApplied() > request.applied);
+              .plusOne(leader.lastApplied() > request.lastApplied);
       refusals.put(leader.id, now);
-      if (now.count >= REFUSAL_THRESHOLD && now.followers.size() + 1 >= facts.majority()) {
-        reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callers)
+      if (now.count >= REFUSALS_TO_REPORT && now.followers.size() + 1 >= facts.majority()) {
+        reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callerDescription)
             .because(
                 "this happened %1$d times in term %3$d, starting at %2$.3f s; in %4$d of these cases, it applied an entry while the request was waiting",
-                now.count, now.sinceNanos / 1e9, now.term, now.applied)
+                now.count, now.sinceNanos / 1e9, now.term, now.afterApplyCount)
             .since(now.sinceNanos)
             .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == now.term);
         refusals.remove(leader.id);

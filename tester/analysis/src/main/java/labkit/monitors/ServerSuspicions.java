@@ -16,7 +16,10 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about a single server's threads and its state after a restart. */
+/**
+ * Heuristic checks on a single server's threads and its state after a restart. They report
+ * suspicions: behavior that a correct run rarely shows.
+ */
 final class ServerSuspicions {
 
   private ServerSuspicions() {}
@@ -25,18 +28,21 @@ final class ServerSuspicions {
    * Explains an index-out-of-bounds exception that killed one of Raft's threads, by working out why
    * the server looked for an entry outside its log.
    *
-   * <p>Stays silent if no cause is known, if the service threw, or if the list may not be the log.
+   * <p>Reports nothing if no cause is known, if the exception came from the service rather than
+   * Raft, or if the indexed list may not be the log. A "position" is an index into that list, which
+   * differs from the log index after compaction.
    */
   static final class FailedLookups extends Monitor
       implements Listener.RequestDelivered, Listener.AnyEvent {
 
-    private static final Pattern RANGE =
+    private static final Pattern REVERSED_RANGE_MESSAGE =
         Pattern.compile("fromIndex\\((\\d+)\\) > toIndex\\((\\d+)\\)");
-    private static final Pattern INDEX =
+    private static final Pattern INDEX_IN_MESSAGE =
         Pattern.compile("(?:Index|index|fromIndex|Index:|toIndex) ?=? ?(-?\\d+)");
-    private static final Pattern SIZE = Pattern.compile("(?:length|Size:?) (\\d+)");
+    private static final Pattern SIZE_IN_MESSAGE = Pattern.compile("(?:length|Size:?) (\\d+)");
     private static final int UNKNOWN = -1;
-    private static final Pattern SERVICE_FRAME = Pattern.compile(" at (Kv|KV|Rsm|RSM)\\w*\\.java");
+    private static final Pattern SERVICE_STACK_FRAME =
+        Pattern.compile(" at (Kv|KV|Rsm|RSM)\\w*\\.java");
 
     /** By server, the last AppendEntries that it received since its start. */
     private final Map<Integer, RaftExchange> lastAppend = new HashMap<>();
@@ -53,20 +59,20 @@ final class ServerSuspicions {
       switch (event) {
         case Event.Started(int server) -> lastAppend.remove(server);
         case Event.Threw(int server, String exception)
-            when !SERVICE_FRAME.matcher(exception).find() ->
+            when !SERVICE_STACK_FRAME.matcher(exception).find() ->
             diagnose(facts.server(server), exception);
         default -> {}
       }
     }
 
     private void diagnose(ServerFacts server, String exception) {
-      Matcher index = INDEX.matcher(exception);
-      if (RANGE.matcher(exception).find()) {
+      Matcher index = INDEX_IN_MESSAGE.matcher(exception);
+      if (REVERSED_RANGE_MESSAGE.matcher(exception).find()) {
         diagnoseReversedRange(server, exception);
       } else if (exception.contains("Index") && index.find()) {
-        Matcher size = SIZE.matcher(exception);
-        int position = clamped(index.group(1));
-        int length = size.find() ? clamped(size.group(1)) : UNKNOWN;
+        Matcher size = SIZE_IN_MESSAGE.matcher(exception);
+        int position = parseClamped(index.group(1));
+        int length = size.find() ? parseClamped(size.group(1)) : UNKNOWN;
         if (isPerServerList(position, length) || exception.contains("StringIndexOutOfBounds")) {
           return;
         }
@@ -79,7 +85,7 @@ final class ServerSuspicions {
     }
 
     /** The exception's message comes from the solution, so the number may overflow an int. */
-    private static int clamped(String digits) {
+    private static int parseClamped(String digits) {
       return (int) Double.parseDouble(digits);
     }
 
@@ -92,65 +98,68 @@ final class ServerSuspicions {
     }
 
     private void diagnoseNegativeIndex(ServerFacts server, int position, String exception) {
-      int installed = server.installedIndex();
-      int saved = server.snapshotIndex();
-      boolean isInstalled = installed > 0 && installed >= Math.max(saved, server.lastApplied());
-      int covered = isInstalled ? installed : saved;
-      if (covered <= 0) {
+      int installedIndex = server.installedIndex();
+      int savedIndex = server.snapshotIndex();
+      boolean isInstalledNewest =
+          installedIndex > 0 && installedIndex >= Math.max(savedIndex, server.lastApplied());
+      int snapshotIndex = isInstalledNewest ? installedIndex : savedIndex;
+      if (snapshotIndex <= 0) {
         return;
       }
-      // This is entry 1's position, or the one before it if the log has a sentinel.
-      boolean startsOver =
-          server.lastApplied() == 0 && server.isRestarted() && position <= 1 - covered;
+      // After compaction, entry 1 maps to position -snapshotIndex, or one higher with a sentinel.
+      boolean resumesAtFirstEntry =
+          server.lastApplied() == 0 && server.isRestarted() && position <= 1 - snapshotIndex;
       ViolationKind kind = ViolationKind.READ_COMPACTED_ENTRY;
       String reason = "it has applied entries through index %d".formatted(server.lastApplied());
-      if (isInstalled && 0 <= saved && saved < covered) {
+      if (isInstalledNewest && 0 <= savedIndex && savedIndex < snapshotIndex) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_UNPERSISTED;
-      } else if (isInstalled && server.isInstalledSinceStart()) {
+      } else if (isInstalledNewest && server.isInstalledSinceStart()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_INSTALL;
-      } else if (startsOver) {
+      } else if (resumesAtFirstEntry) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
-        reason = "it resumes at entry 1 instead of entry %d".formatted(covered + 1);
+        reason = "it resumes at entry 1 instead of entry %d".formatted(snapshotIndex + 1);
       } else if (server.isLeader()
-          && server.leadership().followersWith(covered) + 1 < facts.size()) {
+          && server.leadership().followersWith(snapshotIndex) + 1 < facts.size()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_FOR_FOLLOWER;
       } else if (server.lastApplied() == 0 && server.isRestarted()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
       }
-      reportSuspicion(server, kind, covered).because("%s; %s", reason, exception);
+      reportSuspicion(server, kind, snapshotIndex).because("%s; %s", reason, exception);
     }
 
     private void diagnoseIndexPastEnd(
         ServerFacts server, int position, int length, String exception) {
-      RaftExchange last = lastAppend.get(server.id);
-      int covered = server.snapshotIndex();
-      if (last == null || covered < 0) {
+      RaftExchange append = lastAppend.get(server.id);
+      int snapshotIndex = server.snapshotIndex();
+      if (append == null || snapshotIndex < 0) {
         return;
       }
-      int end = Math.max(last.end(), server.log.last());
-      int entries = end - covered;
+      int lastLogIndex = Math.max(append.end(), server.log.last());
+      int entryCount = lastLogIndex - snapshotIndex;
       // The log may start with a sentinel for the snapshot's last entry.
-      boolean mayEndThere =
-          length == UNKNOWN ? position >= entries : length == entries || length == entries + 1;
+      boolean mayEndAtLastLogIndex =
+          length == UNKNOWN
+              ? position >= entryCount : length == entryCount || length == entryCount + 1;
       int maxLength = length == UNKNOWN ? position : length;
-      if (last.leaderCommit > end && mayEndThere) {
-        reportSuspicion(server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, last.leaderCommit, end)
+      if (append.leaderCommit > lastLogIndex && mayEndAtLastLogIndex) {
+        reportSuspicion(
+            server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, append.leaderCommit, lastLogIndex)
             .because("%s", exception);
-      } else if (last.isAccepted()
-          && server.log.last() >= last.end()
-          && maxLength < server.log.last() - covered) {
+      } else if (append.isAccepted()
+          && server.log.last() >= append.end()
+          && maxLength < server.log.last() - snapshotIndex) {
         reportSuspicion(server, ViolationKind.LOG_SHORTER_THAN_ACKNOWLEDGED, server.log.last())
             .because("%s", exception);
       }
     }
 
     private void diagnoseReversedRange(ServerFacts server, String exception) {
-      RaftExchange last = lastAppend.get(server.id);
-      if (last != null && Math.min(last.leaderCommit, last.end()) < server.lastApplied()) {
+      RaftExchange append = lastAppend.get(server.id);
+      if (append != null && Math.min(append.leaderCommit, append.end()) < server.lastApplied()) {
         reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
             .because(
                 "the RPC had leaderCommit %d and ended at index %d; %s",
-                last.leaderCommit, last.end(), exception);
+                append.leaderCommit, append.end(), exception);
       }
     }
   }
@@ -170,16 +179,19 @@ final class ServerSuspicions {
           Listener.AnyEvent {
 
     /**
-     * @param last an upper bound on its last log index
-     * @param snapshot its snapshot's last index, or negative if that is uncertain
+     * What was known about a server when it crashed.
+     *
+     * @param maxLastIndex an upper bound on its last log index
+     * @param snapshotIndex its snapshot's last index, or negative if that is uncertain
      */
-    private record StateAtCrash(int last, boolean hasLed, int snapshot, int leaderRpcCount) {}
+    private record StateAtCrash(
+        int maxLastIndex, boolean hasLed, int snapshotIndex, int leaderRpcCount) {}
 
-    private final Map<Integer, StateAtCrash> crashed = new HashMap<>();
+    private final Map<Integer, StateAtCrash> stateAtCrash = new HashMap<>();
     private final Map<Integer, Integer> maxLogLength = new HashMap<>();
 
     /** By server, the last InstallSnapshot that it acknowledged and had to install. */
-    private final Map<Integer, RaftExchange> installed = new HashMap<>();
+    private final Map<Integer, RaftExchange> lastInstalled = new HashMap<>();
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
@@ -190,9 +202,9 @@ final class ServerSuspicions {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      boolean isEmpty = facts.server(rpc.from).isSnapshotEmpty(); // an empty one cannot be lost
-      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.hasNewEntries() && !isEmpty) {
-        installed.put(receiver.id, rpc);
+      boolean isSnapshotEmpty = facts.server(rpc.from).isSnapshotEmpty(); // so nothing can be lost
+      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.hasNewEntries() && !isSnapshotEmpty) {
+        lastInstalled.put(receiver.id, rpc);
       }
     }
 
@@ -201,21 +213,23 @@ final class ServerSuspicions {
       if (event instanceof Event.Crashed(int id) && id >= 0) {
         ServerFacts server = facts.server(id);
         boolean hasLed = server.leadership().term >= 0; // it may have unsent entries
-        RaftExchange snapshot = installed.remove(id);
-        int saved = server.snapshotIndex();
-        if (snapshot != null && saved >= 0 && snapshot.lastIndex > saved) {
+        RaftExchange snapshot = lastInstalled.remove(id);
+        int savedIndex = server.snapshotIndex();
+        if (snapshot != null && savedIndex >= 0 && snapshot.lastIndex > savedIndex) {
           reportSuspicion(
                   server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.lastIndex, snapshot.from)
               .because(
                   "it replied to S%d before persisting that snapshot; its persisted snapshot"
                       + " ends at index %d",
-                  snapshot.from, saved)
+                  snapshot.from, savedIndex)
               .harms(Harm.DATA_OVER_RESTART);
         }
-        int covered = server.snapshotIndexBound();
-        int last =
-            covered < 0 ? Integer.MAX_VALUE : Math.max(covered, maxLogLength.getOrDefault(id, 0));
-        crashed.put(id, new StateAtCrash(last, hasLed, saved, server.leaderRpcCount()));
+        int snapshotBound = server.snapshotIndexBound();
+        int maxLastIndex =
+            snapshotBound < 0
+                ? Integer.MAX_VALUE : Math.max(snapshotBound, maxLogLength.getOrDefault(id, 0));
+        stateAtCrash.put(
+            id, new StateAtCrash(maxLastIndex, hasLed, savedIndex, server.leaderRpcCount()));
       }
     }
 
@@ -228,15 +242,15 @@ final class ServerSuspicions {
       if (!rpc.isVote() || rpc.lastIndex < 0) {
         return;
       }
-      StateAtCrash before = crashed.get(from.id);
+      StateAtCrash before = stateAtCrash.get(from.id);
       if (before != null
           && !before.hasLed
           && before.leaderRpcCount == from.leaderRpcCount()
-          && rpc.lastIndex > before.last) {
+          && rpc.lastIndex > before.maxLastIndex) {
         reportSuspicion(
                 from,
                 ViolationKind.LOG_GREW_IN_RESTART,
-                Counted.entries(before.last),
+                Counted.entries(before.maxLastIndex),
                 rpc.lastIndex)
             .because("no leader has sent it entries since its restart")
             .harms(Harm.DATA_OVER_RESTART);
@@ -246,12 +260,13 @@ final class ServerSuspicions {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      StateAtCrash before = crashed.remove(server.id);
+      StateAtCrash before = stateAtCrash.remove(server.id);
       if (before != null
           && server.lastApplied() == 0
-          && before.snapshot > 0
-          && index <= before.snapshot) {
-        reportSuspicion(server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshot, index)
+          && before.snapshotIndex > 0
+          && index <= before.snapshotIndex) {
+        reportSuspicion(
+            server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshotIndex, index)
             .harms(Harm.DATA_OVER_RESTART);
       }
     }
@@ -264,19 +279,22 @@ final class ServerSuspicions {
   static final class PromptHandlers extends Monitor
       implements Listener.RequestDelivered, Listener.ReplySent, Listener.AnyEvent {
 
-    /** Shorter than {@link LeaderSuspicions.SilentLeader}'s, so that the cause comes first. */
-    private static final long TIMEOUT_NANOS = 900_000_000;
+    /**
+     * Shorter than the limit in {@link LeaderSuspicions.SilentLeader}, so that a blocked handler is
+     * reported before the silence that it causes.
+     */
+    private static final long MAX_HANDLER_NANOS = 900_000_000;
 
-    private final Map<RaftExchange, Long> unanswered = new LinkedHashMap<>();
+    private final Map<RaftExchange, Long> unansweredSince = new LinkedHashMap<>();
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      unanswered.put(rpc, facts.steadyNanos());
+      unansweredSince.put(rpc, facts.steadyNanos());
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      unanswered.remove(rpc);
+      unansweredSince.remove(rpc);
     }
 
     @Override
@@ -284,22 +302,23 @@ final class ServerSuspicions {
       if (!facts.isTick()) {
         return;
       }
-      unanswered
+      unansweredSince
           .keySet()
           .removeIf(rpc ->
               !facts.server(rpc.to).isUp()
                   || facts.server(rpc.to).starts() != rpc.receiverStarts());
-      if (!unanswered.isEmpty()) {
-        Map.Entry<RaftExchange, Long> oldest = unanswered.entrySet().iterator().next();
+      if (!unansweredSince.isEmpty()) {
+        Map.Entry<RaftExchange, Long> oldest = unansweredSince.entrySet().iterator().next();
         RaftExchange rpc = oldest.getKey();
-        if (facts.steadyNanos() - oldest.getValue() > TIMEOUT_NANOS) {
-          long waiting = unanswered.keySet().stream().filter(other -> other.to == rpc.to).count();
+        if (facts.steadyNanos() - oldest.getValue() > MAX_HANDLER_NANOS) {
+          long waitingCount =
+              unansweredSince.keySet().stream().filter(other -> other.to == rpc.to).count();
           reportSuspicion(facts.server(rpc.to), ViolationKind.HANDLER_BLOCKED)
               .because(
                   "its %s handler, called by S%d in term %d, has been blocked for %.1f s (%d unanswered so far)",
-                  rpc.kind.paperName, rpc.from, rpc.term, TIMEOUT_NANOS / 1e9, waiting)
+                  rpc.kind.paperName, rpc.from, rpc.term, MAX_HANDLER_NANOS / 1e9, waitingCount)
               .since(facts.nanosAt(oldest.getValue()));
-          unanswered.keySet().removeIf(other -> other.to == rpc.to);
+          unansweredSince.keySet().removeIf(other -> other.to == rpc.to);
         }
       }
     }
@@ -315,9 +334,9 @@ final class ServerSuspicions {
     public void onEvent(Event event) {
       if (event instanceof Event.PeriodicTaskFailed(int id, String exception)) {
         ServerFacts server = facts.server(id);
-        int starts = server.starts();
+        int incarnation = server.starts();
         reportSuspicion(server, ViolationKind.PERIODIC_TASK_DIED, exception)
-            .lastsWhile(() -> server.starts() == starts);
+            .lastsWhile(() -> server.starts() == incarnation);
       }
     }
   }

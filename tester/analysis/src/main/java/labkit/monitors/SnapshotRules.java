@@ -21,8 +21,8 @@ final class SnapshotRules {
   private SnapshotRules() {}
 
   /**
-   * Once a server has persisted a snapshot, every later save includes one, because the covered
-   * entries are gone (§7). A server that starts without a snapshot begins at entry 1.
+   * Once a server has persisted a snapshot, every later write includes a snapshot, because the
+   * covered entries are gone (§7). A server that starts without a snapshot begins at entry 1.
    *
    * <p>It is also suspicious to trim the log before persisting the snapshot, or to send the wrong
    * lastIncludedIndex. These checks need to know what each snapshot covers, so they skip services
@@ -31,18 +31,21 @@ final class SnapshotRules {
   static final class SnapshotsKept extends Monitor
       implements Listener.RequestSent, Listener.Applied, Listener.AnyEvent {
 
-    private final Map<Integer, SavedLog> lastStates = new HashMap<>();
+    private final Map<Integer, SavedLog> lastSavedLogs = new HashMap<>();
 
     /**
-     * @param end the last index in the snapshot that was on disk at the time
-     * @param lacksEntries whether the log probably shrank without a new snapshot
+     * What a server last persisted.
+     *
+     * @param snapshotIndex the last index in the snapshot that was on disk at the time
+     * @param wasTrimmedEarly whether the log probably shrank without a new snapshot
      */
-    private record SavedLog(int end, boolean lacksEntries) {}
+    private record SavedLog(int snapshotIndex, boolean wasTrimmedEarly) {}
 
-    private final Map<Integer, Set<Integer>> snapshotEnds = new HashMap<>();
+    /** By server, the last index of every snapshot that it has persisted. */
+    private final Map<Integer, Set<Integer>> snapshotIndexes = new HashMap<>();
 
     /** The servers that have persisted a snapshot whose last index is unknown. */
-    private final Set<Integer> uncertain = new HashSet<>();
+    private final Set<Integer> serversWithUnknownIndex = new HashSet<>();
 
     private final AppliedOperations operations;
 
@@ -58,14 +61,16 @@ final class SnapshotRules {
     }
 
     private void onSaved(ServerFacts server, Event.Saved saved) {
-      int before = server.previousSaved().snapshotBytes();
-      if (before > 0 && saved.snapshotBytes() == 0) {
+      int previousSnapshotBytes = server.previousSaved().snapshotBytes();
+      if (previousSnapshotBytes > 0 && saved.snapshotBytes() == 0) {
         reportViolation(server, ViolationKind.SNAPSHOT_ERASED)
-            .because("this erases the %d-byte snapshot it had persisted earlier", before);
+            .because(
+                "this erases the %d-byte snapshot it had persisted earlier", previousSnapshotBytes);
       }
-      SavedLog last = lastStates.getOrDefault(server.id, new SavedLog(0, false));
-      int lostBytes = server.previousSaved().stateBytes() - saved.stateBytes();
-      if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
+      SavedLog last = lastSavedLogs.getOrDefault(server.id, new SavedLog(0, false));
+      int shrinkBytes = server.previousSaved().stateBytes() - saved.stateBytes();
+      // The previous write trimmed the log, and only this one adds the snapshot.
+      if (saved.isNewSnapshot() && last.wasTrimmedEarly && shrinkBytes == 0) {
         reportSuspicion(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
             .because(
                 "a crash between the two saves would lose those entries; persist both atomically")
@@ -73,41 +78,43 @@ final class SnapshotRules {
             .lastsWhile(() -> true);
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
-      if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && lostBytes > 0)) {
-        int end = server.snapshotIndex();
-        if (end < 0) {
-          uncertain.add(saved.server());
+      if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && shrinkBytes > 0)) {
+        int snapshotIndex = server.snapshotIndex();
+        if (snapshotIndex < 0) {
+          serversWithUnknownIndex.add(saved.server());
         }
-        snapshotEnds.computeIfAbsent(saved.server(), _ -> new HashSet<>()).add(end);
+        snapshotIndexes.computeIfAbsent(saved.server(), _ -> new HashSet<>()).add(snapshotIndex);
       }
       // A changed vote can also shrink the state, and an empty log has nothing to lose.
       boolean hadEntries =
-          0 <= last.end && last.end < Math.max(server.lastApplied(), server.log.last());
-      boolean lacksEntries =
-          !saved.isNewSnapshot() && lostBytes > SavedState.TERM_AND_VOTE_BYTES && hadEntries;
-      lastStates.put(server.id, new SavedLog(server.snapshotIndex(), lacksEntries));
+          0 <= last.snapshotIndex
+              && last.snapshotIndex < Math.max(server.lastApplied(), server.log.last());
+      boolean wasTrimmedEarly =
+          !saved.isNewSnapshot() && shrinkBytes > SavedState.TERM_AND_VOTE_BYTES && hadEntries;
+      lastSavedLogs.put(server.id, new SavedLog(server.snapshotIndex(), wasTrimmedEarly));
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      int saved = from.saved().snapshotBytes();
-      if (rpc.isSnapshot() && rpc.bytes < saved) {
+      int snapshotBytes = from.saved().snapshotBytes();
+      if (rpc.isSnapshot() && rpc.bytes < snapshotBytes) {
         reportSuspicion(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
             .because(
-                "it sends %,d of %,d bytes as if they were the whole snapshot", rpc.bytes, saved)
+                "it sends %,d of %,d bytes as if they were the whole snapshot", rpc.bytes,
+                    snapshotBytes)
             .harms(Harm.DATA);
       }
-      if (!rpc.isSnapshot() || uncertain.contains(from.id)) {
+      if (!rpc.isSnapshot() || serversWithUnknownIndex.contains(from.id)) {
         return;
       }
-      Set<Integer> ends = snapshotEnds.getOrDefault(from.id, Set.of());
-      int newest = ends.stream().mapToInt(end -> end).max().orElse(Integer.MAX_VALUE);
+      Set<Integer> indexes = snapshotIndexes.getOrDefault(from.id, Set.of());
+      int newest = indexes.stream().mapToInt(index -> index).max().orElse(Integer.MAX_VALUE);
       if (rpc.lastIndex > newest) {
         reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.lastIndex, newest)
             .because("S%d will never receive the entries in between", rpc.to)
             .harms(Harm.DATA);
       }
-      if (!ends.contains(rpc.lastIndex) && ends.contains(rpc.lastIndex + 1)) {
+      if (!indexes.contains(rpc.lastIndex) && indexes.contains(rpc.lastIndex + 1)) {
         reportSuspicion(
                 from, ViolationKind.LAST_INCLUDED_INDEX_TOO_LOW, rpc.lastIndex + 1, rpc.lastIndex)
             .harms(Harm.DATA);
@@ -126,7 +133,7 @@ final class SnapshotRules {
   }
 
   /**
-   * A snapshot contains the service's data (§7). An empty one loses it, even if Raft is correct.
+   * A snapshot contains the service's data (§7). Otherwise even a correct Raft loses data.
    *
    * <p>Checked when the service applies its next command, so this misses a snapshot that Raft
    * persists later on another thread.
@@ -134,13 +141,13 @@ final class SnapshotRules {
   static final class EmptySnapshots extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
     private final AppliedOperations operations;
-    private final Map<Integer, Integer> emptySnapshotEnds = new HashMap<>();
+    private final Map<Integer, Integer> emptySnapshotIndexes = new HashMap<>();
 
     EmptySnapshots(AppliedOperations operations) {
       this.operations = operations;
     }
 
-    /** A group that has given away all its shards may really be empty. */
+    /** A Lab 5 group that has given away all its shards may really be empty. */
     @Override
     public boolean requiresSingleGroup() {
       return true;
@@ -150,18 +157,18 @@ final class SnapshotRules {
     public void onEvent(Event event) {
       if (event instanceof Event.Saved saved) {
         if (saved.snapshotBytes() > 0) {
-          emptySnapshotEnds.remove(saved.server());
+          emptySnapshotIndexes.remove(saved.server());
         } else if (saved.snapshotIndex() >= 0) {
-          emptySnapshotEnds.put(saved.server(), saved.snapshotIndex());
+          emptySnapshotIndexes.put(saved.server(), saved.snapshotIndex());
         }
       }
     }
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      Integer end = emptySnapshotEnds.remove(server.id);
-      if (end != null && operations.hasDataAt(end)) {
-        reportViolation(server, ViolationKind.EMPTY_SNAPSHOT, end)
+      Integer snapshotIndex = emptySnapshotIndexes.remove(server.id);
+      if (snapshotIndex != null && operations.hasDataAt(snapshotIndex)) {
+        reportViolation(server, ViolationKind.EMPTY_SNAPSHOT, snapshotIndex)
             .because(
                 "Puts were executed before that index; check that the service's snapshot()"
                     + " returns its state")

@@ -22,11 +22,11 @@ final class VoteRules {
 
   /**
    * A server votes for at most one candidate per term (§5.2), even across restarts (Figure 2). A
-   * candidate votes for itself. Misses a vote for a request that the network reported as lost.
+   * candidate votes for itself. Cannot see a vote if the network reported its RPC as lost.
    */
   static final class OneVote extends Monitor implements Listener.RequestSent, Listener.ReplySent {
 
-    private record Vote(int candidate, int starts) {}
+    private record Vote(int candidate, int incarnation) {}
 
     private final Map<ServerTerm, Vote> votes = new HashMap<>();
 
@@ -50,7 +50,7 @@ final class VoteRules {
       if (before != null && before.candidate != candidate) {
         reportViolation(
                 server,
-                before.starts == server.starts()
+                before.incarnation == server.starts()
                     ? ViolationKind.VOTED_TWICE
                     : ViolationKind.VOTED_TWICE_ACROSS_RESTART,
                 term)
@@ -67,11 +67,11 @@ final class VoteRules {
    */
   static final class LeadersVotes extends Monitor implements Listener.RequestSent {
 
-    private final Set<ServerTerm> seen = new HashSet<>();
+    private final Set<ServerTerm> checkedLeaders = new HashSet<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isFromLeader() || !seen.add(new ServerTerm(from.id, rpc.term))) {
+      if (!rpc.isFromLeader() || !checkedLeaders.add(new ServerTerm(from.id, rpc.term))) {
         return;
       }
       Set<Integer> votes = from.voters(rpc.term);
@@ -89,9 +89,11 @@ final class VoteRules {
         return about(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
       return leader.campaignTerms().stream()
-          .filter(before -> before < term && leader.voters(before).size() >= facts.majority())
+          .filter(earlierTerm ->
+              earlierTerm < term && leader.voters(earlierTerm).size() >= facts.majority())
           .max(Comparator.naturalOrder())
-          .map(before -> about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, before))
+          .map(earlierTerm ->
+              about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
           .orElseGet(() -> about(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
@@ -120,8 +122,8 @@ final class VoteRules {
         case Event.StateObserved(int server, int term, boolean isLeader) when server >= 0 -> {
           Claim before = claims.remove(server);
           if (isLeader) {
-            boolean isSame = before != null && before.term == term;
-            claims.put(server, isSame ? before : new Claim(term, facts.nanos(), false));
+            boolean isSameTerm = before != null && before.term == term;
+            claims.put(server, isSameTerm ? before : new Claim(term, facts.nanos(), false));
           }
         }
         case Event.Crashed(int server) -> claims.remove(server);
@@ -161,14 +163,14 @@ final class VoteRules {
    */
   static final class OneLeader extends Monitor implements Listener.RequestSent {
 
-    private final Map<Integer, Integer> leaders = new HashMap<>();
+    private final Map<Integer, Integer> leaderByTerm = new HashMap<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isFromLeader()) {
         return;
       }
-      Integer first = leaders.putIfAbsent(rpc.term, from.id);
+      Integer first = leaderByTerm.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
         reportViolation(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
             .at(first, from.id)
@@ -197,7 +199,7 @@ final class VoteRules {
       if (!rpc.isGranted() || rpc.lastIndex < 0 || rpc.lastTerm < 0) {
         return;
       }
-      int lastIndex = lastKnownBefore(rpc.firstVoteRequest().deliveredEvent(), receiver.log);
+      int lastIndex = lastIndexKnownBefore(rpc.firstVoteRequest().deliveredEvent(), receiver.log);
       int lastTerm = receiver.log.term(lastIndex);
       if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
@@ -208,7 +210,9 @@ final class VoteRules {
       }
     }
 
-    /** The comparison may be correct, and the real bug an earlier loss of entries. */
+    /**
+     * The voter may have compared the logs correctly, but only after it had wrongly lost entries.
+     */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
       RaftExchange snapshot = receiver.lastSnapshot();
       if (snapshot != null
@@ -229,24 +233,29 @@ final class VoteRules {
           && !receiver.hasLogSurvivedRestart()) {
         return about(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
+      // A short append ends before the receiver's log does. A buggy server truncates there.
       if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent())) {
         return about(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
-      int end = receiver.shortAppendEnd();
+      int truncatedAt = receiver.shortAppendEnd();
       boolean isTruncated =
-          0 < end && end < lastIndex && !isBehind(rpc, end, receiver.log.term(end));
+          0 < truncatedAt && truncatedAt < lastIndex
+              && !isBehind(rpc, truncatedAt, receiver.log.term(truncatedAt));
       if (isTruncated) {
-        return about(receiver, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, end);
+        return about(
+            receiver, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
       }
-      int removed = receiver.log.lastRemoved();
-      return removed > lastIndex && !isBehind(rpc, removed, receiver.log.formerTerm(removed))
-          ? about(receiver, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removed)
+      int removedIndex = receiver.log.lastRemoved();
+      return removedIndex > lastIndex
+          && !isBehind(rpc, removedIndex, receiver.log.formerTerm(removedIndex))
+          ? about(
+              receiver, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
           : about(receiver, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
-    private static int lastKnownBefore(long event, KnownLog log) {
+    private static int lastIndexKnownBefore(long eventNumber, KnownLog log) {
       int index = log.last();
-      while (index > 0 && !log.isKnownBefore(index, event)) {
+      while (index > 0 && !log.isKnownBefore(index, eventNumber)) {
         index--;
       }
       return index;

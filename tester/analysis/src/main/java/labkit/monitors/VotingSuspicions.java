@@ -11,7 +11,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Suspicions about voters, and about leaders in elections. */
+/**
+ * Heuristic checks on voters, and on leaders during elections. They report suspicions: behavior
+ * that a correct run rarely shows.
+ */
 final class VotingSuspicions {
 
   private VotingSuspicions() {}
@@ -28,32 +31,34 @@ final class VotingSuspicions {
           Listener.RequestDelivered,
           Listener.ReplySent {
 
-    private static final int TERM_THRESHOLD = 3;
+    private static final int DENIED_TERMS_TO_REPORT = 3;
+
+    /** For this long after a heartbeat, a server may deny votes to protect its leader (§6). */
     private static final long LEADER_LEASE_NANOS = 250_000_000;
 
-    private final Set<ServerTerm> granted = new HashSet<>();
-    private final Map<ServerTerm, Integer> unanswered = new HashMap<>();
+    private final Set<ServerTerm> termsWithVote = new HashSet<>();
+    private final Map<ServerTerm, Integer> unansweredCounts = new HashMap<>();
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
-    private final Map<Integer, Set<Integer>> refusedTerms = new HashMap<>();
+    private final Map<Integer, Set<Integer>> deniedTerms = new HashMap<>();
 
     /** A candidate has voted for itself, so it was right to deny others in this term. */
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isVote() && refusedTerms.containsKey(from.id)) {
-        refusedTerms.get(from.id).remove(rpc.term);
+      if (rpc.isVote() && deniedTerms.containsKey(from.id)) {
+        deniedTerms.get(from.id).remove(rpc.term);
       }
     }
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isVote()) {
-        unanswered.merge(new ServerTerm(to.id, rpc.term), 1, Integer::sum);
+        unansweredCounts.merge(new ServerTerm(to.id, rpc.term), 1, Integer::sum);
       } else {
         lastHeartbeatNanos.put(to.id, facts.nanos());
       }
     }
 
-    /** The message might come from a leader. */
+    /** An unrecognized RPC might come from a leader. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
       lastHeartbeatNanos.put(to.id, facts.nanos());
@@ -64,26 +69,27 @@ final class VotingSuspicions {
       if (!rpc.isVote()) {
         return;
       }
-      ServerTerm vote = new ServerTerm(receiver.id, rpc.term);
-      boolean isOnlyRequest = unanswered.merge(vote, -1, Integer::sum) == 0;
+      ServerTerm voterTerm = new ServerTerm(receiver.id, rpc.term);
+      boolean isOnlyRequest = unansweredCounts.merge(voterTerm, -1, Integer::sum) == 0;
       if (rpc.isGranted()) {
-        granted.add(vote);
-        refusedTerms.remove(receiver.id);
+        termsWithVote.add(voterTerm);
+        deniedTerms.remove(receiver.id);
       } else if (isOnlyRequest
-          && !granted.contains(vote)
+          && !termsWithVote.contains(voterTerm)
           && isUpToDate(rpc, receiver)
           && hasNoReasonToDeny(rpc, receiver)) {
-        Set<Integer> terms = refusedTerms.computeIfAbsent(receiver.id, _ -> new HashSet<>());
-        if (terms.add(rpc.term) && terms.size() == TERM_THRESHOLD) {
+        Set<Integer> terms = deniedTerms.computeIfAbsent(receiver.id, _ -> new HashSet<>());
+        if (terms.add(rpc.term) && terms.size() == DENIED_TERMS_TO_REPORT) {
           reportSuspicion(receiver, ViolationKind.VOTE_DENIED_WITHOUT_REASON)
               .because(
                   "this has happened in %d terms; the latest candidate is S%d in term %d, whose"
                       + " log is at least as up to date",
-                  TERM_THRESHOLD, rpc.from, rpc.term);
+                  DENIED_TERMS_TO_REPORT, rpc.from, rpc.term);
         }
       }
     }
 
+    /** Whether the candidate's log is certainly at least as up to date as the voter's. */
     private static boolean isUpToDate(RaftExchange rpc, ServerFacts voter) {
       int term = voter.log.term(voter.maxLogLength());
       return voter.isLogLengthBounded()
@@ -93,11 +99,11 @@ final class VotingSuspicions {
     }
 
     private boolean hasNoReasonToDeny(RaftExchange rpc, ServerFacts voter) {
-      long heard = lastHeartbeatNanos.getOrDefault(voter.id, -LEADER_LEASE_NANOS);
+      long heartbeatNanos = lastHeartbeatNanos.getOrDefault(voter.id, -LEADER_LEASE_NANOS);
       return rpc.hasReadableResult()
           && rpc.replyTerm() == rpc.term
           && !voter.campaignTerms().contains(rpc.term)
-          && facts.nanos() - heard > LEADER_LEASE_NANOS;
+          && facts.nanos() - heartbeatNanos > LEADER_LEASE_NANOS;
     }
   }
 
@@ -131,10 +137,10 @@ final class VotingSuspicions {
    */
   static final class LaterTermIgnored extends Monitor implements Listener.ReplyReceived {
 
-    private static final int REPLY_THRESHOLD = 10;
-    private static final long TIMEOUT_NANOS = 1_500_000_000;
+    private static final int MAX_IGNORED_REPLIES = 10;
+    private static final long MAX_STEP_DOWN_NANOS = 1_500_000_000;
 
-    /** Streaks of such replies, by the leader's term. */
+    /** Each streak's value is the leader's term. */
     private final Streaks<Integer> laterTermReplies = new Streaks<>();
 
     @Override
@@ -145,7 +151,8 @@ final class VotingSuspicions {
         return;
       }
       Streak<Integer> streak = laterTermReplies.add(rpc.link(), rpc.term, facts.nanos());
-      if (streak.count() > REPLY_THRESHOLD && facts.nanos() - streak.sinceNanos() > TIMEOUT_NANOS) {
+      if (streak.count() > MAX_IGNORED_REPLIES
+          && facts.nanos() - streak.sinceNanos() > MAX_STEP_DOWN_NANOS) {
         reportSuspicion(sender, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
             .because(
                 "S%d has moved on to term %d and has since replied to the leader %d times",

@@ -23,29 +23,27 @@ public final class AppliedOperations extends Monitor
 
   private final KvModelState store = new KvModelState();
 
-  /** Indexed by log index. Empty for a command that is not exactly one Get or Put. */
+  /** By log index. An empty string for a command that is not exactly one Get or Put. */
   private final List<String> results = new ArrayList<>(List.of(""));
 
-  /** Indexed by log index. A service may batch several operations into one entry. */
+  /** By log index. A service may batch several operations into one entry. */
   private final List<List<KvOperation>> log = new ArrayList<>(List.of(List.of()));
 
   /** The successful Puts, as {@link KvOperation#describe} formats them. */
   private final Set<String> executedPuts = new HashSet<>();
 
-  /** By client, what looks wrong about its last reply. */
-  private final Map<Integer, Doubt> doubts = new HashMap<>();
+  /** By client, the last reply that looked wrong but was not provably so. */
+  private final Map<Integer, SuspectReply> suspectReplies = new HashMap<>();
 
-  private record Doubt(long event, String operation, Evidence evidence) {}
+  private record SuspectReply(long eventNumber, String operation, Evidence evidence) {}
 
-  /** Whether the log contains readable Gets, and readable Puts. */
   boolean hasGets;
-
   boolean hasPuts;
 
-  /** The first event that applied a command with no Get or Put in it. */
-  private long firstOtherEvent = Long.MAX_VALUE;
+  /** When a command with no Get or Put in it was first applied, or MAX_VALUE if never. */
+  private long firstUnrecognizedEventNumber = Long.MAX_VALUE;
 
-  /** Whether clients send requests in a custom format, which might be Puts. */
+  /** Whether clients send requests in an unrecognized format, which might be Puts. */
   private boolean hasCustomRequests;
 
   @Override
@@ -55,7 +53,7 @@ public final class AppliedOperations extends Monitor
       results.add(entryResults.size() == 1 ? entryResults.getFirst() : "");
       log.add(command.operations());
       if (entryResults.isEmpty()) {
-        firstOtherEvent = Math.min(firstOtherEvent, facts.eventNumber());
+        firstUnrecognizedEventNumber = Math.min(firstUnrecognizedEventNumber, facts.eventNumber());
       }
     }
   }
@@ -70,7 +68,7 @@ public final class AppliedOperations extends Monitor
    * has standard Puts and clients send only standard requests.
    */
   boolean knowsAllPuts() {
-    return firstOtherEvent == Long.MAX_VALUE || (hasPuts && !hasCustomRequests);
+    return firstUnrecognizedEventNumber == Long.MAX_VALUE || (hasPuts && !hasCustomRequests);
   }
 
   private String execute(KvOperation operation) {
@@ -92,7 +90,7 @@ public final class AppliedOperations extends Monitor
     executedPuts.add(put.describe());
   }
 
-  /** The correct result at this index, or "" if unknown. Empty if nobody has applied it. */
+  /** The correct result at this index, or "" if unknown. Absent if no server has applied it. */
   Optional<String> resultAt(int index) {
     return index < results.size()
         ? Optional.of(knowsAllPuts() ? results.get(index) : "")
@@ -100,14 +98,14 @@ public final class AppliedOperations extends Monitor
   }
 
   /** The result that the operation at {@code index} would have if an earlier entry were skipped. */
-  String resultWithout(int skipped, int index) {
-    KvModelState without = new KvModelState();
+  String resultWithout(int skippedIndex, int index) {
+    KvModelState model = new KvModelState();
     String result = "";
     for (int i = 1; i <= index && i < log.size(); i++) {
       result =
-          i == skipped
+          i == skippedIndex
               ? ""
-              : log.get(i).stream().map(without::execute).reduce("", (_, last) -> last);
+              : log.get(i).stream().map(model::execute).reduce("", (_, last) -> last);
     }
     return result;
   }
@@ -123,7 +121,7 @@ public final class AppliedOperations extends Monitor
   /** Whether the store is certainly empty after the entry at this index. */
   public boolean isEmptyAt(int index) {
     return (hasGets || hasPuts)
-        && firstOtherEvent >= facts.eventNumber()
+        && firstUnrecognizedEventNumber >= facts.eventNumber()
         && index < log.size()
         && IntStream.rangeClosed(1, index).allMatch(i -> log.get(i).size() == 1)
         && !hasDataAt(index);
@@ -135,14 +133,15 @@ public final class AppliedOperations extends Monitor
   }
 
   void addDoubt(int client, KvOperation operation, Evidence evidence) {
-    doubts.put(client, new Doubt(facts.eventNumber(), operation.describe(), evidence));
+    suspectReplies.put(
+        client, new SuspectReply(facts.eventNumber(), operation.describe(), evidence));
   }
 
-  /** The doubt about this operation's reply, if it arose after the given event. */
-  Optional<Evidence> doubtSince(long event, int client, String operation) {
-    return Optional.ofNullable(doubts.get(client))
-        .filter(doubt -> doubt.event > event && doubt.operation.equals(operation))
-        .map(Doubt::evidence);
+  /** The evidence against this operation's reply, if it was recorded after the given event. */
+  Optional<Evidence> doubtSince(long eventNumber, int client, String operation) {
+    return Optional.ofNullable(suspectReplies.get(client))
+        .filter(suspect -> suspect.eventNumber > eventNumber && suspect.operation.equals(operation))
+        .map(SuspectReply::evidence);
   }
 
   /** Whether the executed Puts are known, either from the log or from a server without one. */

@@ -17,7 +17,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import org.apache.commons.lang3.StringUtils;
 
-/** Invariants on the results of a Lab 4B clerk and of Lab 4A's submit(). */
+/** Invariants on the results that a key/value clerk (client) and Lab 4A's submit() return. */
 public final class ClerkRules {
 
   private ClerkRules() {}
@@ -32,14 +32,14 @@ public final class ClerkRules {
    */
   public static final class ClerkAnswers extends Monitor implements Listener.AnyEvent {
 
-    /** A call, its event number, and the version that its key had certainly reached by then. */
-    private record Call(Event.Called called, long event, long minVersion) {}
+    /** A call, when it began, and the version that its key had certainly reached by then. */
+    private record Call(Event.Called called, long eventNumber, long minVersion) {}
 
     private final AppliedOperations operations;
     private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>();
-    private final Map<Integer, Integer> sends = new HashMap<>();
-    private final Map<String, Long> storedVersions = new HashMap<>();
+    private final Map<Integer, Integer> sendCountByClient = new HashMap<>();
+    private final Map<String, Long> confirmedVersions = new HashMap<>();
 
     /** How many times each operation was called, by its text. */
     private final Map<String, Integer> callCounts = new HashMap<>();
@@ -59,13 +59,15 @@ public final class ClerkRules {
       switch (event) {
         case Event.Called called when !called.key().isEmpty() -> {
           callCounts.merge(called.text(), 1, Integer::sum);
-          sends.put(called.client(), 0);
+          sendCountByClient.put(called.client(), 0);
           calls.put(
               called.operation(),
-              new Call(called, facts.eventNumber(), storedVersions.getOrDefault(called.key(), 0L)));
+              new Call(
+                  called, facts.eventNumber(), confirmedVersions.getOrDefault(called.key(), 0L)));
         }
         case Event.Sent _ ->
-            facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
+            facts.request()
+                .ifPresent(request -> sendCountByClient.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
           if (call != null && OperationText.isPut(call.called.text())) {
@@ -80,11 +82,11 @@ public final class ClerkRules {
 
     private void checkPut(Call call, Event.Returned returned) {
       String put = call.called.text();
-      int sent = sends.getOrDefault(call.called.client(), 0);
+      int sendCount = sendCountByClient.getOrDefault(call.called.client(), 0);
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
-          storedVersions.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
+          confirmedVersions.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsExecutedPuts()) {
             reportViolation(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK))
                 .because("%s", describe(call));
@@ -92,11 +94,11 @@ public final class ClerkRules {
         }
         case REFUSED -> {
           if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating()) {
-            reportExecutedPut(call, returned.text(), sent);
+            reportExecutedPut(call, returned.text(), sendCount);
           }
         }
         case MAYBE -> {
-          if (sent == 1 && !facts.areRequestsForwarded()) {
+          if (sendCount == 1 && !facts.areRequestsForwarded()) {
             reportViolation(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY))
                 .because("%s", describe(call));
           }
@@ -106,14 +108,14 @@ public final class ClerkRules {
 
     /**
      * After a retry, a clerk cannot know whether its Put was executed unless the servers
-     * deduplicate. If they tried and failed to, that is the better explanation.
+     * deduplicate. If their deduplication failed, that is the better explanation.
      */
-    private void reportExecutedPut(Call call, String answer, int sent) {
+    private void reportExecutedPut(Call call, String answer, int sendCount) {
       int client = call.called.client();
-      String found = "%s was sent %s".formatted(describe(call), Counted.times(sent));
-      String expected = "";
-      if (sent > 1) {
-        expected =
+      String observation = "%s was sent %s".formatted(describe(call), Counted.times(sendCount));
+      String advice = "";
+      if (sendCount > 1) {
+        advice =
             requestIds.usesRequestIds(client)
                 ? ", so either the clerk must return ErrMaybe or the servers must deduplicate"
                     + " retries, even across leader changes and snapshots"
@@ -123,28 +125,29 @@ public final class ClerkRules {
           requestIds
               .changedReply(client)
               .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, answer));
-      reportViolation(evidence).because("%s%s", found, expected);
+      reportViolation(evidence).because("%s%s", observation, advice);
     }
 
     private void checkGet(Call call, Event.Returned returned) {
       long version =
           switch (returned.answer()) {
             case DONE -> OperationText.versionIn(returned.text());
-            case REFUSED -> 0;
-            case MAYBE -> Long.MAX_VALUE;
+            case REFUSED -> 0; // no such key
+            case MAYBE -> Long.MAX_VALUE; // unknown, so never too old
           };
       if (version < call.minVersion) {
-        String found =
+        String observation =
             ("%s returned %s, but the Put that created version %d finished before the Get began")
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         operations
-            .doubtSince(call.event, call.called.client(), call.called.text())
+            .doubtSince(call.eventNumber, call.called.client(), call.called.text())
             .ifPresentOrElse(
-                doubt -> reportViolation(doubt).because("%s; %s", doubt.details(), found),
+                suspectReply -> reportViolation(suspectReply)
+                    .because("%s; %s", suspectReply.details(), observation),
                 () ->
                     reportViolation(Evidence.of(kindOfWrongRead(call, returned)))
-                        .because("%s", found));
+                        .because("%s", observation));
       }
     }
 
@@ -179,22 +182,23 @@ public final class ClerkRules {
   public static final class CounterAnswers extends Monitor
       implements Listener.Applied, Listener.AnyEvent {
 
-    /** Matches the toString() of a record with no fields. */
-    private static final Pattern REQUEST = Pattern.compile("(\\w+)\\[]");
+    /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */
+    private static final Pattern EMPTY_RECORD = Pattern.compile("(\\w+)\\[]");
 
-    private static final List<String> KINDS = List.of("Inc", "Null", "Dec");
+    private static final List<String> OPERATION_TYPES = List.of("Inc", "Null", "Dec");
     private static final int MAX_RESULTS_SHOWN = 9;
 
-    private record Submitted(String kind, int server, long event) {}
+    private record Submitted(String kind, int server, long eventNumber) {}
 
-    private record Applied(long event, int value, String kind) {}
+    private record Applied(long eventNumber, int value, String kind) {}
 
     private final Map<Integer, Submitted> calls = new HashMap<>();
     private final Map<Integer, List<Applied>> applied = new HashMap<>();
 
-    private final List<Integer> values = new ArrayList<>(List.of(0));
+    /** By log index, the counter's value after that entry. */
+    private final List<Integer> counterValues = new ArrayList<>(List.of(0));
 
-    private boolean isReadable;
+    private boolean hasCounterOperations;
 
     /** Whether an entry has held several operations, whose results cannot be told apart. */
     private boolean isBatched;
@@ -206,18 +210,20 @@ public final class ClerkRules {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      String kind = KINDS.stream().filter(command.types()::contains).findFirst().orElse("");
-      isReadable |= !kind.isEmpty();
+      String kind =
+          OPERATION_TYPES.stream().filter(command.types()::contains).findFirst().orElse("");
+      hasCounterOperations |= !kind.isEmpty();
       isBatched |=
-          KINDS.stream().mapToInt(it -> StringUtils.countMatches(command.text(), it + "[")).sum()
+          OPERATION_TYPES.stream()
+              .mapToInt(it -> StringUtils.countMatches(command.text(), it + "[")).sum()
               > 1;
-      if (index == values.size()) {
-        values.add(values.getLast() + (kind.equals("Inc") ? 1 : 0));
+      if (index == counterValues.size()) {
+        counterValues.add(counterValues.getLast() + (kind.equals("Inc") ? 1 : 0));
       }
-      if (index < values.size() && index > 0) {
+      if (index < counterValues.size() && index > 0) {
         applied
             .computeIfAbsent(server.id, _ -> new ArrayList<>())
-            .add(new Applied(facts.eventNumber(), values.get(index), kind));
+            .add(new Applied(facts.eventNumber(), counterValues.get(index), kind));
       }
     }
 
@@ -226,10 +232,10 @@ public final class ClerkRules {
       switch (event) {
         case Event.Called called ->
             OperationText.asSubmit(called.text()).ifPresent(it -> onSubmit(called.operation(), it));
-        case Event.Returned(int operation, Event.Answer answer, String what) -> {
+        case Event.Returned(int operation, Event.Answer answer, String result) -> {
           Submitted call = calls.remove(operation);
           if (call != null && answer == Event.Answer.DONE) {
-            checkResult(call, what);
+            checkResult(call, result);
           }
         }
         default -> {}
@@ -237,7 +243,7 @@ public final class ClerkRules {
     }
 
     private void onSubmit(int operation, OperationText.Submit submit) {
-      Matcher request = REQUEST.matcher(submit.request());
+      Matcher request = EMPTY_RECORD.matcher(submit.request());
       if (request.matches()) {
         calls.put(operation, new Submitted(request.group(1), submit.server(), facts.eventNumber()));
       }
@@ -245,10 +251,10 @@ public final class ClerkRules {
 
     private void checkResult(Submitted call, String answer) {
       ServerFacts server = facts.server(call.server);
-      if (!isReadable || isBatched || server.crashEvent() > call.event) {
+      if (!hasCounterOperations || isBatched || server.crashEvent() > call.eventNumber) {
         return;
       }
-      List<String> expected = expected(call);
+      List<String> expected = possibleResults(call);
       if (!answer.startsWith(call.kind)) { // an Inc returns an IncRep
         reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .because("submit(%s) returned %s", call.kind, answer);
@@ -267,14 +273,15 @@ public final class ClerkRules {
     }
 
     /** The results of all operations of this kind that the server has applied since the call. */
-    private List<String> expected(Submitted call) {
+    private List<String> possibleResults(Submitted call) {
       List<String> expected = new ArrayList<>();
-      for (Applied at : applied.getOrDefault(call.server, List.of()).reversed()) {
-        if (at.event < call.event) {
+      for (Applied entry : applied.getOrDefault(call.server, List.of()).reversed()) {
+        if (entry.eventNumber < call.eventNumber) {
           break;
         }
-        if (at.kind.equals(call.kind)) {
-          expected.add(call.kind.equals("Inc") ? "IncRep[n=%d]".formatted(at.value) : "NullRep[]");
+        if (entry.kind.equals(call.kind)) {
+          expected.add(
+              call.kind.equals("Inc") ? "IncRep[n=%d]".formatted(entry.value) : "NullRep[]");
         }
       }
       return expected;

@@ -10,25 +10,29 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
 
-/** Invariants on what a Lab 5 controller must store before it moves shards. */
+/**
+ * Invariants on what a Lab 5 controller must store before it moves shards. A move has three steps
+ * (freeze, install, delete), each tagged with the number of the new configuration.
+ */
 final class ControllerRules {
 
   private ControllerRules() {}
 
   /**
-   * A new controller can finish a change only if the old one stored it first. Lab 5A does not
-   * require this, so it is reported only once a controller attempts a recovery.
+   * A new controller can finish a configuration change only if the old controller stored the
+   * configuration first. Lab 5A does not require this, so an omission is reported only once a
+   * controller attempts a recovery.
    */
   static final class StoredBeforeMoves extends Monitor implements Listener.AnyEvent {
 
     private final StoredConfigs configs;
     private final CustomShardRequests customRequests;
-    private int newest;
+    private int newestConfigNum;
 
     /** The first move for a configuration that was not stored, if any. */
     private @Nullable Move unstoredMove;
 
-    private record Move(int num, int server, long nanos) {}
+    private record Move(int configNum, int server, long nanos) {}
 
     StoredBeforeMoves(StoredConfigs configs, CustomShardRequests customRequests) {
       this.configs = configs;
@@ -51,22 +55,23 @@ final class ControllerRules {
     }
 
     private void onStepRequested(int server, ShardStep step) {
-      if (step.kind() != ShardStep.Kind.DELETE && step.num() > newest) {
-        newest = step.num();
-        unstoredMove = configs.isMissing(newest) ? new Move(newest, server, facts.nanos()) : null;
+      if (step.kind() != ShardStep.Kind.DELETE && step.num() > newestConfigNum) {
+        newestConfigNum = step.num();
+        unstoredMove = configs.isMissing(newestConfigNum)
+            ? new Move(newestConfigNum, server, facts.nanos()) : null;
       }
     }
 
     private void onRecovery(Move move) {
-      if (!configs.hasReached(move.num)
-          && !customRequests.hasAny()) { // else the groups may know the change
+      // With the solution's own RPCs, a new controller might learn of the change from the groups.
+      if (!configs.hasReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
-        reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
+        reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum))
             .because(
                 "that controller has stopped, and without the stored configuration no other can finish the change")
             .at(move.server)
             .since(move.nanos)
-            .lastsWhile(() -> !configs.hasReached(move.num));
+            .lastsWhile(() -> !configs.hasReached(move.configNum));
       }
     }
   }
@@ -91,19 +96,19 @@ final class ControllerRules {
     }
 
     private void onStepRequested(int server, ShardStep step) {
-      List<Integer> groups =
+      List<Integer> assignedGroups =
           configs.withNum(step.num()).stream()
               .map(config -> config.groupOf(step.shard()))
               .filter(group -> group != StoredConfigs.Config.UNKNOWN)
               .toList();
       if (step.kind() == ShardStep.Kind.INSTALL
-          && !groups.isEmpty()
-          && !groups.contains(step.group())) {
+          && !assignedGroups.isEmpty()
+          && !assignedGroups.contains(step.group())) {
         reportViolation(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.num()))
             .because(
                 "it asks group %d to install shard %d, but the stored configuration assigns"
                     + " that shard to group %d",
-                step.group(), step.shard(), groups.getFirst())
+                step.group(), step.shard(), assignedGroups.getFirst())
             .at(server);
       }
     }

@@ -15,52 +15,55 @@ import labkit.timeline.ShardStep;
 
 /**
  * Tracks requests to Lab 5's groups that use the solution's own format. Any of them might move a
- * shard, so once there is one, a missing freeze or install proves nothing.
+ * shard, so once one has been sent, a missing freeze or install request proves nothing.
  */
 final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
 
   /** Identifies duplicates of a request. */
-  private record Content(int group, String method, int hash) {}
+  private record Fingerprint(int group, String method, int hash) {}
 
-  private record Request(Content content, MessageJson request) {}
+  private record Request(Fingerprint fingerprint, MessageJson request) {}
 
   /**
-   * The events in which a request first and last arrived.
+   * The numbers of the events in which a request first and last arrived.
    *
-   * @param repeated the request, if it arrived more than once
+   * @param repeated the request if it arrived more than once, or else {@link MessageJson#NONE}
    */
   private record Arrivals(long first, long last, MessageJson repeated) {
-    boolean straddle(long event) {
-      return first < event && event < last;
+    boolean straddle(long eventNumber) {
+      return first < eventNumber && eventNumber < last;
     }
   }
 
   /** By client, the key of its current Get or Put, or an empty string for other calls. */
-  private final Map<Integer, String> keys = new HashMap<>();
+  private final Map<Integer, String> currentKeys = new HashMap<>();
 
   private final Map<Long, Request> inFlight = new HashMap<>();
-  private final Map<Content, Arrivals> arrived = new HashMap<>();
+  private final Map<Fingerprint, Arrivals> arrived = new HashMap<>();
 
-  /** By group, the last event that sent a request that might move shards. */
-  private final Map<Integer, Long> lastSent = new HashMap<>();
+  /** By group, the number of the last event that sent a request that might move its shards. */
+  private final Map<Integer, Long> lastMoveEventNumbers = new HashMap<>();
 
   private boolean hasAny;
 
-  /** Whether any were sent. If not, every migration step is known. */
+  /** Whether any custom requests were sent. If not, every migration step is known. */
   boolean hasAny() {
     return hasAny;
   }
 
   /** Whether a request sent after this event might have moved shards to or from the group. */
-  boolean mayHaveMoved(int group, long sinceEvent) {
-    return lastSent.getOrDefault(group, -1L) > sinceEvent;
+  boolean mayHaveMoved(int group, long sinceEventNumber) {
+    return lastMoveEventNumbers.getOrDefault(group, -1L) > sinceEventNumber;
   }
 
-  /** The method of a request with this key that the group got both before and after the event. */
-  Optional<String> repeatedSince(int group, long event, String key) {
+  /**
+   * The RPC method of a request that mentions this key, and that the group received both before and
+   * after the event.
+   */
+  Optional<String> repeatedSince(int group, long eventNumber, String key) {
     return arrived.entrySet().stream()
         .filter(request -> request.getKey().group == group)
-        .filter(request -> request.getValue().straddle(event))
+        .filter(request -> request.getValue().straddle(eventNumber))
         .filter(request -> request.getValue().repeated.text().contains(key))
         .findFirst()
         .map(request -> request.getKey().method);
@@ -69,28 +72,28 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Called called -> keys.put(called.client(), called.key());
+      case Event.Called called -> currentKeys.put(called.client(), called.key());
       case Event.Sent sent when ShardStep.isCustomRequest(sent) && !isClerkOperation(sent) -> {
         hasAny = true;
         int group = ServerId.groupOf(sent.to());
         MessageJson request = sent.request();
         int hash = Arrays.hashCode(request.bytes());
-        inFlight.put(sent.rpc(), new Request(new Content(group, sent.method(), hash), request));
-        lastSent.put(group, facts.eventNumber());
+        inFlight.put(sent.rpc(), new Request(new Fingerprint(group, sent.method(), hash), request));
+        lastMoveEventNumbers.put(group, facts.eventNumber());
         // The reply might deliver shards to the sender's group.
         sent.from()
             .server()
-            .ifPresent(it -> lastSent.put(ServerId.groupOf(it), facts.eventNumber()));
+            .ifPresent(it -> lastMoveEventNumbers.put(ServerId.groupOf(it), facts.eventNumber()));
       }
       case Event.Sent _ ->
           facts
               .request()
               .flatMap(request -> request.step)
-              .ifPresent(step -> lastSent.put(step.group(), facts.eventNumber()));
+              .ifPresent(step -> lastMoveEventNumbers.put(step.group(), facts.eventNumber()));
       case Event.Delivered(long rpc, int _) when inFlight.containsKey(rpc) -> {
         Request request = inFlight.remove(rpc);
         arrived.merge(
-            request.content,
+            request.fingerprint,
             new Arrivals(facts.eventNumber(), facts.eventNumber(), MessageJson.NONE),
             (before, now) -> new Arrivals(before.first, now.last, request.request));
       }
@@ -101,7 +104,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
 
   /** A clerk's request for its current key moves no shard, whatever its format. */
   private boolean isClerkOperation(Event.Sent sent) {
-    String key = keys.getOrDefault(sent.from().number(), "");
+    String key = currentKeys.getOrDefault(sent.from().number(), "");
     return sent.from().kind() == Caller.Kind.CLIENT
         && !key.isEmpty()
         && MessageFields.of(sent.request()).text("key").filter(key::equals).isPresent();

@@ -13,14 +13,14 @@ import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
- * A clerk returns only a reply to the current call. A clerk that times out and takes whichever
- * reply comes next will return a late reply to an earlier request.
+ * A clerk (client) must return the reply to its current call. A clerk that times out and takes
+ * whichever reply comes next will return a late reply to an earlier request.
  */
 public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
 
   private static final class Call {
     private final Event.Called called;
-    private int sends;
+    private int sendCount;
     private boolean isAnswered;
 
     private Call(Event.Called called) {
@@ -31,7 +31,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
   private final Map<Integer, Call> lastCallByClient = new HashMap<>();
   private final Map<ClientExchange, Call> callByRequest = new HashMap<>();
   private final Set<Integer> clientsWithLateReply = new HashSet<>();
-  private final Map<Integer, Call> byOperation = new HashMap<>();
+  private final Map<Integer, Call> callByOperation = new HashMap<>();
 
   /** With several groups, {@link ShardMonitors} runs one instance that sees all of them. */
   @Override
@@ -45,13 +45,13 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
       case Event.Called called when !called.key().isEmpty() -> {
         Call call = new Call(called);
         lastCallByClient.put(called.client(), call);
-        byOperation.put(called.operation(), call);
+        callByOperation.put(called.operation(), call);
       }
       case Event.Sent _ -> facts.request().ifPresent(this::onSent);
       case Event.Arrived _ -> facts.request().ifPresent(this::onReplyArrived);
       case Event.Lost _ -> facts.request().ifPresent(callByRequest::remove);
-      case Event.Returned returned when byOperation.containsKey(returned.operation()) ->
-          checkReturn(byOperation.remove(returned.operation()), returned);
+      case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
+          checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
     }
   }
@@ -61,7 +61,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
     // Skip requests for other keys, because a Lab 5 clerk also reads the configuration.
     if (call != null
         && request.operation.filter(it -> !it.key().equals(call.called.key())).isEmpty()) {
-      call.sends++;
+      call.sendCount++;
       callByRequest.put(request, call);
     }
   }
@@ -77,23 +77,25 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
   }
 
   private void checkReturn(Call call, Event.Returned returned) {
-    if (call.sends == 0 && returned.answer() == Event.Answer.REFUSED) {
+    if (call.sendCount == 0 && returned.answer() == Event.Answer.REFUSED) {
       return; // an earlier reply may have shown that the version is stale
     }
     int client = call.called.client();
     boolean hasLateReply = clientsWithLateReply.contains(client);
-    boolean isInDoubt =
-        returned.answer() == Event.Answer.MAYBE && call.sends == 1 && !facts.areRequestsForwarded();
-    boolean usedLateReply = hasLateReply && (!call.isAnswered || isInDoubt);
-    if (!usedLateReply && (call.isAnswered || call.sends == 0)) {
+    boolean isErrMaybeWithoutRetry =
+        returned.answer() == Event.Answer.MAYBE && call.sendCount == 1
+            && !facts.areRequestsForwarded();
+    boolean usedLateReply = hasLateReply && (!call.isAnswered || isErrMaybeWithoutRetry);
+    if (!usedLateReply && (call.isAnswered || call.sendCount == 0)) {
       return;
     }
     ViolationKind kind =
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
-    String how =
+    String circumstance =
         call.isAnswered ? "although it was sent only once" : "before its own reply arrived";
     reportViolation(Evidence.of(kind, OperationText.isPut(call.called.text()) ? "Put" : "Get"))
         .because(
-            "%s by client %d returned %s %s", call.called.text(), client, returned.text(), how);
+            "%s by client %d returned %s %s", call.called.text(), client, returned.text(),
+                circumstance);
   }
 }

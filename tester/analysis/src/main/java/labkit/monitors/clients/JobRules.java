@@ -13,21 +13,21 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * Lab 1's coordinator assigns reduce tasks only after every map is reported, and never reassigns a
- * reported map.
+ * Lab 1's MapReduce coordinator assigns reduce tasks only after every map task has been reported as
+ * done, and never reassigns a map task that was reported in time.
  *
- * <p>Solutions define their own RPCs, so a worker's first request after a map is treated as its
- * report. The coordinator cannot know about the map any earlier.
+ * <p>Solutions define their own RPCs, so a worker's first request after a map task is treated as
+ * its report. The coordinator cannot know that the task is done any earlier.
  */
 public final class JobRules extends Monitor implements Listener.AnyEvent {
 
   private static final long NEVER = Long.MAX_VALUE;
 
   /** A worker has 10 s per task, so a report within this time is never late. */
-  private static final long IN_TIME_NANOS = 9_500_000_000L;
+  private static final long REPORT_DEADLINE_NANOS = 9_500_000_000L;
 
   /** A task may have been reassigned just before its report arrived. */
-  private static final long IN_FLIGHT_NANOS = 500_000_000;
+  private static final long REASSIGNMENT_GRACE_NANOS = 500_000_000;
 
   /** A call to the application's map function, and the worker's first request after it. */
   private static final class MapCall {
@@ -37,10 +37,10 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     private final long calledNanos;
     private boolean hasReturned;
     private boolean hasWorkerStopped;
-    private long request = -1;
-    private String method = "";
-    private long arrivalEvent = NEVER;
-    private long answeredNanos = NEVER;
+    private long reportRpc = -1;
+    private String reportMethod = "";
+    private long reportEventNumber = NEVER;
+    private long reportAnsweredNanos = NEVER;
 
     private MapCall(String file, int worker, int operation, long calledNanos) {
       this.file = file;
@@ -50,10 +50,10 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private final List<MapCall> maps = new ArrayList<>();
+  private final List<MapCall> mapCalls = new ArrayList<>();
   private final Map<Long, Long> replyEventByRpc = new HashMap<>();
 
-  /** The event in which the coordinator sent the last reply that each worker received. */
+  /** By worker, the number of the event that sent the last reply that the worker received. */
   private final Map<Integer, Long> lastReplyEventByWorker = new HashMap<>();
 
   @Override
@@ -62,38 +62,38 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
       OperationText.asMap(called.text())
           .ifPresent(file -> onMapCalled(called.client(), called.operation(), file));
     }
-    if (maps.isEmpty()) {
+    if (mapCalls.isEmpty()) {
       return; // not Lab 1
     }
     switch (event) {
       case Event.Called called when OperationText.isReduce(called.text()) ->
           onReduceCalled(facts.server(called.client()), called.text());
       case Event.Returned(int operation, Event.Answer answer, String _) ->
-          maps.stream()
+          mapCalls.stream()
               .filter(map -> map.operation == operation && answer == Event.Answer.DONE)
               .forEach(map -> map.hasReturned = true);
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          maps.stream()
+          mapCalls.stream()
               .filter(map -> map.worker == sent.from().number())
-              .filter(map -> map.hasReturned && map.request < 0)
+              .filter(map -> map.hasReturned && map.reportRpc < 0)
               .forEach(map -> {
-                map.request = sent.rpc();
-                map.method = sent.method();
+                map.reportRpc = sent.rpc();
+                map.reportMethod = sent.method();
               });
       case Event.Delivered(long rpc, int _) ->
-          maps.stream()
-              .filter(map -> map.request == rpc)
-              .forEach(map -> map.arrivalEvent = facts.eventNumber());
+          mapCalls.stream()
+              .filter(map -> map.reportRpc == rpc)
+              .forEach(map -> map.reportEventNumber = facts.eventNumber());
       case Event.Answered answered -> {
         replyEventByRpc.put(answered.rpc(), facts.eventNumber());
-        maps.stream()
-            .filter(map -> map.request == answered.rpc())
-            .forEach(map -> map.answeredNanos = facts.nanos());
+        mapCalls.stream()
+            .filter(map -> map.reportRpc == answered.rpc())
+            .forEach(map -> map.reportAnsweredNanos = facts.nanos());
       }
       case Event.Arrived(long rpc, Caller worker) -> {
-        Long answer = replyEventByRpc.remove(rpc);
-        if (answer != null) {
-          lastReplyEventByWorker.put(worker.number(), answer);
+        Long replyEventNumber = replyEventByRpc.remove(rpc);
+        if (replyEventNumber != null) {
+          lastReplyEventByWorker.put(worker.number(), replyEventNumber);
         }
       }
       case Event.Crashed(int server) -> onWorkerStopped(server);
@@ -103,14 +103,15 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onWorkerStopped(int worker) {
-    maps.stream().filter(map -> map.worker == worker).forEach(map -> map.hasWorkerStopped = true);
+    mapCalls.stream().filter(map -> map.worker == worker)
+        .forEach(map -> map.hasWorkerStopped = true);
   }
 
   private void onMapCalled(int worker, int operation, String file) {
-    maps.stream()
+    mapCalls.stream()
         .filter(map -> map.file.equals(file) && !map.hasWorkerStopped)
-        .filter(map -> map.answeredNanos < map.calledNanos + IN_TIME_NANOS)
-        .filter(map -> map.answeredNanos < facts.nanos() - IN_FLIGHT_NANOS)
+        .filter(map -> map.reportAnsweredNanos < map.calledNanos + REPORT_DEADLINE_NANOS)
+        .filter(map -> map.reportAnsweredNanos < facts.nanos() - REASSIGNMENT_GRACE_NANOS)
         .findFirst()
         .ifPresent(map ->
             reportViolation(
@@ -118,33 +119,35 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
                     ViolationKind.COMPLETED_MAP_REASSIGNED,
                     file,
                     map.worker == worker ? "it" : "S" + map.worker,
-                    map.method)
+                    map.reportMethod)
                 .because(
-                    "the coordinator replied to that call at %.1f s", map.answeredNanos / 1e9));
-    maps.add(new MapCall(file, worker, operation, facts.nanos()));
+                    "the coordinator replied to that call at %.1f s",
+                        map.reportAnsweredNanos / 1e9));
+    mapCalls.add(new MapCall(file, worker, operation, facts.nanos()));
   }
 
   /**
    * Whether the coordinator could have known about this map by this event. After a timeout, another
    * worker may find the finished files and report them without calling map.
    */
-  private boolean mayBeReported(MapCall map, long event) {
-    return map.arrivalEvent < event
-        || (map.hasReturned && facts.nanos() >= map.calledNanos + IN_TIME_NANOS);
+  private boolean mayBeReported(MapCall map, long eventNumber) {
+    return map.reportEventNumber < eventNumber
+        || (map.hasReturned && facts.nanos() >= map.calledNanos + REPORT_DEADLINE_NANOS);
   }
 
-  private void onReduceCalled(ServerFacts worker, String what) {
-    long assignedEvent = lastReplyEventByWorker.getOrDefault(worker.id, 0L);
-    maps.stream()
+  private void onReduceCalled(ServerFacts worker, String callText) {
+    long assignedEventNumber = lastReplyEventByWorker.getOrDefault(worker.id, 0L);
+    mapCalls.stream()
         .filter(map ->
-            maps.stream()
+            mapCalls.stream()
                 .noneMatch(
-                    other -> other.file.equals(map.file) && mayBeReported(other, assignedEvent)))
+                    other ->
+                        other.file.equals(map.file) && mayBeReported(other, assignedEventNumber)))
         .findFirst()
         .ifPresent(map ->
             reportViolation(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)
                 .because(
                     "S%d had not reported that map task as done when S%d started its own task (%s)",
-                    map.worker, worker.id, what));
+                    map.worker, worker.id, callText));
   }
 }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the Get or Put that caused a Lab 2 lock to have two holders, or never to be acquired. A
- * lock may use any keys and values, so only two holders are a certain violation.
+ * lock may be built on any keys and values, so the only certain violation is having two holders.
  */
 public final class LockRules extends Monitor implements Listener.AnyEvent {
 
@@ -25,12 +25,12 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   /** A client that cannot acquire a free lock in this time probably never will. */
   private static final long ACQUIRE_TIMEOUT_NANOS = 2_000_000_000;
 
-  /** A client's current or most recent lock call. */
+  /** A client's current or most recent call to acquire() or release(). */
   static final class Client {
-    private final long firstCallEvent;
+    private final long firstCallEventNumber;
 
     boolean isAcquiring;
-    private boolean isReported;
+    private boolean isStarvationReported;
     String lock = "";
     long sinceNanos;
 
@@ -40,13 +40,13 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     private String lastReadKey = "";
     private long readNanos;
 
-    /** The client whose write it saw in its last read before its last Put, or NOBODY. */
+    /** The client whose write this client read just before its last Put, or NOBODY. */
     private int writerSeen = NOBODY;
 
     @Nullable Put releasePut;
 
-    private Client(long firstCallEvent) {
-      this.firstCallEvent = firstCallEvent;
+    private Client(long firstCallEventNumber) {
+      this.firstCallEventNumber = firstCallEventNumber;
     }
   }
 
@@ -64,23 +64,25 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   record Write(
       int client, String lock, String what, boolean isFromAcquire, long calledNanos, long nanos) {
 
-    /** Whether a different client's Put has the same key and value. */
-    private boolean isSameAs(Put put, int other) {
+    /** Whether another client's Put has the same key and value as this write. */
+    private boolean matchesPutByOther(Put put, int other) {
       return client != other && OperationText.isSameWrite(what, put.what);
     }
   }
 
   /** A Put by which a client released a lock that it did not hold. */
-  private record ForeignRelease(int client, String what, long nanos) {}
+  private record ForeignRelease(int client, String putText, long nanos) {}
 
   private final Map<Integer, Client> clients = new HashMap<>();
-  private final Map<Integer, Integer> callers = new HashMap<>();
-  private final Map<String, Integer> holders = new HashMap<>();
+  private final Map<Integer, Integer> clientByOperation = new HashMap<>();
+  private final Map<String, Integer> holderByLock = new HashMap<>();
 
-  /** By lock, what was dubious about how its holder acquired it, even though it was free. */
-  private final Map<String, Evidence> doubts = new HashMap<>();
+  /**
+   * By lock, evidence that its holder acquired it unsafely. Reported if a second holder appears.
+   */
+  private final Map<String, Evidence> unsafeAcquisitions = new HashMap<>();
 
-  private final Map<String, Write> lastWrites = new HashMap<>();
+  private final Map<String, Write> lastWriteByKey = new HashMap<>();
   private final Map<String, ForeignRelease> foreignReleases = new HashMap<>();
 
   @Override
@@ -88,7 +90,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     switch (event) {
       case Event.Called called -> onCall(called);
       case Event.Returned returned -> {
-        Integer clientId = callers.remove(returned.operation());
+        Integer clientId = clientByOperation.remove(returned.operation());
         if (clientId != null) {
           onReturn(client(clientId), clientId, returned);
         }
@@ -112,7 +114,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private boolean isExecutedLockPut(ClientExchange request) {
     Client client = clients.get(request.client);
     return client != null
-        && client.firstCallEvent < request.sentEvent
+        && client.firstCallEventNumber < request.sentEvent
         && request.operation.filter(KvOperation::isPut).isPresent()
         && request.isOk();
   }
@@ -122,16 +124,16 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     if (called.key().isEmpty() && call.isPresent()) {
       Client client = client(called.client());
       client.isAcquiring = call.get().isAcquire();
-      client.isReported = false;
+      client.isStarvationReported = false;
       client.lock = call.get().lock();
       client.sinceNanos = facts.nanos();
       client.lastPut = null;
       client.lastReadKey = "";
-      callers.put(called.operation(), called.client());
+      clientByOperation.put(called.operation(), called.client());
       if (!client.isAcquiring) {
         client.releasePut = null;
-        if (holders.remove(client.lock, called.client())) {
-          doubts.remove(client.lock);
+        if (holderByLock.remove(client.lock, called.client())) {
+          unsafeAcquisitions.remove(client.lock);
         }
       }
     } else if (clients.containsKey(called.client())) {
@@ -141,7 +143,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         if (!client.isAcquiring) {
           client.releasePut = client.lastPut;
         }
-        callers.put(called.operation(), called.client());
+        clientByOperation.put(called.operation(), called.client());
       } else {
         client.lastReadKey = called.key();
         client.readNanos = facts.nanos();
@@ -157,23 +159,24 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       return;
     }
     client.isAcquiring = false;
-    Integer other = holders.put(client.lock, clientId);
+    Integer other = holderByLock.put(client.lock, clientId);
     if (other != null && other != clientId) {
-      Evidence earlierDoubt = doubts.get(client.lock);
-      reportViolation(earlierDoubt != null ? earlierDoubt : twoHolders(client, clientId, other));
+      Evidence earlierCause = unsafeAcquisitions.get(client.lock);
+      reportViolation(earlierCause != null ? earlierCause : twoHolders(client, clientId, other));
     }
     foreignReleases.remove(client.lock);
     Put last = client.lastPut;
     if (last != null && last.answer == Event.Answer.MAYBE && !last.isExecuted) {
-      doubts.put(client.lock, acquiredAfterFailedPut(last, clientId, "").since(facts.nanos()));
+      unsafeAcquisitions.put(
+          client.lock, acquiredAfterFailedPut(last, clientId, "").since(facts.nanos()));
     } else {
-      doubts.remove(client.lock);
+      unsafeAcquisitions.remove(client.lock);
     }
   }
 
   private Evidence acquiredAfterFailedPut(Put last, int clientId, String suffix) {
-    return lastWrites.values().stream()
-        .filter(other -> other.isSameAs(last, clientId))
+    return lastWriteByKey.values().stream()
+        .filter(other -> other.matchesPutByOther(last, clientId))
         .findFirst()
         .map(other ->
             Evidence.of(ViolationKind.LOCK_HOLDERS_INDISTINGUISHABLE, other.client, clientId))
@@ -188,7 +191,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     Put last = client.lastPut;
     if (release != null) {
       return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, release.client, other)
-          .because("after %s, client %d acquired the lock as well", release.what, clientId)
+          .because("after %s, client %d acquired the lock as well", release.putText, clientId)
           .since(release.nanos);
     }
     if (last == null) {
@@ -214,7 +217,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       client.lastPut.isExecuted = true;
     }
     Write before =
-        lastWrites.put(
+        lastWriteByKey.put(
             put.key(),
             new Write(
                 clientId,
@@ -230,7 +233,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         before != null
             && before.client != clientId
             && before.lock.equals(client.lock)
-            && Objects.equals(holders.get(client.lock), before.client);
+            && Objects.equals(holderByLock.get(client.lock), before.client);
     if (overwritesHolder && !client.isAcquiring) {
       foreignReleases.put(client.lock, new ForeignRelease(clientId, put.describe(), facts.nanos()));
     }
@@ -239,14 +242,14 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private void checkStarvation(int clientId, Client client) {
     boolean isStarved =
         client.isAcquiring
-            && !client.isReported
-            && !holders.containsKey(client.lock)
+            && !client.isStarvationReported
+            && !holderByLock.containsKey(client.lock)
             && facts.nanos() - client.sinceNanos > ACQUIRE_TIMEOUT_NANOS;
-    Write last = isStarved ? lastWrites.get(client.lastReadKey) : null;
+    Write last = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
     if (last != null) {
       LockStarvation.explain(clientId, client, last, client(last.client))
           .ifPresent(why -> {
-            client.isReported = true;
+            client.isStarvationReported = true;
             long sinceNanos = client.sinceNanos;
             reportSuspicion(why)
                 .lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos);

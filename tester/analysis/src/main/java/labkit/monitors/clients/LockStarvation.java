@@ -18,54 +18,55 @@ final class LockStarvation {
   /**
    * Returns empty if the client may still acquire the lock.
    *
-   * @param last the last Put that changed the key that this client reads
+   * @param lastWrite the last Put that changed the key that this client reads
    * @param writer the client that sent that Put
    */
-  static Optional<Evidence> explain(int clientId, Client client, Write last, Client writer) {
-    if (!last.lock().equals(client.lock)) {
-      return last.client() == clientId
-          ? evidence(
+  static Optional<Evidence> explain(int clientId, Client client, Write lastWrite, Client writer) {
+    if (!lastWrite.lock().equals(client.lock)) {
+      return lastWrite.client() == clientId
+          ? withDetails(
               Evidence.of(ViolationKind.LOCKS_SHARE_KEY, clientId),
               "it wants lock %s, but uses the key where it stored lock %s: %s"
-                  .formatted(client.lock, last.lock(), last.what()))
+                  .formatted(client.lock, lastWrite.lock(), lastWrite.what()))
           : Optional.empty();
     }
-    if (!last.isFromAcquire()) {
-      return explainFreeLock(clientId, client, last);
+    if (!lastWrite.isFromAcquire()) {
+      return explainFreeLock(clientId, client, lastWrite);
     }
-    if (!writer.isAcquiring || last.calledNanos() < writer.sinceNanos) {
-      return evidence(
-          Evidence.of(ViolationKind.LOCK_NOT_RELEASED, last.client()),
+    // The Put came from an acquire() that has returned, so no release() took effect.
+    if (!writer.isAcquiring || lastWrite.calledNanos() < writer.sinceNanos) {
+      return withDetails(
+          Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client()),
           "its release() %s; the last Put that took effect came from its acquire(): %s"
-              .formatted(describeRelease(writer.releasePut), last.what()));
+              .formatted(describeRelease(writer.releasePut), lastWrite.what()));
     }
-    return last.client() == clientId
-        ? evidence(
+    return lastWrite.client() == clientId
+        ? withDetails(
             Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId),
-            "%s was executed; %s".formatted(last.what(), describeOutcome(client)))
+            "%s was executed; %s".formatted(lastWrite.what(), describeOutcome(client)))
         : Optional.empty();
   }
 
   /** Handles the case in which the last Put came from release(). */
-  private static Optional<Evidence> explainFreeLock(int clientId, Client client, Write last) {
-    long version = OperationText.versionIn(last.what()) + 1;
+  private static Optional<Evidence> explainFreeLock(int clientId, Client client, Write lastWrite) {
+    long version = OperationText.versionIn(lastWrite.what()) + 1;
     Put put = client.lastPut;
     if (put == null) {
-      return evidence(
+      return withDetails(
           Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId),
           ("client %d released it with %s, but the waiting client, %d, has not sent a Put")
-              .formatted(last.client(), last.what(), clientId));
+              .formatted(lastWrite.client(), lastWrite.what(), clientId));
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version
-        ? evidence(
+        ? withDetails(
             Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId),
             "%s was rejected; the key has been at version %d since release() sent %s"
-                .formatted(put.what, version, last.what()))
+                .formatted(put.what, version, lastWrite.what()))
         : Optional.empty();
   }
 
-  private static Optional<Evidence> evidence(Evidence headline, String details) {
-    return Optional.of(headline.because("%s", details));
+  private static Optional<Evidence> withDetails(Evidence evidence, String details) {
+    return Optional.of(evidence.because("%s", details));
   }
 
   private static String describeRelease(@Nullable Put releasePut) {

@@ -9,50 +9,60 @@ import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 
 /**
- * Explains why an operation did not see the latest Put to its key.
+ * Explains why an operation on a Lab 5 shard did not see the latest Put to its key. A shard moves
+ * in three steps: the old group freezes it, the new group installs it, and the old group deletes
+ * it.
  *
- * @param request the operation's request, which was answered at the moment {@code at}
+ * @param latestPut the Put that the operation should have seen
+ * @param request the operation's request
+ * @param answeredAt when and where the request was answered
  * @param value the value that a Get found, or empty for a Put
+ * @param version the version that the operation found
  */
 record LostPut(
     ShardFacts shard,
-    ConfirmedPut newest,
+    ConfirmedPut latestPut,
     ClientExchange request,
-    Moment at,
+    Moment answeredAt,
     Optional<String> value,
     long version) {
 
   /**
-   * Finds what lost the Put. Any details tell the student where to look.
+   * Finds what lost the Put. The evidence's details, if any, are a hint that starts with "; ",
+   * because the caller appends them to its own.
    *
    * @param restart the group's last restart since the Put
+   * @param customRequests the solution's own RPCs, which may move shards unobserved
    */
   Evidence diagnose(Optional<Moment> restart, CustomShardRequests customRequests) {
-    int number = shard.number;
+    int shardNumber = shard.number;
     int group = request.group();
-    String key = newest.put().key();
+    String key = latestPut.put().key();
     if (!customRequests.hasAny()
         && shard.freezeBefore(group, request.deliveredEvent()).isPresent()) {
-      return at.evidence(ViolationKind.FROZEN_SHARD_READ, group, number);
+      return answeredAt.evidence(ViolationKind.FROZEN_SHARD_READ, group, shardNumber);
     }
-    Optional<StepRecord> install = shard.installThatDelivered(key, value, version, newest.event());
+    Optional<StepRecord> install =
+        shard.installThatDelivered(key, value, version, latestPut.event());
     Optional<Evidence> installFault = install.flatMap(this::diagnoseInstall);
     if (installFault.isPresent()) {
       return installFault.get();
     }
-    Optional<String> repeated = customRequests.repeatedSince(group, newest.event(), key);
-    if (repeated.isPresent()) {
-      return at.evidence(ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, number, repeated.get());
+    Optional<String> repeatedMethod = customRequests.repeatedSince(group, latestPut.event(), key);
+    if (repeatedMethod.isPresent()) {
+      return answeredAt.evidence(
+          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shardNumber, repeatedMethod.get());
     }
-    if (newest.group() != group && customRequests.hasAny() && install.isEmpty()) {
-      return at.evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, number, newest.group())
+    if (latestPut.group() != group && customRequests.hasAny() && install.isEmpty()) {
+      return answeredAt.evidence(
+          ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, shardNumber, latestPut.group())
           .because(
               "; check whether the Put ran after the data was copied, or whether group %d"
                   + " still owns the shard",
-              newest.group());
+              latestPut.group());
     }
-    boolean isSameValue = value.filter(newest.put().value()::equals).isPresent();
-    if (!isSameValue && newest.group() != group) {
+    boolean isSameValue = value.filter(latestPut.put().value()::equals).isPresent();
+    if (!isSameValue && latestPut.group() != group) {
       return lostInMove(install);
     }
     // The Put may only be temporarily missing, as when a restarted leader replays its log.
@@ -64,12 +74,12 @@ record LostPut(
                   ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
                   : ViolationKind.SHARD_REVERTED_BY_RESTART,
               group,
-              number);
+              shardNumber);
     }
-    return at.evidence(
+    return answeredAt.evidence(
         isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED,
         group,
-        number);
+        shardNumber);
   }
 
   /** What was wrong with the install that delivered the old version, if anything. */
@@ -83,22 +93,23 @@ record LostPut(
     return Optional.of(
         shard
             .shrunkenFreeze(install)
-            .map(empty -> evidenceOf(empty, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
+            .map(freeze -> evidenceOf(freeze, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
             .orElse(evidenceOf(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }
 
-  private Evidence evidenceOf(StepRecord done, ViolationKind kind) {
-    return done.at().evidence(kind, done.step().group(), shard.number);
+  private Evidence evidenceOf(StepRecord confirmed, ViolationKind kind) {
+    return confirmed.at().evidence(kind, confirmed.step().group(), shard.number);
   }
 
   private Evidence lostInMove(Optional<StepRecord> install) {
-    if (install.filter(arrival -> shard.isAfterFreeze(newest, arrival)).isPresent()) {
-      return at.evidence(ViolationKind.FROZEN_SHARD_WRITTEN, newest.group(), shard.number);
+    if (install.filter(arrival -> shard.isAfterFreeze(latestPut, arrival)).isPresent()) {
+      return answeredAt.evidence(
+          ViolationKind.FROZEN_SHARD_WRITTEN, latestPut.group(), shard.number);
     }
     return install
         .map(StepRecord::at)
-        .orElse(at)
-        .evidence(ViolationKind.PUT_LOST_IN_MOVE, shard.number, newest.group(), request.group())
+        .orElse(answeredAt)
+        .evidence(ViolationKind.PUT_LOST_IN_MOVE, shard.number, latestPut.group(), request.group())
         .because(
             install.isPresent()
                 ? "; the moved data lacked that Put, so check whether it ran after the freeze"

@@ -17,12 +17,12 @@ import labkit.timeline.ShardStep;
  */
 final class MoveEvents {
 
-  /** Some solutions repeat a step until the test ends. */
+  /** Limits the repeats kept of a step and its reply. Some solutions retry until the test ends. */
   private static final int MAX_PER_OUTCOME = 3;
 
   private static final int MAX_EVENTS = 30_000;
 
-  private record Outcome(ShardStep step, String what) {}
+  private record Outcome(ShardStep step, String reply) {}
 
   private final Map<ClientExchange, List<RecordedEvent>> inFlight = new HashMap<>();
   private final Map<Outcome, Integer> outcomeCounts = new HashMap<>();

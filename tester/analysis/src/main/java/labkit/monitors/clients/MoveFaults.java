@@ -7,7 +7,10 @@ import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
-/** Checks shard migration steps. Each method returns the violation that it finds, if any. */
+/**
+ * Checks the steps of a Lab 5 shard move: the old group freezes the shard, the new group installs
+ * it, and the old group deletes it. Each method returns the violation that it finds, if any.
+ */
 final class MoveFaults {
 
   static final String STALE_CONFIG_HINT =
@@ -21,8 +24,8 @@ final class MoveFaults {
     return shard
         .lastMoveBefore(step.num())
         .flatMap(last -> checkSourceGroup(shard, last))
-        .map(headline ->
-            headline
+        .map(evidence ->
+            evidence
                 .at(install.at().server())
                 .since(install.at().nanos())
                 .because(
@@ -31,14 +34,15 @@ final class MoveFaults {
   }
 
   /** A controller must fetch a shard from the group that owns it. */
-  static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep last) {
-    return last.kind() != ShardStep.Kind.INSTALL
+  static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep lastMove) {
+    return lastMove.kind() != ShardStep.Kind.INSTALL
         ? Optional.empty()
         : shard
-            .wrongOwner(last)
-            .map(other ->
+            .wrongOwner(lastMove)
+            .map(presumedOwner ->
                 Evidence.of(
-                    ViolationKind.MOVED_FROM_WRONG_GROUP, last.shard(), other, last.group()));
+                    ViolationKind.MOVED_FROM_WRONG_GROUP, lastMove.shard(), presumedOwner,
+                        lastMove.group()));
   }
 
   private static Optional<Evidence> checkSingleAssignment(ShardFacts shard, StepRecord install) {
@@ -60,20 +64,20 @@ final class MoveFaults {
   }
 
   /** A group deletes a shard only after another group has it. */
-  static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord done) {
-    ShardStep step = done.step();
+  static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord confirmed) {
+    ShardStep step = confirmed.step();
     if (shard.steps.stream()
         .map(StepRecord::step)
         .anyMatch(other -> other.kind() == ShardStep.Kind.INSTALL && other.num() >= step.num())) {
       return Optional.empty();
     }
     return Optional.of(
-        done.at()
+        confirmed.at()
             .evidence(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
             .because("no group has confirmed an install for configuration %d", step.num()));
   }
 
-  /** A group that has installed a shard must be able to hand it over. */
+  /** A group that has installed a shard must hand it over, not reply that it has Moved. */
   static Optional<Evidence> checkMovedReply(
       ShardFacts shard, StepRecord refused, Optional<Moment> restart) {
     ShardStep step = refused.step();
@@ -97,19 +101,20 @@ final class MoveFaults {
   }
 
   /** A group keeps serving a shard until a newer configuration takes it away. */
-  static Optional<Evidence> checkWrongGroupReply(ShardFacts shard, int group, long askedEvent) {
+  static Optional<Evidence> checkWrongGroupReply(
+      ShardFacts shard, int group, long requestEventNumber) {
     return shard
-        .oldStepSinceInstall(group, askedEvent)
-        .map(old ->
-            old.at()
+        .oldStepSinceInstall(group, requestEventNumber)
+        .map(stale ->
+            stale.at()
                 .evidence(
-                    switch (old.step().kind()) {
+                    switch (stale.step().kind()) {
                       case FREEZE -> ViolationKind.STALE_FREEZE;
                       case INSTALL -> ViolationKind.STALE_INSTALL;
                       case DELETE -> ViolationKind.STALE_DELETE;
                     },
                     group,
-                    old.step().shard())
+                    stale.step().shard())
                 .because(
                     "it had installed the shard for a later configuration, yet now replies"
                         + " ErrWrongGroup"));

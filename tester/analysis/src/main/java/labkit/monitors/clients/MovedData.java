@@ -13,43 +13,44 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 
 /**
- * A group should not keep data for shards that it has given away. How and when to delete it is up
- * to the solution, so this only explains failures about space or leftover shards.
+ * A Lab 5 group should not keep data for shards that it has given away. How and when to delete the
+ * data is up to the solution, so this only explains failures about space or leftover shards. A
+ * shard moves in three steps: freeze at the old group, install at the new group, and delete.
  */
 final class MovedData extends Monitor implements Listener.AnyEvent {
 
   /** Allows time for a configuration change's other requests to go first. */
   private static final long DELETE_TIMEOUT_NANOS = 1_000_000_000;
 
-  private record Place(int group, int shard) {}
+  private record GroupShard(int group, int shard) {}
 
   private static final class FrozenShard {
-    private final int num;
+    private final int configNum;
     private final int bytes;
     private int newGroup = -1;
     private long movedNanos;
     private boolean isDeleteSent;
 
-    private FrozenShard(int num, int bytes) {
-      this.num = num;
+    private FrozenShard(int configNum, int bytes) {
+      this.configNum = configNum;
       this.bytes = bytes;
     }
   }
 
   private final StoredConfigs configs;
   private final CustomShardRequests customRequests;
-  private final Map<Place, FrozenShard> frozenShards = new HashMap<>();
+  private final Map<GroupShard, FrozenShard> frozenShards = new HashMap<>();
   private final Map<Integer, Integer> snapshotBytes = new HashMap<>();
   private final Map<Integer, Integer> lastApplied = new HashMap<>();
 
   /**
-   * The expected snapshot size: the size before the first delete, minus the deleted data.
+   * A server's expected snapshot size: the size before the first delete, minus the deleted data.
    *
-   * @param index the log index of the last delete, or a later one
+   * @param index the log index of the last delete, or a later index
    */
-  private record Expected(int bytes, int index) {}
+  private record ExpectedSnapshot(int bytes, int index) {}
 
-  private final Map<Integer, Expected> expected = new HashMap<>();
+  private final Map<Integer, ExpectedSnapshot> expectedSnapshots = new HashMap<>();
 
   MovedData(StoredConfigs configs, CustomShardRequests customRequests) {
     this.configs = configs;
@@ -59,7 +60,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     if (customRequests.hasAny()) {
-      return; // a custom request might delete or add data
+      return; // the solution's own RPCs might delete or add data
     }
     switch (event) {
       case Event.Sent _ ->
@@ -74,45 +75,48 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
       default -> {}
     }
     if (facts.isTick()) {
-      frozenShards.forEach((place, data) -> checkDeleted(place, data, DELETE_TIMEOUT_NANOS));
+      frozenShards.forEach((place, frozen) -> checkDeleted(place, frozen, DELETE_TIMEOUT_NANOS));
     }
   }
 
   private void onStepRequested(ShardStep step) {
-    Place place = new Place(step.group(), step.shard());
-    FrozenShard data = frozenShards.get(place);
-    if (data != null && step.kind() == ShardStep.Kind.DELETE) {
-      data.isDeleteSent = true;
-    } else if (data != null && configs.isPublished(data.num)) {
-      checkDeleted(place, data, 0); // a test is probing for leftover data
+    GroupShard place = new GroupShard(step.group(), step.shard());
+    FrozenShard frozen = frozenShards.get(place);
+    if (frozen != null && step.kind() == ShardStep.Kind.DELETE) {
+      frozen.isDeleteSent = true;
+    } else if (frozen != null && configs.isPublished(frozen.configNum)) {
+      checkDeleted(place, frozen, 0); // a test is probing for leftover data
     }
   }
 
   private void onStepDone(ShardStep step, ClientExchange request) {
-    Place place = new Place(step.group(), step.shard());
+    GroupShard place = new GroupShard(step.group(), step.shard());
     switch (step.kind()) {
       case FREEZE ->
           frozenShards.merge(
               place,
               new FrozenShard(step.num(), request.reply().size()),
-              (before, now) -> now.num > before.num ? now : before);
+              (before, now) -> now.configNum > before.configNum ? now : before);
       case INSTALL -> {
         frozenShards.remove(place);
-        frozenShards.forEach((old, data) -> {
-          if (old.shard == step.shard() && data.num == step.num() && data.newGroup < 0) {
-            data.newGroup = step.group();
-            data.movedNanos = facts.nanos();
+        frozenShards.forEach((oldPlace, frozen) -> {
+          if (oldPlace.shard == step.shard() && frozen.configNum == step.num()
+              && frozen.newGroup < 0) {
+            frozen.newGroup = step.group();
+            frozen.movedNanos = facts.nanos();
           }
         });
       }
       case DELETE -> {
-        FrozenShard data = frozenShards.remove(place);
+        FrozenShard frozen = frozenShards.remove(place);
         int index = lastApplied.getOrDefault(request.server, 0);
-        if (data != null) {
+        if (frozen != null) {
           snapshotBytes.forEach((server, bytes) -> {
             if (ServerId.groupOf(server) == step.group()) {
-              Expected before = expected.getOrDefault(server, new Expected(bytes, 0));
-              expected.put(server, new Expected(before.bytes - data.bytes, index));
+              ExpectedSnapshot before =
+                  expectedSnapshots.getOrDefault(server, new ExpectedSnapshot(bytes, 0));
+              expectedSnapshots.put(
+                  server, new ExpectedSnapshot(before.bytes - frozen.bytes, index));
             }
           });
         }
@@ -120,39 +124,39 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private void checkDeleted(Place place, FrozenShard data, long timeoutNanos) {
-    if (data.newGroup >= 0
-        && !data.isDeleteSent
-        && facts.nanos() - data.movedNanos > timeoutNanos) {
-      data.isDeleteSent = true; // report it only once
+  private void checkDeleted(GroupShard place, FrozenShard frozen, long timeoutNanos) {
+    if (frozen.newGroup >= 0
+        && !frozen.isDeleteSent
+        && facts.nanos() - frozen.movedNanos > timeoutNanos) {
+      frozen.isDeleteSent = true; // report it only once
       reportSuspicion(
               Evidence.of(
-                  ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, data.newGroup))
+                  ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, frozen.newGroup))
           .because(
-              configs.isPublished(data.num)
+              configs.isPublished(frozen.configNum)
                   ? "configuration %d is already published, so no controller will do it later"
                   : "",
-              data.num)
-          .at(ServerId.of(place.group, 0))
+              frozen.configNum)
+          .at(ServerId.of(place.group, 0)) // stands for the whole group
           .inShard(place.shard)
           .harms(Harm.SPACE)
-          .since(data.movedNanos);
+          .since(frozen.movedNanos);
     }
   }
 
   private void checkSnapshot(Event.Saved saved) {
     int server = saved.server();
-    Expected target = expected.get(server);
-    int end =
+    ExpectedSnapshot expected = expectedSnapshots.get(server);
+    int snapshotIndex =
         saved.snapshotIndex() >= 0 ? saved.snapshotIndex() : lastApplied.getOrDefault(server, 0);
-    if (target != null && end < target.index) {
+    if (expected != null && snapshotIndex < expected.index) {
       return; // the snapshot was made before the delete
     }
-    expected.remove(server);
+    expectedSnapshots.remove(server);
     int before = snapshotBytes.getOrDefault(server, 0);
     snapshotBytes.put(server, saved.snapshotBytes());
     // Tolerate new data that replaces up to half of what was deleted.
-    if (target != null && saved.snapshotBytes() > (before + target.bytes) / 2) {
+    if (expected != null && saved.snapshotBytes() > (before + expected.bytes) / 2) {
       reportSuspicion(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))
           .because(
               "S%d's snapshot was %d bytes before the delete and is %d bytes now",

@@ -16,11 +16,11 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
 /**
- * Suspicions about services that deduplicate by request ID: clients must not share IDs, and a retry
- * must get the same reply as the original.
+ * Heuristic checks on services that deduplicate by request ID: clients must not share IDs, and a
+ * retry must get the same reply as the original.
  *
- * <p>Any field beyond the lab's standard ones counts as an ID. Only a client's latest request is
- * checked, since it waits for no other.
+ * <p>Any field beyond the lab's standard fields counts as an ID. Only a client's latest request is
+ * checked, since the client no longer waits for earlier requests.
  */
 public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
 
@@ -31,12 +31,14 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
 
   private record Request(String content, String ids) {}
 
-  /** These maps are keyed by client. */
+  /** This map and the next three are keyed by client. */
   private final Map<Integer, Request> lastRequests = new HashMap<>();
 
-  private final Map<Integer, String> firstErrors = new HashMap<>();
+  /** The error code, possibly OK, in the first reply to the client's latest request. */
+  private final Map<Integer, String> firstReplyCodes = new HashMap<>();
+
   private final Map<Integer, Evidence> changedReplies = new HashMap<>();
-  private final Map<Integer, String> firstIds = new HashMap<>();
+  private final Map<Integer, String> idsInFirstRequest = new HashMap<>();
   private boolean isDuplicateReported;
 
   public boolean usesRequestIds(int client) {
@@ -74,25 +76,25 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
       return;
     }
     int client = request.client;
-    Request now = new Request(request.sent.request().text(), ids);
-    if (!now.equals(lastRequests.put(client, now))) {
-      firstErrors.remove(client);
+    Request current = new Request(request.sent.request().text(), ids);
+    if (!current.equals(lastRequests.put(client, current))) {
+      firstReplyCodes.remove(client);
       changedReplies.remove(client);
     }
-    if (firstIds.putIfAbsent(client, ids) == null && !isDuplicateReported) {
+    if (idsInFirstRequest.putIfAbsent(client, ids) == null && !isDuplicateReported) {
       checkUniqueIds();
     }
   }
 
   /** Reports two clients with the same IDs, provided that most clients' IDs differ. */
   private void checkUniqueIds() {
-    if (firstIds.size() < MIN_CLIENTS
-        || 2 * new HashSet<>(firstIds.values()).size() <= firstIds.size()) {
+    if (idsInFirstRequest.size() < MIN_CLIENTS
+        || 2 * new HashSet<>(idsInFirstRequest.values()).size() <= idsInFirstRequest.size()) {
       return;
     }
-    Map<String, Integer> clients = new HashMap<>();
-    firstIds.forEach((client, ids) -> {
-      Integer other = clients.putIfAbsent(ids, client);
+    Map<String, Integer> clientByIds = new HashMap<>();
+    idsInFirstRequest.forEach((client, ids) -> {
+      Integer other = clientByIds.putIfAbsent(ids, client);
       if (other != null && !isDuplicateReported) {
         isDuplicateReported = true;
         reportSuspicion(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
@@ -111,9 +113,8 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
         || !awaited.content.equals(request.sent.request().text())) {
       return;
     }
-    String before = firstErrors.putIfAbsent(request.client, error);
+    String before = firstReplyCodes.putIfAbsent(request.client, error);
     if (before != null && !before.equals(error)) {
-
       Evidence evidence =
           reportSuspicion(
                   facts.server(request.server),

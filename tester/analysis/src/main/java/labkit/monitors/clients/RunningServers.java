@@ -17,11 +17,11 @@ final class RunningServers {
 
   private static final long MAX_LEADER_SILENCE_NANOS = 2_000_000_000;
 
-  private record Leader(int server, long nanos) {}
+  private record Leader(int server, long lastSentNanos) {}
 
   private final Set<Integer> running = new HashSet<>();
   private final Set<Integer> removedGroups = new HashSet<>();
-  private final Map<String, RaftMessage.Kind> kinds = new HashMap<>();
+  private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
 
   /** By group, the last server to send an AppendEntries. */
   private final Map<Integer, Leader> leaders = new TreeMap<>();
@@ -38,7 +38,7 @@ final class RunningServers {
       }
       case Event.Sent sent
           when sent.from().kind() == Caller.Kind.SERVER
-              && kinds.computeIfAbsent(sent.method(), RaftMessage::kind)
+              && kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kind)
                   == RaftMessage.Kind.APPEND_ENTRIES ->
           leaders.put(
               ServerId.groupOf(sent.from().number()), new Leader(sent.from().number(), nanos));
@@ -49,7 +49,7 @@ final class RunningServers {
   Optional<Integer> leaderOf(int group, long nanos) {
     return Optional.ofNullable(leaders.get(group))
         .filter(leader -> running.contains(leader.server))
-        .filter(leader -> nanos - leader.nanos < MAX_LEADER_SILENCE_NANOS)
+        .filter(leader -> nanos - leader.lastSentNanos < MAX_LEADER_SILENCE_NANOS)
         .map(Leader::server);
   }
 
@@ -57,7 +57,9 @@ final class RunningServers {
     return leaderOf(ServerId.groupOf(server), nanos).equals(Optional.of(server));
   }
 
-  /** Excludes group 0, which stores the configuration. */
+  /**
+   * The Lab 5 shard groups that have a leader. Excludes group 0, which stores the configuration.
+   */
   List<Integer> groupsWithLeader(long nanos) {
     return leaders.keySet().stream()
         .filter(group -> group > 0 && leaderOf(group, nanos).isPresent())

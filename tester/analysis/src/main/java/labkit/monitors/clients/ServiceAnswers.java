@@ -31,10 +31,10 @@ import labkit.timeline.MessageFields;
  */
 public final class ServiceAnswers extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
-  /** A Get or Put, and the event that delivered it to a server. */
-  private record Request(KvOperation operation, int client, int server, long event) {}
+  /** A Get or Put, and the number of the event that delivered it to a server. */
+  private record Request(KvOperation operation, int client, int server, long eventNumber) {}
 
-  private record Applied(long event, int index, String resultWithoutSnapshot) {}
+  private record Applied(long eventNumber, int index, String resultWithoutSnapshot) {}
 
   private final AppliedOperations operations;
 
@@ -47,12 +47,13 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
   /** By server, the store that it would have if it had ignored all snapshots since its start. */
   private final Map<Integer, KvModelState> storesWithoutSnapshot = new HashMap<>();
 
-  /** Replies to Puts that were sent before any server had applied an operation. */
+  /** Replies to Puts that came before anything was applied. Wrong only if the service has a log. */
   private final Map<Request, String> earlyReplies = new LinkedHashMap<>();
 
   /** By server, the last index of the snapshot that it restored. */
-  private final Map<Integer, Integer> snapshotEnds = new HashMap<>();
+  private final Map<Integer, Integer> snapshotIndexes = new HashMap<>();
 
+  /** By server and operation, each time that the server has applied it since it last started. */
   private final Map<Integer, Map<KvOperation, List<Applied>>> applied = new HashMap<>();
 
   /** By key, the log indexes of its Puts, in order. */
@@ -110,16 +111,16 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
         storesWithoutSnapshot.remove(server);
         applied.remove(server);
       }
-      case Event.StateRestored found when found.snapshotBytes() > 0 ->
-          onSnapshotRestored(found.server(), facts.server(found.server()).snapshotIndex());
+      case Event.StateRestored restored when restored.snapshotBytes() > 0 ->
+          onSnapshotRestored(restored.server(), facts.server(restored.server()).snapshotIndex());
       case Event.SnapshotApplied(int server, int index) -> onSnapshotRestored(server, index);
       default -> {}
     }
   }
 
-  private void onSnapshotRestored(int server, int end) {
+  private void onSnapshotRestored(int server, int snapshotIndex) {
     keysCorrectSinceSnapshot.put(server, new HashSet<>());
-    snapshotEnds.put(server, end);
+    snapshotIndexes.put(server, snapshotIndex);
   }
 
   private static Optional<Request> toRequest(ClientExchange rpc) {
@@ -138,7 +139,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     }
     if (!server.isUp()
         || facts.areRequestsForwarded()
-        || server.startEvent() > request.event
+        || server.startEvent() > request.eventNumber
         || error.isEmpty()
         || rpc.isWrongLeader()) {
       return;
@@ -163,30 +164,34 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     List<Applied> applications = applications(request);
     List<String> expected =
         applications.stream()
-            .map(at -> operations.resultAt(at.index).orElse(""))
+            .map(application -> operations.resultAt(application.index).orElse(""))
             .distinct()
             .toList();
     if (expected.isEmpty()) {
       reportUnapplied(request, actual);
-    } else if (!expected.contains(actual) && !expected.contains("")) {
-      boolean lacksSnapshot =
-          applications.stream().anyMatch(at -> at.resultWithoutSnapshot.equals(actual));
+    } else if (!expected.contains(actual) && !expected.contains("")) { // "" means unknown
+      boolean ignoredSnapshot =
+          applications.stream()
+              .anyMatch(application -> application.resultWithoutSnapshot.equals(actual));
       boolean isRejected = isWronglyRejected(request, actual, expected, applications);
       if (isRejected) {
         operations.markRejected(operation);
       }
       Evidence evidence =
-          lacksSnapshot
+          ignoredSnapshot
               ? about(
                   facts.server(request.server),
                   ViolationKind.SNAPSHOT_NOT_RESTORED,
                   name(operation))
               : diagnose(request, actual, expected.getFirst(), applications);
+      // A Get may bypass the log, and ErrVersion may be the right reply to a repeated Put.
+      boolean isCertain =
+          ignoredSnapshot
+              || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
+              || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1);
       report(
           request,
-          lacksSnapshot
-              || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
-              || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1),
+          isCertain,
           evidence
               .atEntries(relatedEntries(operation, applications.getFirst().index))
               .because(
@@ -197,15 +202,16 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     }
   }
 
-  /** The indexes of an operation, the previous Put to its key, and the last successful one. */
+  /** The log indexes of an operation, the previous Put to its key, and the last successful Put. */
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
-    for (int put : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
-      boolean isWrite = put < index && operations.resultAt(put).orElse("").equals(KvModelState.OK);
-      if (isWrite || (put < index && entries.size() == 1)) {
-        entries.add(put);
+    for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
+      boolean isSuccessfulPut =
+          putIndex < index && operations.resultAt(putIndex).orElse("").equals(KvModelState.OK);
+      if (isSuccessfulPut || (putIndex < index && entries.size() == 1)) {
+        entries.add(putIndex);
       }
-      if (isWrite) {
+      if (isSuccessfulPut) {
         break;
       }
     }
@@ -229,7 +235,8 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
       Request request, String actual, List<String> expected, List<Applied> applications) {
     return actual.equals(KvModelState.ERR_VERSION)
         && expected.equals(List.of(KvModelState.OK))
-        && applications.stream().allMatch(at -> at.event >= request.event);
+        && applications.stream()
+            .allMatch(application -> application.eventNumber >= request.eventNumber);
   }
 
   /**
@@ -237,8 +244,8 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
    * or serve reads safely without the log (§8). So uncertain cases are only suspicions, which
    * {@link ClerkRules.ClerkAnswers} may confirm.
    */
-  private void report(Request request, boolean isSure, Evidence evidence) {
-    if (isSure) {
+  private void report(Request request, boolean isCertain, Evidence evidence) {
+    if (isCertain) {
       reportViolation(evidence);
     } else {
       operations.addDoubt(request.client, request.operation, evidence);
@@ -256,21 +263,23 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     if (correctKeys == null || correctKeys.contains(request.operation.key())) {
       return about(server, ViolationKind.WRONG_REPLY, name, difference);
     }
-    int end = snapshotEnds.getOrDefault(request.server, 0);
-    boolean lacksLast =
-        end > 0
+    int snapshotIndex = snapshotIndexes.getOrDefault(request.server, 0);
+    boolean lacksLastOperation =
+        snapshotIndex > 0
             && applications.stream()
-                .anyMatch(at -> operations.resultWithout(end, at.index).equals(actual));
-    return lacksLast
-        ? about(server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, end)
+                .anyMatch(application ->
+                    operations.resultWithout(snapshotIndex, application.index).equals(actual));
+    return lacksLastOperation
+        ? about(
+            server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, snapshotIndex)
         : about(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
   }
 
   private static String difference(String actual, String expected) {
     boolean hasFound = KvModelState.isFound(actual);
     if (hasFound && KvModelState.isFound(expected)) {
-      boolean isVersion = OperationText.versionIn(actual) != OperationText.versionIn(expected);
-      return isVersion ? "the wrong version" : "the wrong value";
+      boolean isWrongVersion = OperationText.versionIn(actual) != OperationText.versionIn(expected);
+      return isWrongVersion ? "the wrong version" : "the wrong value";
     }
     return "%s instead of %s"
         .formatted(
@@ -289,7 +298,8 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     List<Applied> all =
         applied.getOrDefault(request.server, Map.of()).getOrDefault(request.operation, List.of());
     return all.reversed().stream()
-        .takeWhile(at -> request.operation.isPut() || at.event >= request.event)
+        .takeWhile(application ->
+            request.operation.isPut() || application.eventNumber >= request.eventNumber)
         .toList();
   }
 }

@@ -16,33 +16,35 @@ import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
- * A Lab 5 clerk reports that a Put failed only if no group executed it, and returns ErrNoKey only
- * if a group did. Identical or duplicated Puts are not checked.
+ * A Lab 5 clerk (client) reports that a Put failed only if no group executed it, and returns
+ * ErrNoKey only if a group replied with ErrNoKey. Identical or duplicated Puts are not checked.
+ * Group 0 is ignored, because it stores only the configuration.
  */
 final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
   private record Executed(int server, long nanos) {}
 
-  private final Map<Integer, Event.Called> calls = new HashMap<>();
+  private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
 
-  private final Map<String, Executed> executed = new HashMap<>();
+  private final Map<String, Executed> executionByPutText = new HashMap<>();
 
   /** Puts that were called twice or duplicated by the network. */
   private final Set<String> ambiguousPuts = new HashSet<>();
 
   /** The clients that have received ErrNoKey during their current call. */
-  private final Set<Integer> toldNoKey = new HashSet<>();
+  private final Set<Integer> clientsToldNoKey = new HashSet<>();
 
   @Override
   public void onEvent(Event event) {
     switch (event) {
       case Event.Called call when !call.key().isEmpty() -> {
-        boolean isKnown = calls.values().stream().anyMatch(it -> it.text().equals(call.text()));
-        if (isKnown || executed.containsKey(call.text())) {
+        boolean isAlreadyOutstanding =
+            callByOperation.values().stream().anyMatch(it -> it.text().equals(call.text()));
+        if (isAlreadyOutstanding || executionByPutText.containsKey(call.text())) {
           ambiguousPuts.add(call.text());
         }
-        calls.put(call.operation(), call);
-        toldNoKey.remove(call.client());
+        callByOperation.put(call.operation(), call);
+        clientsToldNoKey.remove(call.client());
       }
       case Event.Redelivered(Event.Sent copy) ->
           KvOperation.of(copy).ifPresent(put -> ambiguousPuts.add(put.describe()));
@@ -50,8 +52,8 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
           facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
       case Event.Arrived _ ->
           facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplyArrived);
-      case Event.Returned returned when calls.containsKey(returned.operation()) ->
-          checkReturn(calls.remove(returned.operation()), returned);
+      case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
+          checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
     }
   }
@@ -61,18 +63,19 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
         .operation
         .filter(operation -> operation.isPut() && request.isOk())
         .ifPresent(
-            put -> executed.put(put.describe(), new Executed(request.server, facts.nanos())));
+            put -> executionByPutText.put(
+                put.describe(), new Executed(request.server, facts.nanos())));
   }
 
   /** The reply to an unrecognized request might mean ErrNoKey. */
   private void onReplyArrived(ClientExchange request) {
     if (request.operation.isEmpty() || request.error().equals(KvModelState.ERR_NO_KEY)) {
-      toldNoKey.add(request.client);
+      clientsToldNoKey.add(request.client);
     }
   }
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
-    Executed execution = executed.get(call.text());
+    Executed execution = executionByPutText.get(call.text());
     boolean isRefused = returned.answer() == Event.Answer.REFUSED;
     if (isRefused && execution != null && !ambiguousPuts.contains(call.text())) {
       int group = ServerId.groupOf(execution.server);
@@ -85,7 +88,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
           .at(execution.server)
           .since(execution.nanos);
     } else if (returned.text().equals(KvModelState.ERR_NO_KEY)
-        && !toldNoKey.contains(call.client())) {
+        && !clientsToldNoKey.contains(call.client())) {
       reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
           .because("%s by client %d", call.text(), call.client())
           .harms(Harm.DATA);

@@ -13,17 +13,22 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.timeline.ShardStep;
 
-/** What the requests to all groups reveal about one shard. A "num" is a configuration number. */
+/**
+ * What the requests to all of Lab 5's groups reveal about one shard. A shard moves in three steps:
+ * the old group freezes it, the new group installs it, and the old group deletes it. A group
+ * confirms a step by replying OK. A "num" is a configuration number.
+ */
 final class ShardFacts {
 
   /** The value of {@link #refusedNanos} while some group serves the shard. */
   static final long NEVER = -1;
 
+  /** Where and when something happened. */
   record Moment(int server, long event, long nanos) {
 
     /** Creates evidence located at this server and time. */
-    Evidence evidence(ViolationKind kind, Object... values) {
-      return Evidence.of(kind, values).at(server).since(nanos);
+    Evidence evidence(ViolationKind kind, Object... headlineArgs) {
+      return Evidence.of(kind, headlineArgs).at(server).since(nanos);
     }
   }
 
@@ -51,7 +56,9 @@ final class ShardFacts {
 
   final Map<String, ConfirmedPut> latestPuts = new HashMap<>();
 
-  /** The last group to serve the shard. */
+  /**
+   * The last group to serve the shard, or -1.
+   */
   int servedBy = -1;
 
   long servedRequestEvent;
@@ -79,21 +86,21 @@ final class ShardFacts {
   }
 
   /** A group that some controller wrongly treats as the owner after the given move, if any. */
-  Optional<Integer> wrongOwner(ShardStep last) {
+  Optional<Integer> wrongOwner(ShardStep lastMove) {
     return newestFreezes.values().stream()
-        .filter(freezes -> freezes.getOrDefault(last.group(), 0) <= last.num())
+        .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.num())
         .flatMap(freezes -> freezes.entrySet().stream())
-        .filter(freeze -> freeze.getValue() > last.num())
-        .filter(freeze -> !wasInstalled(freeze.getKey(), last.num(), freeze.getValue()))
+        .filter(freeze -> freeze.getValue() > lastMove.num())
+        .filter(freeze -> !wasSentInstall(freeze.getKey(), lastMove.num(), freeze.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
   /** Whether the group was sent an install for a configuration strictly between these two. */
-  private boolean wasInstalled(int group, int after, int before) {
+  private boolean wasSentInstall(int group, int afterNum, int beforeNum) {
     return installs.stream()
         .map(StepRecord::step)
-        .anyMatch(step -> step.group() == group && step.num() > after && step.num() < before);
+        .anyMatch(step -> step.group() == group && step.num() > afterNum && step.num() < beforeNum);
   }
 
   /** The freeze or install that determines the shard's current owner. */
@@ -103,7 +110,7 @@ final class ShardFacts {
 
   /** If the shard is frozen, the first freeze that was confirmed since its last install. */
   Optional<StepRecord> firstFreeze() {
-    int served =
+    int installedNum =
         steps.stream()
             .map(StepRecord::step)
             .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
@@ -114,78 +121,86 @@ final class ShardFacts {
         .filter(last -> last.step.kind() == ShardStep.Kind.FREEZE)
         .flatMap(_ ->
             steps.stream()
-                .filter(done -> done.step.kind() == ShardStep.Kind.FREEZE)
-                .filter(done -> done.step.num() > served)
+                .filter(confirmed -> confirmed.step.kind() == ShardStep.Kind.FREEZE)
+                .filter(confirmed -> confirmed.step.num() > installedNum)
                 .findFirst());
   }
 
   /** The freeze or install that determined the owner before this configuration. */
   Optional<ShardStep> lastMoveBefore(int num) {
-    return lastMove(steps.stream().filter(done -> done.step.num() < num)).map(StepRecord::step);
+    return lastMove(steps.stream().filter(confirmed -> confirmed.step.num() < num))
+        .map(StepRecord::step);
   }
 
   private static Optional<StepRecord> lastMove(Stream<StepRecord> steps) {
-    return newest(steps.filter(done -> done.step.kind() != ShardStep.Kind.DELETE));
+    return newest(steps.filter(confirmed -> confirmed.step.kind() != ShardStep.Kind.DELETE));
   }
 
-  /** The newest configuration's last step. A group may confirm older steps and ignore them. */
+  /**
+   * The newest configuration's last step. A group may confirm older steps yet ignore them.
+   */
   private static Optional<StepRecord> newest(Stream<StepRecord> steps) {
     return steps.reduce((last, next) -> next.step.num() < last.step.num() ? last : next);
   }
 
   Optional<StepRecord> lastStep(int group) {
-    return newest(steps.stream().filter(done -> done.step.group() == group));
+    return newest(steps.stream().filter(confirmed -> confirmed.step.group() == group));
   }
 
   /** The freeze that the group confirmed before this event, unless the shard has since returned. */
-  Optional<StepRecord> freezeBefore(int group, long event) {
-    return lastMove(steps.stream().filter(done -> done.step.group() == group))
-        .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.event < event)
+  Optional<StepRecord> freezeBefore(int group, long eventNumber) {
+    return lastMove(steps.stream().filter(confirmed -> confirmed.step.group() == group))
+        .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.event < eventNumber)
         .filter(last ->
             installs.stream()
                 .noneMatch(
                     install -> install.step.group() == group && install.at.event > last.at.event));
   }
 
-  /** A stale step that the group confirmed after an install that preceded this event. */
-  Optional<StepRecord> oldStepSinceInstall(int group, long event) {
+  /**
+   * A step for an older configuration that the group confirmed after installing the shard. Empty
+   * unless the group has owned the shard since before this event.
+   */
+  Optional<StepRecord> oldStepSinceInstall(int group, long eventNumber) {
     Optional<StepRecord> install =
         lastMove()
-            .filter(last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.event < event)
+            .filter(last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.event < eventNumber)
             .filter(last -> newestRequested.getOrDefault(group, 0) <= last.step.num())
             .map(this::firstConfirmation);
     return install.flatMap(installed ->
         steps.stream()
-            .filter(done -> done.step.group() == group && done.at.event > installed.at.event)
-            .filter(done -> done.step.num() < installed.step.num())
+            .filter(confirmed ->
+                confirmed.step.group() == group && confirmed.at.event > installed.at.event)
+            .filter(confirmed -> confirmed.step.num() < installed.step.num())
             .findFirst());
   }
 
   /** Repeating a step changes nothing, so only its first confirmation matters. */
   private StepRecord firstConfirmation(StepRecord step) {
-    return steps.stream().filter(done -> done.step.equals(step.step)).findFirst().orElse(step);
+    return steps.stream().filter(confirmed -> confirmed.step.equals(step.step)).findFirst()
+        .orElse(step);
   }
 
   /** Whether the group had already confirmed a step for a newer configuration. */
   boolean isStale(StepRecord install) {
     return steps.stream()
-        .anyMatch(done ->
-            done.step.group() == install.step.group()
-                && done.step.num() > install.step.num()
-                && done.at.event < install.at.event);
+        .anyMatch(confirmed ->
+            confirmed.step.group() == install.step.group()
+                && confirmed.step.num() > install.step.num()
+                && confirmed.at.event < install.at.event);
   }
 
   /** A repeated freeze for this install that returned less data than the first one did. */
   Optional<StepRecord> shrunkenFreeze(StepRecord install) {
     List<StepRecord> freezes =
         steps.stream()
-            .filter(done ->
-                done.step.kind() == ShardStep.Kind.FREEZE
-                    && done.step.num() == install.step.num()
-                    && done.at.event < install.at.event)
+            .filter(confirmed ->
+                confirmed.step.kind() == ShardStep.Kind.FREEZE
+                    && confirmed.step.num() == install.step.num()
+                    && confirmed.at.event < install.at.event)
             .toList();
     return freezes.stream()
-        .filter(done -> done.replyBytes < freezes.getFirst().replyBytes)
+        .filter(confirmed -> confirmed.replyBytes < freezes.getFirst().replyBytes)
         .findFirst();
   }
 
@@ -198,17 +213,17 @@ final class ShardFacts {
   /** Whether the group confirmed the Put after it had frozen the shard for this install. */
   boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
     return steps.stream()
-        .anyMatch(done ->
-            done.is(ShardStep.Kind.FREEZE, put.group)
-                && done.step.num() == install.step.num()
-                && done.at.event < put.event);
+        .anyMatch(confirmed ->
+            confirmed.is(ShardStep.Kind.FREEZE, put.group)
+                && confirmed.step.num() == install.step.num()
+                && confirmed.at.event < put.event);
   }
 
   /** The install after the given event that delivered this value and version of the key. */
   Optional<StepRecord> installThatDelivered(
-      String key, Optional<String> value, long version, long sinceEvent) {
+      String key, Optional<String> value, long version, long sinceEventNumber) {
     return installs.stream()
-        .filter(install -> install.at.event > sinceEvent)
+        .filter(install -> install.at.event > sinceEventNumber)
         .filter(install -> ShardStep.hasInstalled(install.request, key, value, version))
         .findFirst();
   }
@@ -216,6 +231,7 @@ final class ShardFacts {
   /** Whether the group had confirmed the same step before. */
   boolean isRepeated(StepRecord install) {
     return steps.stream()
-        .anyMatch(done -> done.step.equals(install.step) && done.at.event < install.at.event);
+        .anyMatch(confirmed ->
+            confirmed.step.equals(install.step) && confirmed.at.event < install.at.event);
   }
 }

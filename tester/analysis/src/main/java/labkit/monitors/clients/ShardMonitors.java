@@ -13,7 +13,7 @@ public final class ShardMonitors {
 
   private final ClusterFacts facts;
   private final ShardMoves moves;
-  private final MoveEvents events = new MoveEvents();
+  private final MoveEvents moveEvents = new MoveEvents();
   private final FactsUpdater updater;
 
   public ShardMonitors(ClusterFacts facts) {
@@ -21,7 +21,7 @@ public final class ShardMonitors {
     StoredConfigs configs = new StoredConfigs();
     CustomShardRequests customRequests = new CustomShardRequests();
     moves = new ShardMoves(configs, customRequests);
-    // The two trackers come first, so that they are up to date when the others consult them.
+    // The first two must be up to date by the time the other monitors consult them.
     List<Monitor> all =
         List.of(
             configs,
@@ -38,12 +38,12 @@ public final class ShardMonitors {
 
   public void onEvent(RecordedEvent entry) {
     updater.updateAcrossGroups(entry);
-    events.record(entry, facts.request());
+    moveEvents.record(entry, facts.request());
   }
 
-  /** The shard migration events, however old. */
+  /** The shard migration events, including those that the event log has already dropped. */
   public List<RecordedEvent> moves() {
-    return events.all();
+    return moveEvents.all();
   }
 
   /** Creates the tracker that explains timeouts, which needs to know where the shards are. */

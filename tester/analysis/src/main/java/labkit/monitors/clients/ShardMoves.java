@@ -22,27 +22,29 @@ import labkit.timeline.ShardStep;
 import shardkv.ShardConfig;
 
 /**
- * In Lab 5, only one group serves a shard at a time, and no Put is lost when a shard moves.
+ * In Lab 5, only one group serves a shard at a time, and no Put is lost when a shard moves. A move
+ * has three steps: the old group freezes the shard, the new group installs it, and the old group
+ * deletes it.
  *
  * <p>Wrong values and wrong clerk results are left to {@link ShardAnswers} and the linearizability
- * checker. If the solution moves shards with custom RPCs, only Gets and Puts are checked.
+ * checker. If the solution moves shards with its own (custom) RPCs, only Gets and Puts are checked.
  */
 final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
 
-  /** No course test leaves a shard without a controller for this long. */
+  /** No course test leaves a move unfinished for this long, so a longer outage is reported. */
   private static final long REPORT_OUTAGE_NANOS = 10_000_000_000L;
 
   private static final long MAX_MOVE_NANOS = 2_000_000_000L;
 
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
 
-  private final Map<Integer, Moment> restarts = new HashMap<>();
-  private final Set<Integer> reported = new HashSet<>();
+  private final Map<Integer, Moment> lastStartByGroup = new HashMap<>();
+  private final Set<Integer> reportedShards = new HashSet<>();
 
   /** The servers that have applied nothing since their start. */
-  private final Set<Integer> idleServers = new HashSet<>();
+  private final Set<Integer> serversYetToApply = new HashSet<>();
 
   private final StoredConfigs configs;
   private final CustomShardRequests customRequests;
@@ -55,14 +57,14 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Sent _ -> onRequest(this::onSent);
-      case Event.Delivered _ -> onRequest(this::onDelivered);
-      case Event.Answered _ -> onRequest(this::onAnswered);
+      case Event.Sent _ -> ifShardRequest(this::onSent);
+      case Event.Delivered _ -> ifShardRequest(this::onDelivered);
+      case Event.Answered _ -> ifShardRequest(this::onReplySent);
       case Event.Started(int server) -> {
-        restarts.put(ServerId.groupOf(server), now(server));
-        idleServers.add(server);
+        lastStartByGroup.put(ServerId.groupOf(server), now(server));
+        serversYetToApply.add(server);
       }
-      case Event.Applied(int server, int _, Object _) -> idleServers.remove(server);
+      case Event.Applied(int server, int _, Object _) -> serversYetToApply.remove(server);
       default -> {}
     }
   }
@@ -87,7 +89,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   }
 
   /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
-  private void onRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
+  private void ifShardRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
     facts
         .request()
         .filter(request -> request.group() > 0) // group 0 stores the configuration
@@ -101,7 +103,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   }
 
   private Optional<Moment> lastRestart(int group) {
-    return Optional.ofNullable(restarts.get(group));
+    return Optional.ofNullable(lastStartByGroup.get(group));
   }
 
   private Moment now(int server) {
@@ -127,42 +129,43 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
         .ifPresent(step -> {
           StepRecord install = toStepRecord(request, step);
-          reportStep(shard, MoveFaults.checkInstall(shard, install));
+          reportStepFault(shard, MoveFaults.checkInstall(shard, install));
           shard.installs.add(install);
         });
   }
 
-  private void onAnswered(ClientExchange request, ShardFacts shard) {
+  private void onReplySent(ClientExchange request, ShardFacts shard) {
     request.step.ifPresent(step -> checkStep(request, shard, toStepRecord(request, step)));
     request.operation.ifPresent(operation -> checkOperation(request, shard, operation));
   }
 
   /** Reports only a shard's first violation, because later ones are consequences. */
   private void report(ShardFacts shard, Evidence evidence) {
-    if (reported.add(shard.number)) {
+    if (reportedShards.add(shard.number)) {
       reportViolation(evidence).inShard(shard.number);
     }
   }
 
   // ---- Migration steps
 
-  private void checkStep(ClientExchange request, ShardFacts shard, StepRecord done) {
+  private void checkStep(ClientExchange request, ShardFacts shard, StepRecord stepRecord) {
     switch (ShardStep.outcome(request.replyFields())) {
       case "OK" -> {
-        if (done.step().kind() == ShardStep.Kind.DELETE) {
-          reportStep(shard, MoveFaults.checkDelete(shard, done));
+        if (stepRecord.step().kind() == ShardStep.Kind.DELETE) {
+          reportStepFault(shard, MoveFaults.checkDelete(shard, stepRecord));
         }
-        shard.steps.add(done);
+        shard.steps.add(stepRecord);
       }
-      case "Moved" ->
-          reportStep(shard, MoveFaults.checkMovedReply(shard, done, lastRestart(request.group())));
-      case "Old" -> checkOldReply(shard, done);
+      case "Moved" -> // the group no longer has the shard
+          reportStepFault(
+              shard, MoveFaults.checkMovedReply(shard, stepRecord, lastRestart(request.group())));
+      case "Old" -> checkOldReply(shard, stepRecord); // the group has seen a newer configuration
       default -> {}
     }
   }
 
   /** Step checks need to see every step, so they are skipped once there are custom RPCs. */
-  private void reportStep(ShardFacts shard, Optional<Evidence> fault) {
+  private void reportStepFault(ShardFacts shard, Optional<Evidence> fault) {
     fault.filter(_ -> !customRequests.hasAny()).ifPresent(evidence -> report(shard, evidence));
   }
 
@@ -186,7 +189,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   private void checkOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
     if (request.error().equals(WRONG_GROUP)) {
-      reportStep(
+      reportStepFault(
           shard, MoveFaults.checkWrongGroupReply(shard, request.group(), request.deliveredEvent()));
       onRefused(request, shard);
       return;
@@ -201,13 +204,14 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     }
     checkOneGroup(request, shard, operation);
     if (isExecutedPut) {
-      checkLoss(request, shard, operation, Optional.empty(), operation.version());
+      checkLostPut(request, shard, operation, Optional.empty(), operation.version());
       shard.latestPuts.put(
           operation.key(), new ConfirmedPut(operation, request.group(), facts.eventNumber()));
     } else if (!operation.isPut()) {
       MessageFields reply = request.replyFields();
       long version = request.isOk() ? reply.number("version") : 0;
-      checkLoss(request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
+      checkLostPut(
+          request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
     }
     shard.servedBy = request.group();
     shard.servedReplyEvent = facts.eventNumber();
@@ -217,16 +221,16 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** Reports a shard that stays unavailable for far longer than a move takes. */
   private void onRefused(ClientExchange request, ShardFacts shard) {
     shard.refusedBy = request.group();
-    shard.isRefusedByIdleServer = idleServers.contains(request.server);
+    shard.isRefusedByIdleServer = serversYetToApply.contains(request.server);
     if (shard.refusedNanos == ShardFacts.NEVER) {
       shard.refusedNanos = facts.nanos();
     } else if (facts.nanos() - shard.refusedNanos > REPORT_OUTAGE_NANOS
-        && reported.add(shard.number)) {
-      Evidence why =
+        && reportedShards.add(shard.number)) {
+      Evidence cause =
           customRequests.hasAny()
               ? UnservedShard.explainWithoutSteps(shard.number, request.server)
               : UnservedShard.explain(shard, request.server, configs);
-      reportSuspicion(why)
+      reportSuspicion(cause)
           .inShard(shard.number)
           .since(shard.refusedNanos)
           .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER);
@@ -250,24 +254,26 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** A new group may serve a shard only after the old one has frozen it. */
   private void checkOneGroup(ClientExchange request, ShardFacts shard, KvOperation operation) {
     int group = request.group();
-    int before = shard.servedBy;
-    if (before < 0 || before == group || request.deliveredEvent() < shard.servedReplyEvent) {
+    int previousGroup = shard.servedBy;
+    if (previousGroup < 0 || previousGroup == group
+        || request.deliveredEvent() < shard.servedReplyEvent) {
       return;
     }
     boolean hasMoved =
         customRequests.hasAny()
             ? customRequests.mayHaveMoved(group, shard.servedRequestEvent)
-            : shard.steps.stream().anyMatch(done -> done.is(ShardStep.Kind.FREEZE, before));
+            : shard.steps.stream()
+                .anyMatch(stepRecord -> stepRecord.is(ShardStep.Kind.FREEZE, previousGroup));
     if (!hasMoved) {
-      String how =
+      String detailsFormat =
           customRequests.hasAny()
               ? "group %1$d served %2$s after group %3$d had served the shard, and no controller contacted group %1$d in between"
               : "group %d served %s, but group %d never froze the shard";
       report(
           shard,
           now(request.server)
-              .evidence(ViolationKind.SHARD_SERVED_TWICE, before, group, shard.number)
-              .because(how, group, operation.describe(), before));
+              .evidence(ViolationKind.SHARD_SERVED_TWICE, previousGroup, group, shard.number)
+              .because(detailsFormat, group, operation.describe(), previousGroup));
     }
   }
 
@@ -275,7 +281,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
    * An operation must see every Put that completed before it. A successful Put reveals only the
    * version that it found, not the value.
    */
-  private void checkLoss(
+  private void checkLostPut(
       ClientExchange request,
       ShardFacts shard,
       KvOperation operation,

@@ -21,20 +21,22 @@ import labkit.timeline.MessageFields;
  */
 public final class SingleServerPuts extends Monitor implements Listener.AnyEvent {
 
-  private record Version(String key, long version) {}
+  private record KeyVersion(String key, long version) {}
 
   private final AppliedOperations operations;
 
-  private final Map<Version, Executed> executed = new HashMap<>();
+  private final Map<KeyVersion, Executed> executed = new HashMap<>();
 
-  private record Executed(KvOperation put, long replyEvent) {}
+  private record Executed(KvOperation put, long replyEventNumber) {}
 
-  private record Value(String key, String value) {}
+  private record KeyValue(String key, String value) {}
 
   /** The versions with which each key and value has been put. */
-  private final Map<Value, Set<Long>> versions = new HashMap<>();
+  private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
-  /** Empty if the test itself plays the server, because it then records no calls. */
+  /**
+   * Each clerk call's text. Empty if the test mocks the server, since it then records no calls.
+   */
   private final Set<String> calledOperations = new HashSet<>();
 
   public SingleServerPuts(AppliedOperations operations) {
@@ -65,8 +67,8 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   }
 
   private void recordVersion(KvOperation put) {
-    versions
-        .computeIfAbsent(new Value(put.key(), put.value()), _ -> new TreeSet<>())
+    sentVersions
+        .computeIfAbsent(new KeyValue(put.key(), put.value()), _ -> new TreeSet<>())
         .add(put.version());
   }
 
@@ -83,29 +85,31 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   /** The version that a Get returns must be one higher than that of a Put of the same value. */
   private void checkGet(ServerFacts server, KvOperation get, MessageFields reply) {
     long version = reply.largeNumber("version");
-    Set<Long> puts =
+    Set<Long> putVersions =
         reply
             .text("value")
-            .map(value -> versions.getOrDefault(new Value(get.key(), value), Set.of()))
+            .map(value -> sentVersions.getOrDefault(new KeyValue(get.key(), value), Set.of()))
             .orElse(Set.of());
-    if (version >= 0 && !puts.isEmpty() && !puts.contains(version - 1)) {
-      long put = puts.iterator().next();
+    if (version >= 0 && !putVersions.isEmpty() && !putVersions.contains(version - 1)) {
+      long putVersion = putVersions.iterator().next();
       Evidence evidence =
-          puts.size() > 1
+          putVersions.size() > 1
               ? about(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
-              : about(server, ViolationKind.VERSION_NOT_INCREMENTED, put, version, put + 1);
+              : about(server, ViolationKind.VERSION_NOT_INCREMENTED, putVersion, version,
+                  putVersion + 1);
       reportViolation(evidence)
           .because("it replied to %s with version %d", get.describe(), version);
     }
   }
 
-  private void checkPut(ServerFacts server, KvOperation put, long deliveredEvent) {
+  private void checkPut(ServerFacts server, KvOperation put, long deliveryEventNumber) {
     operations.markExecuted(put);
     Executed other =
         executed.putIfAbsent(
-            new Version(put.key(), put.version()), new Executed(put, facts.eventNumber()));
+            new KeyVersion(put.key(), put.version()), new Executed(put, facts.eventNumber()));
     if (other != null) {
-      boolean isConcurrent = deliveredEvent >= 0 && deliveredEvent < other.replyEvent;
+      boolean isConcurrent =
+          deliveryEventNumber >= 0 && deliveryEventNumber < other.replyEventNumber;
       reportViolation(
               server,
               isConcurrent

@@ -20,12 +20,16 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
 /**
- * Tracks the configurations that Lab 5's controllers store, by searching values for the text of a
- * {@code ShardConfig}. A published configuration must never be replaced by an older one, or clerks
- * would return to groups that gave their shards away. An unpublished one may be withdrawn.
+ * Tracks the configurations that Lab 5's controllers store in group 0, by searching values for the
+ * JSON of a {@code ShardConfig}. A controller typically writes a new configuration under one key,
+ * moves the shards, and then publishes it by writing it under the key that clerks read.
+ *
+ * <p>A published configuration must never be replaced by an older one, or clerks would return to
+ * groups that gave their shards away. An unpublished configuration may be withdrawn.
  */
 final class StoredConfigs extends Monitor implements Listener.AnyEvent {
 
+  /** Matches {@code "num":2,"shards":[1,1,2]}, even if the quotes are escaped. */
   private static final Pattern CONFIG =
       Pattern.compile(
           "\\\\*\"num\\\\*\":(\\d{1,9}),\\\\*\"shards\\\\*\":\\[(\\d{1,9}(?:,\\d{1,9})*)]");
@@ -34,7 +38,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   private static final Pattern GROUP =
       Pattern.compile("\\[(\\d{1,9}),\\[\\\\*\"server-(\\d{1,9})-");
 
-  /** Each shard's group, identified by the number in its servers' names. */
+  /** A configuration. It gives each shard's group as the number in that group's server names. */
   record Config(int num, List<Integer> groups) {
 
     static final int UNKNOWN = -1;
@@ -44,8 +48,8 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  /** A stored value, with the numbers of the newest and oldest configurations in it. */
-  private record Value(long version, int num, int oldest) {}
+  /** A value in the store, which may contain several configurations. */
+  private record Value(long version, int newestNum, int oldestNum) {}
 
   private final Map<String, Value> valuesByKey = new HashMap<>();
   private final Set<Config> stored = new HashSet<>();
@@ -55,11 +59,11 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
 
   private final Set<Integer> attemptedNums = new HashSet<>();
   private boolean hasReadConfig;
-  private boolean hasOtherValues;
+  private boolean hasUnrecognizedValues;
 
   /** Whether it is certain that no controller has tried to store this configuration. */
   boolean isMissing(int num) {
-    return hasReadConfig && !hasOtherValues && !attemptedNums.contains(num);
+    return hasReadConfig && !hasUnrecognizedValues && !attemptedNums.contains(num);
   }
 
   /**
@@ -67,12 +71,13 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
    * written only once do not count, since a solution may use one key per configuration.
    */
   boolean isUnfinished(int num) {
-    return valuesByKey.values().stream().anyMatch(value -> value.num >= num && value.version > 1)
-        && valuesByKey.values().stream().anyMatch(value -> value.num < num);
+    return valuesByKey.values().stream()
+        .anyMatch(value -> value.newestNum >= num && value.version > 1)
+        && valuesByKey.values().stream().anyMatch(value -> value.newestNum < num);
   }
 
   boolean hasReached(int num) {
-    return valuesByKey.values().stream().anyMatch(value -> value.num >= num);
+    return valuesByKey.values().stream().anyMatch(value -> value.newestNum >= num);
   }
 
   /**
@@ -81,7 +86,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
    */
   boolean isPublished(int num) {
     return valuesByKey.size() > 1
-        && valuesByKey.values().stream().allMatch(value -> value.num >= num);
+        && valuesByKey.values().stream().allMatch(value -> value.newestNum >= num);
   }
 
   /** When this configuration was last put, or 0 if never. */
@@ -113,7 +118,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     if (event instanceof Event.Sent && operation.isPut()) {
       Optional<Config> config = newestIn(operation.value());
       config.ifPresent(it -> attemptedNums.add(it.num));
-      hasOtherValues |= config.isEmpty();
+      hasUnrecognizedValues |= config.isEmpty();
     } else if (event instanceof Event.Answered && !operation.isPut()) {
       MessageFields reply = request.replyFields();
       reply
@@ -142,12 +147,13 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     Value before = valuesByKey.get(put.key());
     if (before == null || version > before.version) {
       boolean wasPublished =
-          before != null && valuesByKey.values().stream().allMatch(it -> it.oldest >= before.num);
+          before != null
+              && valuesByKey.values().stream().allMatch(it -> it.oldestNum >= before.newestNum);
       valuesByKey.put(put.key(), valueOf(put.value(), version));
-      if (before != null && wasPublished && config.num < before.num) {
-        reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.num, config.num))
+      if (before != null && wasPublished && config.num < before.newestNum) {
+        reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num))
             .because("both are stored under the key %s", OperationText.quoted(put.key()))
-            .at(0);
+            .at(0); // the server that stores the configurations
       }
     }
   }
@@ -170,23 +176,25 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         .toList();
   }
 
-  private static List<Integer> groupNumbers(String list, Map<Integer, Integer> names) {
-    return Arrays.stream(list.split(","))
+  private static List<Integer> groupNumbers(
+      String groupIds, Map<Integer, Integer> numberByGroupId) {
+    return Arrays.stream(groupIds.split(","))
         .map(Integer::valueOf)
-        .map(group -> names.getOrDefault(group, group))
+        .map(group -> numberByGroupId.getOrDefault(group, group))
         .toList();
   }
 
   /** Maps each group ID after {@code start} to the number in its servers' names. */
   private static Map<Integer, Integer> serverNameNumbers(String value, int start) {
     int end = value.indexOf('}', start);
-    Map<Integer, Integer> names = new HashMap<>();
+    Map<Integer, Integer> numberByGroupId = new HashMap<>();
     GROUP
         .matcher(value)
         .region(start, end < 0 ? value.length() : end)
         .results()
         .forEach(
-            group -> names.put(Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
-    return names;
+            group -> numberByGroupId.put(
+                Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
+    return numberByGroupId;
   }
 }

@@ -7,22 +7,26 @@ import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
-/** Explains why clients get no results for a shard's keys. */
+/**
+ * Explains why clients get no results for the keys in a Lab 5 shard. A controller moves a shard by
+ * freezing it at the old group and installing it at the new group, and then publishes the new
+ * configuration to the clerks.
+ */
 final class UnservedShard {
 
   private UnservedShard() {}
 
-  /** Blames a controller if the stored configurations allow it, and otherwise the group. */
+  /** Blames a controller if the stored configurations point to one, and otherwise the group. */
   static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
     return controllerFault(shard, configs).orElseGet(() -> diagnoseRefusal(shard, askedGroup));
   }
 
-  /** Like {@link #diagnose}, with details, for an outage that has lasted long. */
+  /** Like {@link #diagnose}, but adds details about an outage that has lasted 10 s. */
   static Evidence explain(ShardFacts shard, int server, StoredConfigs configs) {
     int askedGroup = ServerId.groupOf(server);
-    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
+    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
     boolean usesWrongOwner =
-        last.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
+        lastMove.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
     Optional<Evidence> fault = controllerFault(shard, configs);
     Evidence refusal = diagnoseRefusal(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
@@ -38,8 +42,8 @@ final class UnservedShard {
   }
 
   /** For solutions that move shards with custom RPCs, whose steps are unknown. */
-  static Evidence explainWithoutSteps(int number, int server) {
-    return Evidence.of(ViolationKind.SHARD_UNSERVED, number)
+  static Evidence explainWithoutSteps(int shardNumber, int server) {
+    return Evidence.of(ViolationKind.SHARD_UNSERVED, shardNumber)
         .because(
             "requests for the shard have gone unanswered for 10 s; the last"
                 + " ErrWrongGroup came from group %d",
@@ -48,37 +52,38 @@ final class UnservedShard {
   }
 
   private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
-    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
-    return last.flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
+    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
+    return lastMove.flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
         .or(() ->
-            last.filter(move -> configs.isUnfinished(move.num()))
-                .map(move -> unfinished(move.num())))
+            lastMove.filter(move -> configs.isUnfinished(move.num()))
+                .map(move -> changeNeverCompleted(move.num())))
         .or(() ->
             configs
                 .published()
-                .filter(config -> last.filter(move -> !hasMoved(move, config)).isPresent())
+                .filter(
+                    config -> lastMove.filter(move -> !isWhereAssigned(move, config)).isPresent())
                 .map(config -> publishedEarly(config.num(), shard.number)));
   }
 
   /** Examines the first freeze, because later changes may have frozen the shard again. */
   private static Optional<Evidence> whyStillFrozen(
-      StepRecord first, ShardFacts shard, StoredConfigs configs) {
-    ShardStep freeze = first.step();
+      StepRecord firstFreeze, ShardFacts shard, StoredConfigs configs) {
+    ShardStep freeze = firstFreeze.step();
     int num = freeze.num();
     if (!configs.isPublished(num)) {
-      return configs.isUnfinished(num) ? Optional.of(unfinished(num)) : Optional.empty();
+      return configs.isUnfinished(num) ? Optional.of(changeNeverCompleted(num)) : Optional.empty();
     }
     boolean isInstallMissing =
         shard.installs.stream().noneMatch(install -> install.step().num() >= num)
-            && configs.publishedNanos(num) > first.at().nanos();
+            && configs.publishedNanos(num) > firstFreeze.at().nanos();
     return Optional.of(
         isInstallMissing
             ? Evidence.of(ViolationKind.INSTALL_NEVER_REQUESTED, freeze.shard(), freeze.group())
             : publishedEarly(num, freeze.shard()));
   }
 
-  private static Evidence unfinished(int num) {
+  private static Evidence changeNeverCompleted(int num) {
     return Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, num);
   }
 
@@ -86,28 +91,28 @@ final class UnservedShard {
     return Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, shard);
   }
 
-  private static boolean hasMoved(ShardStep last, StoredConfigs.Config config) {
-    int assigned = config.groupOf(last.shard());
+  private static boolean isWhereAssigned(ShardStep lastMove, StoredConfigs.Config config) {
+    int assigned = config.groupOf(lastMove.shard());
     return assigned == StoredConfigs.Config.UNKNOWN
-        || (last.kind() == ShardStep.Kind.INSTALL && assigned == last.group());
+        || (lastMove.kind() == ShardStep.Kind.INSTALL && assigned == lastMove.group());
   }
 
   private static Evidence diagnoseRefusal(ShardFacts shard, int askedGroup) {
-    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
-    int number = shard.number;
-    if (last.isEmpty()) {
-      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, askedGroup, number);
+    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
+    int shardNumber = shard.number;
+    if (lastMove.isEmpty()) {
+      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, askedGroup, shardNumber);
     }
-    int group = last.get().group();
-    if (last.get().kind() == ShardStep.Kind.FREEZE) {
-      return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, number, group);
+    int group = lastMove.get().group();
+    if (lastMove.get().kind() == ShardStep.Kind.FREEZE) {
+      return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, shardNumber, group);
     }
     if (group == askedGroup && shard.isRefusedByIdleServer) {
       // Entries from earlier terms commit only along with a new operation (§5.4.2).
-      return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, number);
+      return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, shardNumber);
     }
     return group == askedGroup
-        ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, number)
-        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, askedGroup, number, group);
+        ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, shardNumber)
+        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, askedGroup, shardNumber, group);
   }
 }

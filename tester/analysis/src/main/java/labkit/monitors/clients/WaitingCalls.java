@@ -29,18 +29,18 @@ public final class WaitingCalls {
   /** A client that has sent nothing for this long has given up. */
   private static final long SILENCE_NANOS = 5 * NANOS_PER_SECOND;
 
-  private static final int MAX_CALL_LENGTH = 50;
+  private static final int MAX_CALL_TEXT_LENGTH = 50;
 
-  private record Call(int client, String key, String what, long nanos) {}
+  private record Call(int client, String key, String text, long nanos) {}
 
   /** The outstanding calls by operation number, oldest first. */
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
 
-  /** Keyed by client, then by server. */
+  /** By client and server, the last request sent. */
   private final Map<Integer, Map<Integer, ClientExchange>> lastRequests = new HashMap<>();
 
   /** The clients that the test has cut off from all servers. They are supposed to wait. */
-  private final Set<Integer> cutOff = new HashSet<>();
+  private final Set<Integer> isolatedClients = new HashSet<>();
 
   private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
   private final RunningServers servers = new RunningServers();
@@ -66,9 +66,9 @@ public final class WaitingCalls {
               lastRequests.computeIfAbsent(it.client, _ -> new TreeMap<>()).put(it.server, it));
       case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) -> {
         if (reachesAll || !reached.isEmpty()) {
-          cutOff.remove(client);
+          isolatedClients.remove(client);
         } else {
-          cutOff.add(client);
+          isolatedClients.add(client);
         }
       }
       default -> {}
@@ -78,78 +78,80 @@ public final class WaitingCalls {
 
   /** One sentence about the client that has been blocked longest, if any is. */
   public Optional<String> describe() {
-    Set<Integer> clients = new HashSet<>();
+    Set<Integer> seenClients = new HashSet<>();
     // For nested calls, report the outer one: release() rather than its Put.
     List<Call> waiting =
         calls.values().stream()
-            .filter(call -> !cutOff.contains(call.client) && clients.add(call.client))
+            .filter(call -> !isolatedClients.contains(call.client) && seenClients.add(call.client))
             .filter(call -> nanos - call.nanos > BLOCKED_NANOS)
             .toList();
     return waiting.stream().findFirst().map(call -> describe(call, waiting.size() - 1));
   }
 
-  private String describe(Call call, int others) {
+  private String describe(Call call, int otherBlockedCount) {
     return String.format(
         Locale.ROOT,
         "client %d has been blocked in %s for %d s%s: %s",
         call.client,
-        OneLine.of(call.what, MAX_CALL_LENGTH),
+        OneLine.of(call.text, MAX_CALL_TEXT_LENGTH),
         (nanos - call.nanos) / NANOS_PER_SECOND,
-        switch (others) {
+        switch (otherBlockedCount) {
           case 0 -> "";
           case 1 -> " (1 other client is also blocked)";
-          default -> " (" + others + " other clients are also blocked)";
+          default -> " (" + otherBlockedCount + " other clients are also blocked)";
         },
-        shards.whyUnserved(call.key).orElseGet(() -> cause(call)));
+        shards.whyUnserved(call.key).orElseGet(() -> describeCause(call)));
   }
 
-  private String cause(Call call) {
-    Optional<Integer> direct = OperationText.serverOf(call.what);
-    if (direct.isPresent()) {
-      int server = direct.get();
+  private String describeCause(Call call) {
+    Optional<Integer> calledServer = OperationText.serverOf(call.text);
+    if (calledServer.isPresent()) {
+      int server = calledServer.get();
       return "S%d %s"
           .formatted(
               server, servers.isLeader(server, nanos) ? "is currently leader" : "is not leader");
     }
-    List<ClientExchange> all =
+    List<ClientExchange> sentDuringCall =
         lastRequests.getOrDefault(call.client, Map.of()).values().stream()
             .filter(request -> request.sentNanos >= call.nanos)
             .toList();
-    Optional<ClientExchange> open =
-        all.stream()
+    Optional<ClientExchange> unanswered =
+        sentDuringCall.stream()
             .filter(request ->
                 !request.isAnswered()
                     && request.loss().isEmpty()
                     && nanos - request.sentNanos > BLOCKED_NANOS)
             .findFirst();
-    if (open.isPresent()) {
+    if (unanswered.isPresent()) {
       return "%s has not replied to the client's %s request, sent at %s"
           .formatted(
-              nameWithRole(open.get().server),
-              open.get().sent.method(),
-              formatTime(open.get().sentNanos));
+              nameWithRole(unanswered.get().server),
+              unanswered.get().sent.method(),
+              formatTime(unanswered.get().sentNanos));
     }
     List<ClientExchange> recent =
-        all.stream().filter(request -> nanos - request.sentNanos < SILENCE_NANOS).toList();
-    if (all.isEmpty()) {
+        sentDuringCall.stream().filter(request -> nanos - request.sentNanos < SILENCE_NANOS)
+            .toList();
+    if (sentDuringCall.isEmpty()) {
       return "it has not sent a request" + whoCouldReply(call);
     }
     if (recent.isEmpty()) {
-      return "it has sent no requests%s%s".formatted(sinceLast(all), whoCouldReply(call));
+      return "it has sent no requests%s%s".formatted(
+          sinceLastClause(sentDuringCall), whoCouldReply(call));
     }
     boolean usesOnlyConfigStore = recent.stream().allMatch(request -> request.group() == 0);
     if (usesOnlyConfigStore && servers.hasSeveralGroups()) {
       List<ClientExchange> groupRequests =
-          all.stream().filter(request -> request.group() != 0).toList();
+          sentDuringCall.stream().filter(request -> request.group() != 0).toList();
       return "it keeps reading the configuration but has contacted no group%s%s"
-          .formatted(sinceLast(groupRequests), whoCouldReply(call));
+          .formatted(sinceLastClause(groupRequests), whoCouldReply(call));
     }
-    return OperationText.isInitConfig(call.what) && !usesOnlyConfigStore
+    return OperationText.isInitConfig(call.text) && !usesOnlyConfigStore
         ? "it contacts a group, although it only needs to store the configuration"
         : describeReplies(recent);
   }
 
-  private static String sinceLast(List<ClientExchange> requests) {
+  private static String sinceLastClause(List<ClientExchange> requests) {
     return requests.stream()
         .map(request -> request.sentNanos)
         .max(Long::compare)
@@ -189,14 +191,14 @@ public final class WaitingCalls {
     return byGroup.values().stream().map(this::describeGroup).collect(Collectors.joining("; "));
   }
 
-  private String describeGroup(List<ClientExchange> group) {
-    List<String> answers = group.stream().map(this::describeReply).distinct().toList();
-    if (group.size() > 1 && answers.size() == 1) {
-      int number = group.getFirst().group();
+  private String describeGroup(List<ClientExchange> groupRequests) {
+    List<String> replies = groupRequests.stream().map(this::describeReply).distinct().toList();
+    if (groupRequests.size() > 1 && replies.size() == 1) {
+      int number = groupRequests.getFirst().group();
       return "every server%s %s"
-          .formatted(number > 0 ? " in group " + number : " it contacts", answers.getFirst());
+          .formatted(number > 0 ? " in group " + number : " it contacts", replies.getFirst());
     }
-    return group.stream()
+    return groupRequests.stream()
         .map(request ->
             (request.server < 0 ? "a server it contacts" : "S" + request.server)
                 + " "

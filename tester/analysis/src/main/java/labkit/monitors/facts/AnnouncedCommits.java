@@ -19,11 +19,12 @@ public final class AnnouncedCommits {
   /** The highest index and the highest leaderCommit that the follower accepted in a term. */
   public record Announcement(int term, int lastIndex, int leaderCommit) {
 
+    /** An unreadable index counts as infinite, so that it never causes a false violation. */
     private Announcement with(RaftExchange rpc) {
-      int rpcEnd = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
+      int rpcLastIndex = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
       int rpcCommit = rpc.leaderCommit < 0 ? Integer.MAX_VALUE : rpc.leaderCommit;
       return new Announcement(
-          rpc.term, Math.max(lastIndex, rpcEnd), Math.max(leaderCommit, rpcCommit));
+          rpc.term, Math.max(lastIndex, rpcLastIndex), Math.max(leaderCommit, rpcCommit));
     }
 
     private int commitIndex() {
@@ -43,11 +44,12 @@ public final class AnnouncedCommits {
 
   /** The commit index that would be allowed if these requests were accepted too. */
   int commitIndexWith(Collection<RaftExchange> appends) {
-    Map<Integer, Announcement> all = new HashMap<>();
+    Map<Integer, Announcement> tentativeByTerm = new HashMap<>();
     int committed = 0;
     for (RaftExchange append : appends) {
-      Announcement announcement = all.getOrDefault(append.term, forTerm(append.term)).with(append);
-      all.put(append.term, announcement);
+      Announcement announcement =
+          tentativeByTerm.getOrDefault(append.term, forTerm(append.term)).with(append);
+      tentativeByTerm.put(append.term, announcement);
       committed = Math.max(committed, announcement.commitIndex());
     }
     return committed;
@@ -57,6 +59,7 @@ public final class AnnouncedCommits {
     return byTerm.getOrDefault(term, NONE);
   }
 
+  /** The announcement from the highest term. Its term is -1 if there is none. */
   public Announcement newest() {
     return newest;
   }

@@ -24,10 +24,12 @@ public final class ClientExchange {
   /** Negative if the client named a server that does not exist. */
   public final int server;
 
-  /** The Get, Put or shard migration step that the request carries, if any. */
+  /** The Get or Put that the request carries, if any. */
   public final Optional<KvOperation> operation;
 
+  /** The step of a Lab 5 shard move that the request carries, if any. */
   public final Optional<ShardStep> step;
+
   public final long sentEvent;
   public final long sentNanos;
   private long deliveredEvent = -1;
@@ -38,13 +40,13 @@ public final class ClientExchange {
   private MessageFields replyFields = NO_FIELDS;
   private String error = "";
 
-  private ClientExchange(Event.Sent sent, long event, long nanos) {
+  private ClientExchange(Event.Sent sent, long eventNumber, long nanos) {
     this.sent = sent;
     client = sent.from().number();
     server = sent.to();
     operation = KvOperation.of(sent);
     step = ShardStep.of(sent);
-    sentEvent = event;
+    sentEvent = eventNumber;
     sentNanos = nanos;
   }
 
@@ -92,25 +94,26 @@ public final class ClientExchange {
     return error().equals(WRONG_LEADER);
   }
 
-  /** Groups events by the client request that they belong to. Ignores network duplicates. */
+  /** Matches events to the client request that they belong to. Ignores network duplicates. */
   public static final class Tracker {
 
-    private final Map<Long, ClientExchange> open = new HashMap<>();
+    private final Map<Long, ClientExchange> openByRpc = new HashMap<>();
 
     /** Updates and returns the request that the event belongs to, if any. */
     public Optional<ClientExchange> update(Event event, long eventNumber, long nanos) {
       if (event instanceof Event.Sent sent && sent.from().kind() == Caller.Kind.CLIENT) {
         ClientExchange request = new ClientExchange(sent, eventNumber, nanos);
-        open.put(sent.rpc(), request);
+        openByRpc.put(sent.rpc(), request);
         return Optional.of(request);
       }
-      ClientExchange request = open.isEmpty() ? null : open.get(RecordedRpc.numberIn(event));
+      ClientExchange request =
+          openByRpc.isEmpty() ? null : openByRpc.get(RecordedRpc.numberIn(event));
       if (request == null) {
         return Optional.empty();
       }
       request.update(event, eventNumber);
       if (event instanceof Event.Arrived || request.isLostForGood()) {
-        open.remove(request.sent.rpc());
+        openByRpc.remove(request.sent.rpc());
       }
       return Optional.of(request);
     }
@@ -133,7 +136,7 @@ public final class ClientExchange {
     }
   }
 
-  /** If the client was cut off, the server may still get the request and answer it. */
+  /** Whether no more events will follow. After a disconnection, the server may still reply. */
   private boolean isLostForGood() {
     return loss != null && (isAnswered || loss != Event.Loss.CUT);
   }

@@ -22,11 +22,11 @@ public final class ClusterFacts {
   /** Longer gaps between events are capped, because the host may have been paused. */
   private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
-  private static final long TICK_NANOS = 100_000_000;
+  private static final long CHECK_INTERVAL_NANOS = 100_000_000;
 
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
   private final ViolationLog violationLog = new ViolationLog(this);
-  private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
+  private final ClientExchange.Tracker clientTracker = new ClientExchange.Tracker();
   private Optional<ClientExchange> request = Optional.empty();
   private long nanos;
   private long eventNumber;
@@ -34,7 +34,7 @@ public final class ClusterFacts {
   private boolean isTick;
   public final CommittedEntries committed = new CommittedEntries();
 
-  /** The last index of each snapshot that the test's service took, by its size in bytes. */
+  /** Each snapshot's last index. The test's service gives each snapshot a unique size in bytes. */
   final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
   boolean areIndicesComparable;
@@ -47,6 +47,7 @@ public final class ClusterFacts {
   boolean isDuplicating;
   private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
 
+  /** The time of the current event, on the test's clock. */
   public long nanos() {
     return nanos;
   }
@@ -56,14 +57,14 @@ public final class ClusterFacts {
     return eventNumber;
   }
 
-  /** The time since the start, excluding pauses of the host. Use it for timeouts. */
+  /** A clock for timeouts, which skips long gaps between events in case the host was paused. */
   public long steadyNanos() {
     return steadyNanos;
   }
 
   /** Converts an earlier {@link #steadyNanos} value to the test's time. */
-  public long nanosAt(long steady) {
-    return nanos - (steadyNanos - steady);
+  public long nanosAt(long earlierNanos) {
+    return nanos - (steadyNanos - earlierNanos);
   }
 
   /** True for about one event every 100 ms. Monitors check their timeouts only then. */
@@ -78,13 +79,13 @@ public final class ClusterFacts {
 
   void advance(RecordedEvent entry) {
     advance(entry.nanos());
-    request = requests.update(entry.event(), eventNumber, nanos);
+    request = clientTracker.update(entry.event(), eventNumber, nanos);
   }
 
   void advance(long atNanos) {
-    long before = steadyNanos / TICK_NANOS;
+    long previousInterval = steadyNanos / CHECK_INTERVAL_NANOS;
     steadyNanos += Math.clamp(atNanos - nanos, 0, MAX_EVENT_GAP_NANOS);
-    isTick = steadyNanos / TICK_NANOS > before;
+    isTick = steadyNanos / CHECK_INTERVAL_NANOS > previousInterval;
     nanos = atNanos;
     eventNumber++;
     violationLog.onNextEvent();
@@ -147,7 +148,7 @@ public final class ClusterFacts {
     return violationLog.all();
   }
 
-  /** Whether messages number log entries from 1, as applied commands do. */
+  /** Whether messages are known to number log entries from 1, as applied commands do. */
   public boolean areIndicesComparable() {
     return areIndicesComparable;
   }
@@ -157,6 +158,7 @@ public final class ClusterFacts {
     return canReadVotes;
   }
 
+  /** Whether replies to AppendEntries have a readable success field. */
   public boolean canReadSuccess() {
     return canReadSuccess;
   }
@@ -166,17 +168,19 @@ public final class ClusterFacts {
     return hasPartialAcks;
   }
 
-  /** Whether servers use RPCs beyond the paper's and PreVote, which might announce commits. */
+  /**
+   * Whether servers use an RPC that is neither in the paper nor a PreVote. Its effect is unknown.
+   */
   public boolean hasCustomRpcs() {
     return hasCustomRpcs;
   }
 
-  /** Whether servers use any RPC beyond the paper's, which might carry a term. */
+  /** Whether servers use any RPC beyond the paper's, and so might learn of a term unobserved. */
   public boolean hasCustomTermRpcs() {
     return hasCustomTermRpcs;
   }
 
-  /** Whether servers forward client requests, so the one that replies may not have the result. */
+  /** Whether servers forward client requests, so a server may reply without executing anything. */
   public boolean areRequestsForwarded() {
     return areRequestsForwarded;
   }

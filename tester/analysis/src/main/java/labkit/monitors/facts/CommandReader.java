@@ -24,7 +24,7 @@ public final class CommandReader {
   private static final LogCommand UNREADABLE = new LogCommand("", Set.of(), List.of());
 
   /** The fields to read for each class, or empty if the class is unreadable. */
-  private final Map<Class<?>, Optional<List<Field>>> fields = new HashMap<>();
+  private final Map<Class<?>, Optional<List<Field>>> fieldsByClass = new HashMap<>();
 
   /**
    * Formats a command so that equal commands match even across processes. Returns empty if the
@@ -48,7 +48,7 @@ public final class CommandReader {
     private static final long serialVersionUID = 1;
 
     UnreadableException() {
-      super("", null, false, false);
+      super("", null, false, false); // no stack trace, which would be slow
     }
   }
 
@@ -70,14 +70,15 @@ public final class CommandReader {
         case Character character -> character.toString();
         case Enum<?> constant -> constant.name();
         case Optional<?> optional -> "[" + text(optional.orElse(null), depth - 1) + "]";
-        case List<?> list when isJdkClass(list) -> elements(list, depth).toString();
-        case Collection<?> set when isJdkClass(set) -> sorted(elements(set, depth));
-        case Map<?, ?> map when isJdkClass(map) -> sorted(entries(map, depth));
-        default -> object.getClass().isArray() ? array(object, depth) : fieldsText(object, depth);
+        case List<?> list when isJdkClass(list) -> formatElements(list, depth).toString();
+        case Collection<?> set when isJdkClass(set) -> formatSorted(formatElements(set, depth));
+        case Map<?, ?> map when isJdkClass(map) -> formatSorted(formatEntries(map, depth));
+        default ->
+            object.getClass().isArray() ? formatArray(object, depth) : formatFields(object, depth);
       };
     }
 
-    private List<String> elements(Collection<?> objects, int depth)
+    private List<String> formatElements(Collection<?> objects, int depth)
         throws UnreadableException, IllegalAccessException {
       List<String> texts = new ArrayList<>();
       for (Object object : objects) {
@@ -86,7 +87,7 @@ public final class CommandReader {
       return texts;
     }
 
-    private List<String> entries(Map<?, ?> map, int depth)
+    private List<String> formatEntries(Map<?, ?> map, int depth)
         throws UnreadableException, IllegalAccessException {
       List<String> texts = new ArrayList<>();
       for (Map.Entry<?, ?> entry : map.entrySet()) {
@@ -95,11 +96,11 @@ public final class CommandReader {
       return texts;
     }
 
-    private static String sorted(List<String> texts) {
+    private static String formatSorted(List<String> texts) {
       return texts.stream().sorted().toList().toString();
     }
 
-    private String array(Object array, int depth)
+    private String formatArray(Object array, int depth)
         throws UnreadableException, IllegalAccessException {
       if (array instanceof byte[] bytes) {
         return Arrays.toString(bytes);
@@ -111,10 +112,10 @@ public final class CommandReader {
       return texts.toString();
     }
 
-    private String fieldsText(Object object, int depth)
+    private String formatFields(Object object, int depth)
         throws UnreadableException, IllegalAccessException {
       List<Field> ownFields =
-          fields
+          fieldsByClass
               .computeIfAbsent(object.getClass(), CommandReader::fieldsOf)
               .orElseThrow(UnreadableException::new);
       String name = object.getClass().getSimpleName();
@@ -126,7 +127,7 @@ public final class CommandReader {
             .append('=')
             .append(text(field.get(object), depth - 1));
       }
-      // Goes by name, because a solution may declare its own GetArgs and PutArgs.
+      // Match by class name, because a solution may declare its own GetArgs and PutArgs.
       if (name.equals("GetArgs") || name.equals("PutArgs")) {
         collectOperation(name, object, ownFields);
       }
@@ -156,14 +157,17 @@ public final class CommandReader {
     return object.getClass().getName().startsWith("java.");
   }
 
+  /** Returns empty if the class is or extends a JDK class, whose fields are inaccessible. */
   private static Optional<List<Field>> fieldsOf(Class<?> type) {
     List<Field> all = new ArrayList<>();
     try {
-      for (Class<?> at = type; at != null && at != Object.class; at = at.getSuperclass()) {
-        if (at.getName().startsWith("java.") && at != Record.class) {
+      for (Class<?> ancestor = type;
+          ancestor != null && ancestor != Object.class;
+          ancestor = ancestor.getSuperclass()) {
+        if (ancestor.getName().startsWith("java.") && ancestor != Record.class) {
           return Optional.empty();
         }
-        for (Field field : at.getDeclaredFields()) {
+        for (Field field : ancestor.getDeclaredFields()) {
           if (!Modifier.isStatic(field.getModifiers())
               && !Modifier.isTransient(field.getModifiers())
               && !field.isSynthetic()) {

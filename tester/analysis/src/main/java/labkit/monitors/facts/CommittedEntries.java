@@ -9,28 +9,28 @@ import java.util.Optional;
  */
 public final class CommittedEntries {
 
-  /** Indexed by log index: the entry's term, and the term in which it was committed. */
-  private int[] terms = new int[64];
+  /** By log index: the entry's term, or 0. The next two arrays are also indexed by log index. */
+  private int[] entryTerms = new int[64];
 
-  private int[] committedIn = new int[64];
+  private int[] commitTerms = new int[64];
   private Committer[] committers = new Committer[64];
 
-  private record Committer(ServerFacts leader, int starts) {}
+  private record Committer(ServerFacts leader, int incarnation) {}
 
   /** Records that the leader has committed its log through {@code upTo}. */
   void add(ServerFacts leader, int upTo) {
     int last = Math.min(upTo, leader.leadership.limit() - 1);
-    if (last >= terms.length) {
-      terms = Arrays.copyOf(terms, 2 * last);
-      committedIn = Arrays.copyOf(committedIn, 2 * last);
+    if (last >= entryTerms.length) {
+      entryTerms = Arrays.copyOf(entryTerms, 2 * last);
+      commitTerms = Arrays.copyOf(commitTerms, 2 * last);
       committers = Arrays.copyOf(committers, 2 * last);
     }
     Committer committer = new Committer(leader, leader.starts);
-    for (int i = last; i > 0 && terms[i] == 0; i--) {
-      int known = leader.leadership.termAt(i);
-      if (known > 0) {
-        terms[i] = known;
-        committedIn[i] = leader.leadership.term;
+    for (int i = last; i > 0 && entryTerms[i] == 0; i--) {
+      int entryTerm = leader.leadership.termAt(i);
+      if (entryTerm > 0) {
+        entryTerms[i] = entryTerm;
+        commitTerms[i] = leader.leadership.term;
         committers[i] = committer;
       }
     }
@@ -38,18 +38,18 @@ public final class CommittedEntries {
 
   /** The term of the committed entry at this index, or 0 if none is known. */
   public int term(int index) {
-    return index < terms.length ? terms[index] : 0;
+    return index < entryTerms.length ? entryTerms[index] : 0;
   }
 
   /** The term in which the entry was committed. */
   public int committedIn(int index) {
-    return committedIn[index];
+    return commitTerms[index];
   }
 
   /** The leader that committed the entry, if that server has restarted since. */
   public Optional<ServerFacts> restartedCommitter(int index) {
     Committer committer = committers[index];
-    return committer.leader.starts > committer.starts
+    return committer.leader.starts > committer.incarnation
         ? Optional.of(committer.leader)
         : Optional.empty();
   }

@@ -9,12 +9,18 @@ import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
-/** A monitor's description of a violation. Start with {@link #of}, then chain the details. */
+/**
+ * A monitor's description of a violation: a one-line headline, plus supporting details. Start with
+ * {@link #of}, then chain the setters.
+ */
 public final class Evidence {
 
   final ViolationKind kind;
   final String headline;
+
+  /** The servers and log entries that the headline names. */
   Violation.Subjects subjects;
+
   String details = "";
   List<Integer> servers = List.of();
   int shard = Violation.NO_SHARD;
@@ -22,10 +28,10 @@ public final class Evidence {
   /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
 
-  /** Null selects the default for the violation's certainty. */
+  /** The kind of damage. If null, it depends on whether the violation is certain or suspected. */
   @Nullable Harm harm;
 
-  /** True while the violation lasts. Null selects the default in {@link ViolationLog}. */
+  /** True while the violation lasts. If null, {@link ViolationLog} decides when it has ended. */
   @Nullable BooleanSupplier condition;
 
   private Evidence(ViolationKind kind, String headline, Violation.Subjects subjects) {
@@ -34,9 +40,9 @@ public final class Evidence {
     this.headline = headline;
   }
 
-  /** Creates evidence whose headline is the kind's template, filled in with the values. */
-  public static Evidence of(ViolationKind kind, @Nullable Object... values) {
-    return new Evidence(kind, kind.headline(values), kind.subjects(values));
+  /** Creates evidence whose headline is the kind's format string, filled in with the arguments. */
+  public static Evidence of(ViolationKind kind, @Nullable Object... headlineArgs) {
+    return new Evidence(kind, kind.headline(headlineArgs), kind.subjects(headlineArgs));
   }
 
   Evidence copy() {
@@ -63,18 +69,17 @@ public final class Evidence {
   }
 
   /** Sets the details that support the headline. */
-  public Evidence because(String format, @Nullable Object... values) {
-    details = String.format(Locale.ROOT, format, values);
+  public Evidence because(String format, @Nullable Object... args) {
+    details = String.format(Locale.ROOT, format, args);
     return this;
   }
 
-  /** Sets the servers involved. */
-  public Evidence at(Integer... ids) {
-    servers = List.of(ids);
+  public Evidence at(Integer... serverIds) {
+    servers = List.of(serverIds);
     return this;
   }
 
-  /** Points to log entries that the headline does not name. They rank before those that it does. */
+  /** Adds log entries for the failure report to show, ahead of those that the headline names. */
   public Evidence atEntries(Integer... indexes) {
     List<Integer> all = Stream.concat(Stream.of(indexes), subjects.indexes().stream()).toList();
     subjects = new Violation.Subjects(subjects.servers(), all);
@@ -92,9 +97,9 @@ public final class Evidence {
     return this;
   }
 
-  /** Sets the failures that this can explain. Slowness is never blamed for a wrong answer. */
-  public Evidence harms(Harm what) {
-    harm = what;
+  /** Sets the kind of damage, so that slowness, say, is never blamed for a wrong answer. */
+  public Evidence harms(Harm damage) {
+    harm = damage;
     return this;
   }
 
@@ -102,8 +107,8 @@ public final class Evidence {
    * Sets a condition that is polled until it is false, which ends the violation. Violations that
    * are still ongoing when a test fails are preferred as its explanation.
    */
-  public Evidence lastsWhile(BooleanSupplier isTrue) {
-    condition = isTrue;
+  public Evidence lastsWhile(BooleanSupplier isOngoing) {
+    condition = isOngoing;
     return this;
   }
 }

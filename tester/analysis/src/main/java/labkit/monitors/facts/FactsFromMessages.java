@@ -5,8 +5,14 @@ import java.util.Set;
 import labkit.events.Counted;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
-/** The part of {@link FactsUpdater} that infers the servers' state from Raft's RPCs. */
+/**
+ * The part of {@link FactsUpdater} that infers the servers' state from Raft's RPCs. Sender and
+ * receiver always refer to the request, even while its reply is being handled.
+ */
 final class FactsFromMessages {
+
+  /** Stands in for an unknown snapshot index. One can be added to it without overflow. */
+  private static final int ANY_INDEX = Integer.MAX_VALUE - 1;
 
   private final ClusterFacts facts;
   private boolean hasSeenIndices;
@@ -36,15 +42,17 @@ final class FactsFromMessages {
     sender.mayHaveUnseenTerm = false;
     if (rpc.isVote()) {
       sender.campaignTerms.add(rpc.term);
-      boolean isCurrent = rpc.term > sender.maxLogLengthTerm && sender.leadership.term < rpc.term;
-      if (rpc.lastIndex >= 0 && isCurrent) {
+      // A RequestVote reveals the log's length, unless the log may have grown since it was built.
+      boolean describesCurrentLog =
+          rpc.term > sender.maxLogLengthTerm && sender.leadership.term < rpc.term;
+      if (rpc.lastIndex >= 0 && describesCurrentLog) {
         sender.maxLogLength = rpc.lastIndex;
         sender.isLogLengthBounded = true;
         sender.pending.forEach(unanswered -> unanswered.maxLogLengthBefore = rpc.lastIndex);
       }
       return;
     }
-    sender.isLogLengthBounded = false;
+    sender.isLogLengthBounded = false; // a leader may append entries at any time
     if (rpc.to != sender.id) {
       sender.lastSentTo.merge(rpc.to, rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end(), Math::max);
     }
@@ -71,7 +79,7 @@ final class FactsFromMessages {
           receiver.voteRequests.computeIfAbsent(new ServerTerm(rpc.from, rpc.term), _ -> rpc);
     }
     if (rpc.hasKnownEntries() && rpc.from != receiver.id) {
-      checkCurrentTermEntries(rpc, receiver);
+      noteMissingCurrentTermEntries(rpc, receiver);
     }
     if (rpc.isAppend() && rpc.entryCount() > 0) {
       rpc.hasNewEntries |= receiver.isLogLengthBounded && rpc.end() > receiver.maxLogLength;
@@ -80,11 +88,11 @@ final class FactsFromMessages {
         && rpc.prevLogIndex >= 0
         && facts.areIndicesComparable
         && receiver.pending.isEmpty()) {
-      checkPreviousEntry(rpc, receiver);
+      noteLogMismatch(rpc, receiver);
     }
   }
 
-  private static void checkPreviousEntry(RaftExchange rpc, ServerFacts receiver) {
+  private static void noteLogMismatch(RaftExchange rpc, ServerFacts receiver) {
     int term = receiver.log.term(rpc.prevLogIndex);
     if (term > 0
         && rpc.prevLogTerm >= 0
@@ -97,10 +105,13 @@ final class FactsFromMessages {
     }
   }
 
-  /** Only a term's leader creates that term's entries, so only its requests can deliver them. */
-  private void checkCurrentTermEntries(RaftExchange rpc, ServerFacts receiver) {
-    boolean isKnown = !facts.hasCustomRpcs;
-    if (isKnown
+  /**
+   * Only a term's leader creates that term's entries, so the receiver certainly lacks any that this
+   * leader has not delivered.
+   */
+  private void noteMissingCurrentTermEntries(RaftExchange rpc, ServerFacts receiver) {
+    boolean areAllRpcsRecognized = !facts.hasCustomRpcs;
+    if (areAllRpcsRecognized
         && rpc.prevLogTerm == rpc.term
         && receiver.neverReceived(rpc.term, rpc.prevLogIndex)) {
       rpc.rejectionReason = "the leader never sent it entry %d".formatted(rpc.prevLogIndex);
@@ -110,15 +121,15 @@ final class FactsFromMessages {
         && receiver.neverReceived(rpc.term, rpc.end())) {
       receiver.newestEntryTerm = rpc.term;
       receiver.newestEntryIndex = rpc.end();
-      rpc.hasNewEntries = isKnown;
+      rpc.hasNewEntries = areAllRpcsRecognized;
     }
   }
 
-  /** A custom RPC may have changed the receiver's log in any way. */
+  /** An RPC that is not in the paper may have changed the receiver's log in any way. */
   void onCustomRpc(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
     receiver.isLogLengthBounded = false;
-    receiver.maxSnapshotReceived = Integer.MAX_VALUE - 1;
+    receiver.maxSnapshotReceived = ANY_INDEX;
   }
 
   void onRequestDelivered(RaftExchange rpc, ServerFacts receiver) {
@@ -159,16 +170,13 @@ final class FactsFromMessages {
     receiver.lastSnapshot = rpc;
     rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
-        rpc.lastIndex < 0
-            ? Integer.MAX_VALUE - 1
-            : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
+        rpc.lastIndex < 0 ? ANY_INDEX : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
     if (rpc.lastIndex >= 0 && receiver.log.term(rpc.lastIndex) != rpc.lastTerm) {
       rpc.replacesLog =
           receiver.log.term(rpc.lastIndex) > 0
               && receiver.pending.size() == 1
               && rpc.lastIndex > receiver.maxApplied
-              && rpc.lastIndex
-                  == receiver.maxSnapshotReceived; // otherwise a newer snapshot arrived first
+              && rpc.lastIndex == receiver.maxSnapshotReceived; // no newer snapshot came first
       receiver.log.forgetFrom(rpc.lastIndex);
     }
   }
@@ -187,6 +195,7 @@ final class FactsFromMessages {
     if (rpc.isGranted()) {
       receiver.maxTerm = Math.max(receiver.maxTerm, rpc.term);
     }
+    // A rejected request added no entries. Restore the bound, unless another has arrived since.
     if (rpc.isRejectedAsStale() && receiver.leaderRpcCount == rpc.leaderRpcCount) {
       receiver.maxLogLength = rpc.maxLogLengthBefore;
     }
@@ -197,12 +206,12 @@ final class FactsFromMessages {
       if (rpc.isStale()) {
         forgetOverwritableEntries(rpc, receiver);
       }
-      // maxLeaderTerm also counts requests that were delivered but not answered.
+      // A later leader's request, even an unanswered one, may have overwritten these entries.
       if (receiver.maxLeaderTerm <= rpc.term) {
         receiver.log.onAcknowledged(rpc, facts.eventNumber());
       }
       if (rpc.endsEarly) {
-        receiver.shortAppendEvent = facts.eventNumber() + 1;
+        receiver.shortAppendEvent = facts.eventNumber() + 1; // after this acknowledgment
         receiver.shortAppendEnd = rpc.end();
       }
       receiver.onAppendAccepted(rpc);

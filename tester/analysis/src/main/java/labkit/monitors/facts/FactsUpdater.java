@@ -10,24 +10,27 @@ import labkit.timeline.PreVoteDetector;
 import labkit.timeline.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
-/** The only writer of the facts. It applies each event to them, and notifies the monitors. */
+/**
+ * Applies each event to the {@link ClusterFacts} and notifies the monitors. Nothing else changes
+ * the facts.
+ */
 public final class FactsUpdater {
 
   private final ClusterFacts facts;
   private final Subscribers monitors;
-  private final FactsFromMessages messages;
-  private final CommandReader commands = new CommandReader();
-  private final PreVoteDetector preVotes = new PreVoteDetector();
-  private final Map<Long, RaftExchange> exchanges = new HashMap<>();
-  private final Map<String, RaftMessage.Kind> kinds = new HashMap<>();
+  private final FactsFromMessages messageFacts;
+  private final CommandReader commandReader = new CommandReader();
+  private final PreVoteDetector preVoteDetector = new PreVoteDetector();
+  private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
+  private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
 
-  /** The custom RPCs that are in flight. */
+  /** By RPC number, the requests in flight that are neither in the paper nor PreVotes. */
   private final Map<Long, RaftExchange> customRpcs = new HashMap<>();
 
   public FactsUpdater(ClusterFacts facts, Subscribers monitors) {
     this.facts = facts;
     this.monitors = monitors;
-    messages = new FactsFromMessages(facts);
+    messageFacts = new FactsFromMessages(facts);
   }
 
   public void update(RecordedEvent entry) {
@@ -36,12 +39,12 @@ public final class FactsUpdater {
       case Event.Sent sent -> onSent(sent);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc);
       case Event.Redelivered(Event.Sent copy) -> onDuplicate(copy);
-      case Event.Answered(long rpc, int _, MessageJson reply) -> onAnswered(rpc, reply);
-      case Event.Arrived(long rpc, Caller _) -> onArrived(rpc);
+      case Event.Answered(long rpc, int _, MessageJson reply) -> onReplySent(rpc, reply);
+      case Event.Arrived(long rpc, Caller _) -> onReplyReceived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> onLost(rpc, why);
       case Event.Started(int server) -> facts.onServerStarted(server);
-      case Event.StateRestored found when found.server() >= 0 ->
-          facts.server(found.server()).onStateRestored(found);
+      case Event.StateRestored restored when restored.server() >= 0 ->
+          facts.server(restored.server()).onStateRestored(restored);
       case Event.Crashed(int server) -> facts.onServerStopped(server);
       case Event.Exited(int server) -> facts.onServerStopped(server);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
@@ -55,6 +58,7 @@ public final class FactsUpdater {
       default -> {}
     }
     monitors.publish(monitors.anyEvent, it -> it.onEvent(entry.event()));
+    // These two updates come last, because monitors compare their events with the earlier state.
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.server(server).onSnapshotApplied(index);
     }
@@ -70,23 +74,26 @@ public final class FactsUpdater {
   }
 
   private void onSent(Event.Sent sent) {
-    RaftExchange rpc = parse(sent);
+    RaftExchange rpc = classify(sent);
     if (rpc == null || !facts.server(rpc.from).isUp) {
       return;
     }
     ServerFacts sender = facts.server(rpc.from);
     rpc.senderStarts = sender.starts;
-    exchanges.put(sent.rpc(), rpc);
+    exchangesByRpc.put(sent.rpc(), rpc);
     if (rpc.isFromLeader()) {
-      messages.learnLeaderLog(rpc, sender);
+      messageFacts.learnLeaderLog(rpc, sender);
     }
     monitors.publish(monitors.requestSent, it -> it.onRequestSent(rpc, sender));
-    messages.onRequestSent(rpc, sender);
+    messageFacts.onRequestSent(rpc, sender);
   }
 
-  /** Returns null unless the request is one of the paper's RPCs, with a term. */
-  private @Nullable RaftExchange parse(Event.Sent sent) {
-    RaftMessage.Kind kind = kinds.computeIfAbsent(sent.method(), RaftMessage::kind);
+  /**
+   * Returns null unless the request is one of the paper's RPCs and has a term. For any other RPC
+   * between servers, records that the solution uses it.
+   */
+  private @Nullable RaftExchange classify(Event.Sent sent) {
+    RaftMessage.Kind kind = kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kind);
     facts.areRequestsForwarded |=
         kind == RaftMessage.Kind.CLIENT && sent.from().kind() == Caller.Kind.SERVER;
     if (kind == RaftMessage.Kind.CLIENT
@@ -95,7 +102,7 @@ public final class FactsUpdater {
       return null;
     }
     RaftExchange rpc = new RaftExchange(sent, kind);
-    if (rpc.hasTerm() && (!rpc.isVote() || preVotes.isRealVote(rpc.from, rpc))) {
+    if (rpc.hasTerm() && (!rpc.isVote() || preVoteDetector.isRealVote(rpc.from, rpc))) {
       return rpc;
     }
     facts.hasCustomTermRpcs = true;
@@ -112,11 +119,10 @@ public final class FactsUpdater {
         monitors.customRpc, it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
   }
 
-  /** The reply to a duplicate never reaches the sender. */
   private void onDuplicate(Event.Sent copy) {
-    RaftExchange rpc = parse(copy);
+    RaftExchange rpc = classify(copy);
     if (rpc != null) {
-      exchanges.put(copy.rpc(), rpc);
+      exchangesByRpc.put(copy.rpc(), rpc);
     }
     onDelivered(copy.rpc());
   }
@@ -126,54 +132,56 @@ public final class FactsUpdater {
     if (customRpc != null) {
       publishCustomRpc(customRpc);
       if (customRpc.mayCarryEntries) {
-        messages.onCustomRpc(facts.server(customRpc.to));
+        messageFacts.onCustomRpc(facts.server(customRpc.to));
       }
     }
-    RaftExchange rpc = exchanges.get(rpcId);
+    RaftExchange rpc = exchangesByRpc.get(rpcId);
     if (rpc == null || rpc.deliveredEvent >= 0) {
       return;
     }
     ServerFacts receiver = facts.server(rpc.to);
-    messages.recordReceiverState(rpc, receiver);
+    messageFacts.recordReceiverState(rpc, receiver);
     monitors.publish(monitors.requestDelivered, it -> it.onRequestDelivered(rpc, receiver));
-    messages.onRequestDelivered(rpc, receiver);
+    messageFacts.onRequestDelivered(rpc, receiver);
   }
 
-  private void onAnswered(long rpcId, MessageJson reply) {
-    RaftExchange rpc = exchanges.get(rpcId);
+  private void onReplySent(long rpcId, MessageJson reply) {
+    RaftExchange rpc = exchangesByRpc.get(rpcId);
     if (rpc == null || rpc.hasReply) {
       return;
     }
     ServerFacts receiver = facts.server(rpc.to);
     receiver.pending.remove(rpc);
     if (rpc.senderStarts == RaftExchange.DUPLICATE) {
-      exchanges.remove(rpcId);
+      exchangesByRpc.remove(rpcId);
     }
     if (!receiver.isUp || rpc.receiverStarts != receiver.starts) {
       return;
     }
     rpc.setReply(reply);
     monitors.publish(monitors.replySent, it -> it.onReplySent(rpc, receiver));
-    messages.onReplySent(rpc, receiver);
+    messageFacts.onReplySent(rpc, receiver);
   }
 
-  private void onArrived(long rpcId) {
-    RaftExchange rpc = exchanges.remove(rpcId);
+  private void onReplyReceived(long rpcId) {
+    RaftExchange rpc = exchangesByRpc.remove(rpcId);
     if (rpc == null || !rpc.hasReply) {
       return;
     }
     ServerFacts sender = facts.server(rpc.from);
     if (sender.isUp && rpc.senderStarts == sender.starts) {
-      messages.onReplyReceived(rpc, sender);
+      messageFacts.onReplyReceived(rpc, sender);
       monitors.publish(monitors.replyReceived, it -> it.onReplyReceived(rpc, sender));
     }
   }
 
-  /** Keeps a request that was delivered, because the server may still answer it. */
+  /**
+   * Forgets a request only if it was never delivered, since otherwise a reply may still be sent.
+   */
   private void onLost(long rpcId, Event.Loss why) {
     customRpcs.remove(rpcId);
     if (why == Event.Loss.UNREACHABLE || why == Event.Loss.REQUEST_LOST) {
-      exchanges.remove(rpcId);
+      exchangesByRpc.remove(rpcId);
     }
   }
 
@@ -182,7 +190,7 @@ public final class FactsUpdater {
       return;
     }
     ServerFacts serverFacts = facts.server(server);
-    LogCommand parsed = commands.read(command);
+    LogCommand parsed = commandReader.read(command);
     monitors.publish(monitors.applied, it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);
   }

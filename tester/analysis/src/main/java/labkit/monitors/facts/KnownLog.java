@@ -15,12 +15,12 @@ public final class KnownLog {
 
     private int term = UNKNOWN;
 
-    /** The term and the event in which the server first acknowledged or sent this entry. */
+    /** The earliest term in which the server acknowledged or sent this entry. */
     private int leaderTerm;
 
-    private long sinceEvent;
+    private long learnedEventNumber;
 
-    /** Whether the server has only sent it as leader, in which case it may not be persisted. */
+    /** Whether the server has only sent the entry as leader, and so may not have persisted it. */
     private boolean isUnacknowledged;
 
     /** The term of the entry at this index before a leader's request may have replaced it. */
@@ -29,7 +29,8 @@ public final class KnownLog {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  private int end = 1;
+  /** All entries from this index on are unknown. */
+  private int endExclusive = 1;
 
   /** Starts with only the sentinel entry at index 0, whose term is 0. */
   KnownLog() {
@@ -37,23 +38,23 @@ public final class KnownLog {
     entries.getFirst().term = 0;
   }
 
-  void onAcknowledged(RaftExchange rpc, long event) {
-    learn(rpc, event, false);
+  void onAcknowledged(RaftExchange rpc, long eventNumber) {
+    learn(rpc, eventNumber, false);
   }
 
-  void onSentAsLeader(RaftExchange rpc, long event) {
-    learn(rpc, event, true);
+  void onSentAsLeader(RaftExchange rpc, long eventNumber) {
+    learn(rpc, eventNumber, true);
   }
 
-  private void learn(RaftExchange rpc, long event, boolean asLeader) {
+  private void learn(RaftExchange rpc, long eventNumber, boolean asLeader) {
     for (int i = rpc.prevLogIndex; rpc.hasKnownEntries() && i <= rpc.end(); i++) {
       if (rpc.termAt(i) >= 0) {
-        learn(i, rpc.termAt(i), rpc.term, event, asLeader);
+        learn(i, rpc.termAt(i), rpc.term, eventNumber, asLeader);
       }
     }
   }
 
-  private void learn(int index, int term, int leaderTerm, long event, boolean asLeader) {
+  private void learn(int index, int term, int leaderTerm, long eventNumber, boolean asLeader) {
     while (entries.size() <= index) {
       entries.add(new Entry());
     }
@@ -65,20 +66,20 @@ public final class KnownLog {
     }
     entry.term = term;
     entry.leaderTerm = leaderTerm;
-    entry.sinceEvent = event;
+    entry.learnedEventNumber = eventNumber;
     entry.isUnacknowledged = asLeader;
-    end = Math.max(end, index + 1);
+    endExclusive = Math.max(endExclusive, index + 1);
   }
 
-  /** The entries from {@code index} on may be gone. */
+  /** Marks the entries from {@code index} on as unknown, because they may have been deleted. */
   void forgetFrom(int index) {
     int from = Math.max(1, index);
-    for (int i = from; i < end; i++) {
+    for (int i = from; i < endExclusive; i++) {
       Entry entry = entries.get(i);
       entry.formerTerm = entry.term == UNKNOWN ? entry.formerTerm : entry.term;
       entry.term = UNKNOWN;
     }
-    end = Math.min(end, from);
+    endExclusive = Math.min(endExclusive, from);
   }
 
   /** A server deletes only a conflicting entry and all that follow it (Figure 2). */
@@ -100,7 +101,7 @@ public final class KnownLog {
   }
 
   public int term(int index) {
-    return index >= 0 && index < end ? entries.get(index).term : UNKNOWN;
+    return index >= 0 && index < endExclusive ? entries.get(index).term : UNKNOWN;
   }
 
   /** Whether a leader's request replaced or removed an entry with this index and term. */
@@ -130,18 +131,19 @@ public final class KnownLog {
     return term(index) > 0 && hasReplaced(index, entries.get(index).formerTerm);
   }
 
-  public boolean isKnownBefore(int index, long event) {
-    return term(index) >= 0 && entries.get(index).sinceEvent < event;
+  /** Whether the server was known to have its current entry at this index before the event. */
+  public boolean isKnownBefore(int index, long eventNumber) {
+    return term(index) >= 0 && entries.get(index).learnedEventNumber < eventNumber;
   }
 
-  /** The earliest leader's term in which the server was known to have this entry. */
+  /** The earliest term in which the server acknowledged or sent the entry at this index. */
   public int leaderTerm(int index) {
     return entries.get(index).leaderTerm;
   }
 
   /** The index of the last known entry, or 0. */
   public int last() {
-    int last = end - 1;
+    int last = endExclusive - 1;
     while (last > 0 && entries.get(last).term == UNKNOWN) {
       last--;
     }

@@ -15,6 +15,7 @@ public final class KvModelState {
 
   private final Map<String, Versioned> store = new HashMap<>();
 
+  /** Returns OK, an error code, or a Get's {@link #foundResult}. */
   public String execute(KvOperation operation) {
     Versioned current = store.get(operation.key());
     if (!operation.isPut()) {
@@ -32,9 +33,9 @@ public final class KvModelState {
     return OK;
   }
 
-  /** Whether this result comes from {@link #foundResult}. */
-  public static boolean isFound(String answer) {
-    return answer.startsWith("\"");
+  /** Whether the result is a {@link #foundResult}, the only kind that starts with a quote. */
+  public static boolean isFound(String result) {
+    return result.startsWith("\"");
   }
 
   /** Formats the result of a Get whose key exists. */

@@ -29,10 +29,10 @@ public record KvOperation(boolean isPut, String key, String value, long version)
     }
     String value = fields.text("value").orElse("");
     long version = fields.largeNumber("version");
-    return version < 0 ? Optional.empty() : key.map(at -> put(at, value, version));
+    return version < 0 ? Optional.empty() : key.map(name -> put(name, value, version));
   }
 
-  // Faster than a record's own hashCode, which matters because every operation is hashed.
+  // Faster than the generated hashCode, which matters because every operation is hashed.
   @Override
   public int hashCode() {
     return (31 * key.hashCode() + value.hashCode()) * 31 + (int) version;

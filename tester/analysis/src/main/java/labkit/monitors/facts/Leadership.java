@@ -12,11 +12,11 @@ public final class Leadership {
   /** -1 if the server has not been leader since it started. */
   public final int term;
 
-  /** Indexed by log index: the term of each sent entry plus one, so that 0 means unknown. */
-  private int[] terms = new int[64];
+  /** By log index: the term of each sent entry plus one, so that 0 means unknown. */
+  private int[] termsPlusOne = new int[64];
 
-  /** Indexed by log index: each sent entry's {@link labkit.timeline.RaftMessage#commandAt}. */
-  private int[] commands = new int[64];
+  /** By log index: a hash of each sent entry's command, or 0 if unknown. */
+  private int[] commandHashes = new int[64];
 
   private final Map<Integer, Integer> matchIndex = new HashMap<>();
   int majorityIndex;
@@ -28,12 +28,12 @@ public final class Leadership {
 
   /** The term of the entry that the leader sent at this index, or -1. */
   public int termAt(int index) {
-    return index >= 0 && index < terms.length ? terms[index] - 1 : KnownLog.UNKNOWN;
+    return index >= 0 && index < termsPlusOne.length ? termsPlusOne[index] - 1 : KnownLog.UNKNOWN;
   }
 
   /** An exclusive upper bound on the indices that the leader has sent. */
   int limit() {
-    return terms.length;
+    return termsPlusOne.length;
   }
 
   /** Whether a majority has an entry from this term, which commits it (§5.4.2). */
@@ -51,18 +51,19 @@ public final class Leadership {
     if (sentTerm < 0) {
       return;
     }
-    if (index >= terms.length) {
-      terms = Arrays.copyOf(terms, 2 * index);
-      commands = Arrays.copyOf(commands, 2 * index);
+    if (index >= termsPlusOne.length) {
+      termsPlusOne = Arrays.copyOf(termsPlusOne, 2 * index);
+      commandHashes = Arrays.copyOf(commandHashes, 2 * index);
     }
-    int command = rpc.commandAt(index);
+    int commandHash = rpc.commandAt(index);
     if (termAt(index) >= 0 && termAt(index) != sentTerm) {
       rpc.overwrittenIndex = rpc.overwrittenIndex < 0 ? index : rpc.overwrittenIndex;
-    } else if (command != 0 && commands[index] != 0 && command != commands[index]) {
+    } else if (
+        commandHash != 0 && commandHashes[index] != 0 && commandHash != commandHashes[index]) {
       rpc.changedCommandIndex = rpc.changedCommandIndex < 0 ? index : rpc.changedCommandIndex;
     }
-    terms[index] = sentTerm + 1;
-    commands[index] = command == 0 ? commands[index] : command;
+    termsPlusOne[index] = sentTerm + 1;
+    commandHashes[index] = commandHash == 0 ? commandHashes[index] : commandHash;
   }
 
   /** Returns whether the follower's matchIndex increased. */
@@ -75,10 +76,10 @@ public final class Leadership {
   }
 
   /** The last index that this many servers have, counting the leader, or 0. */
-  int lastIndexHeldBy(int servers) {
+  int lastIndexHeldBy(int serverCount) {
     return matchIndex.values().stream()
         .sorted(Comparator.reverseOrder())
-        .skip(servers - 2L)
+        .skip(serverCount - 2L) // the leader is one of them, and findFirst() takes another
         .findFirst()
         .orElse(0);
   }
@@ -88,7 +89,7 @@ public final class Leadership {
     return majorityIndex;
   }
 
-  /** The last request from an earlier term whose acknowledgment arrived in this one. */
+  /** The last request from an earlier term that was acknowledged during this term, if any. */
   public @Nullable RaftExchange staleAck() {
     return staleAck;
   }

@@ -4,7 +4,7 @@ import labkit.events.Event;
 
 /**
  * The callbacks that a {@link Monitor} subscribes to by implementing them. Unless noted otherwise,
- * a callback runs before the facts are updated with its event.
+ * a callback runs before {@link ClusterFacts} and {@link ServerFacts} reflect its event.
  */
 public interface Listener {
 
@@ -12,7 +12,7 @@ public interface Listener {
     void onRequestSent(RaftExchange rpc, ServerFacts from);
   }
 
-  /** An RPC that is not in the paper is sent or delivered. It could stand in for any message. */
+  /** An RPC that is not in the paper is sent or delivered. It could have any effect. */
   interface CustomRpc {
     void onCustomRpc(ServerFacts from, ServerFacts to);
   }
@@ -21,6 +21,7 @@ public interface Listener {
     void onRequestDelivered(RaftExchange rpc, ServerFacts to);
   }
 
+  /** The request's receiver replies. */
   interface ReplySent {
     void onReplySent(RaftExchange rpc, ServerFacts receiver);
   }
@@ -34,7 +35,10 @@ public interface Listener {
     void onApplied(ServerFacts server, int index, LogCommand command);
   }
 
-  /** Called last. The facts already reflect the event, unless it is SnapshotApplied or Accepted. */
+  /**
+   * Called for every event, after the other callbacks. The facts already reflect the event, unless
+   * it is an {@link Event.SnapshotApplied} or an {@link Event.Accepted}.
+   */
   interface AnyEvent {
     void onEvent(Event event);
   }

@@ -4,8 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A log command: its fields as text (empty if unreadable), the simple class names of the objects in
- * it, and its Gets and Puts in order.
+ * A command from the Raft log, as {@link CommandReader} reads it.
+ *
+ * @param text the command's fields, or empty if they are unreadable
+ * @param types the simple class names of the objects in the command
+ * @param operations the Gets and Puts in the command, in order
  */
 public record LogCommand(String text, Set<String> types, List<KvOperation> operations) {
 

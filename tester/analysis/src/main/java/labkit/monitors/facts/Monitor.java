@@ -8,8 +8,11 @@ import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one invariant. A monitor implements the {@link Listener}s that it needs, reads the shared
- * facts and keeps any other state to itself.
+ * Checks one invariant while a test runs. A monitor implements the {@link Listener}s that it needs,
+ * reads the {@link ClusterFacts} that all monitors share, and keeps any other state to itself.
+ *
+ * <p>Each report has a one-line headline, made by filling in the format string of its {@link
+ * ViolationKind} with {@code headlineArgs}.
  */
 public abstract class Monitor {
 
@@ -17,22 +20,22 @@ public abstract class Monitor {
 
   public record Link(int from, int to) {}
 
-  /** Replaced by the shared facts when the monitor is added to its {@link Subscribers}. */
+  /** A placeholder until {@link Subscribers} injects the shared instance. */
   protected ClusterFacts facts = new ClusterFacts();
 
   private RuleId id = new RuleId(getClass().getSimpleName());
 
-  /** The class's name, unless {@link #withId} has set a constant that other code refers to. */
+  /** Identifies the monitor in reports. Defaults to the class's simple name. */
   public final RuleId id() {
     return id;
   }
 
-  public final Monitor withId(RuleId constant) {
-    id = constant;
+  public final Monitor withId(RuleId ruleId) {
+    id = ruleId;
     return this;
   }
 
-  /** Whether this monitor assumes that one log holds all client operations, unlike in Lab 5. */
+  /** Whether this monitor assumes that one log holds all operations. Lab 5 has a log per group. */
   public boolean requiresSingleGroup() {
     return false;
   }
@@ -43,8 +46,8 @@ public abstract class Monitor {
   }
 
   protected final Evidence reportViolation(
-      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return reportViolation(about(server, kind, values));
+      ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
+    return reportViolation(about(server, kind, headlineArgs));
   }
 
   /** Reports something that a correct run rarely does. */
@@ -53,20 +56,20 @@ public abstract class Monitor {
   }
 
   protected final Evidence reportSuspicion(
-      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return reportSuspicion(about(server, kind, values));
+      ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
+    return reportSuspicion(about(server, kind, headlineArgs));
   }
 
-  /** Creates evidence about a server, which is also the headline's first argument. */
+  /** Creates evidence whose headline names the server in its first placeholder. */
   protected static Evidence about(
-      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
+      ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
     return evidenceAt(
-        server, kind, Stream.concat(Stream.of(server), Arrays.stream(values)).toArray());
+        server, kind, Stream.concat(Stream.of(server), Arrays.stream(headlineArgs)).toArray());
   }
 
-  /** Like {@link #about}, but the caller supplies all of the headline's arguments. */
+  /** Creates evidence that involves the server, without adding the server to the arguments. */
   protected static Evidence evidenceAt(
-      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return Evidence.of(kind, values).at(server.id);
+      ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
+    return Evidence.of(kind, headlineArgs).at(server.id);
   }
 }

@@ -12,7 +12,10 @@ import labkit.monitors.facts.Monitor.ServerTerm;
 import labkit.timeline.SavedSnapshot;
 import org.jspecify.annotations.Nullable;
 
-/** The state behind {@link ServerFacts}, and the updates that {@link FactsUpdater} makes. */
+/**
+ * The state behind {@link ServerFacts}, whose getters document most of these fields, and the
+ * updates that {@link FactsUpdater} makes. A "save" is one write of the server's persistent state.
+ */
 abstract class MutableServerFacts {
 
   /** The {@link ServerId}. */
@@ -32,12 +35,14 @@ abstract class MutableServerFacts {
   int maxTerm;
   int termBeforeStart;
   int maxReplyTerm;
+
+  /** The terms in which the server has been a candidate since it last started. */
   final Set<Integer> campaignTerms = new HashSet<>();
 
-  /** By term, the servers whose votes it has received. */
+  /** By term, the peers whose votes the server has received. */
   final Map<Integer, Set<Integer>> votes = new HashMap<>();
 
-  /** The first RequestVote that it got from each candidate in each term. Survives restarts. */
+  /** The first RequestVote received from each candidate in each term. Survives restarts. */
   final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
   ServerFacts.@Nullable LateVote lateVote;
@@ -47,16 +52,16 @@ abstract class MutableServerFacts {
   int saves;
   int savesBeforeStart;
 
-  /** How many saves certainly preceded its last message that carried a term. */
+  /** How many saves certainly preceded the server's last reply that carried a term. */
   int savesAtLastMessage;
 
-  /** Whether it may have restarted with a term that it had persisted but not yet sent. */
+  /** Whether the server may have restarted with a term that it had persisted but not yet sent. */
   boolean mayHaveUnseenTerm;
 
-  /** The save count when it last acknowledged entries without persisting them first. */
+  /** The save count when the server last acknowledged entries without persisting them first. */
   int savesAtUnpersistedAck = -1;
 
-  /** Whether its last crash may have lost entries that it had acknowledged. */
+  /** Whether the last crash may have lost entries that the server had acknowledged. */
   boolean mayHaveLostEntries;
 
   int restoredStateBytes;
@@ -64,27 +69,28 @@ abstract class MutableServerFacts {
   SavedState saved = SavedState.NONE;
   SavedState previousSaved = SavedState.NONE;
 
-  /** By term, the save count when it first saw that term since its start. */
+  /** By term, the save count when a message first told this incarnation of the term. */
   final Map<Integer, Integer> savesWhenTermSeen = new HashMap<>();
 
   // ---- Log
 
   public final KnownLog log = new KnownLog();
 
-  /** Requests from leaders that it has received but not yet answered. */
   final Set<RaftExchange> pending = new LinkedHashSet<>();
-
   @Nullable RaftExchange lastSnapshot;
   int leaderRpcCount;
   int maxLeaderTerm;
 
-  /** The newest entry that it received from the leader that created the entry. */
+  /** The term and index of the newest entry received directly from the leader that created it. */
   int newestEntryTerm;
 
   int newestEntryIndex;
   int maxLogLength;
   boolean isLogLengthBounded = true;
+
+  /** The highest term of any request that was counted in {@link #maxLogLength}. */
   int maxLogLengthTerm;
+
   long shortAppendEvent = -1;
   int shortAppendEnd;
 
@@ -96,7 +102,9 @@ abstract class MutableServerFacts {
   int lastApplied;
   int maxApplied;
 
-  /** The last index that it has applied, or else the end of the snapshot that it started from. */
+  /**
+   * The last applied index, or else the last index of the snapshot that the server started from.
+   */
   int serviceIndex;
 
   final SavedSnapshot snapshot = new SavedSnapshot();
@@ -105,16 +113,16 @@ abstract class MutableServerFacts {
 
   Leadership leadership = new Leadership(-1);
 
-  /** By follower, the highest index sent since its start. */
+  /** By follower, the highest index that this incarnation has sent. */
   final Map<Integer, Integer> lastSentTo = new HashMap<>();
 
   MutableServerFacts(int id) {
     this.id = id;
   }
 
-  void onStarted(long event, long nanos) {
+  void onStarted(long eventNumber, long nanos) {
     starts++;
-    startEvent = event;
+    startEvent = eventNumber;
     startedNanos = nanos;
     isUp = true;
     termBeforeStart = maxTerm;
@@ -137,11 +145,11 @@ abstract class MutableServerFacts {
     lastSentTo.clear();
   }
 
-  void onCrashed(long event) {
+  void onCrashed(long eventNumber) {
     legalCommitIndex = maxLegalCommitIndex(); // it may have persisted unanswered requests
     mayHaveLostEntries = saves == savesAtUnpersistedAck;
     isUp = false;
-    crashEvent = event;
+    crashEvent = eventNumber;
     log.forgetUnacknowledged();
   }
 
@@ -151,12 +159,12 @@ abstract class MutableServerFacts {
         && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));
   }
 
-  void onStateRestored(Event.StateRestored found) {
-    restoredStateBytes = found.stateBytes();
-    restoredSnapshotBytes = found.snapshotBytes();
+  void onStateRestored(Event.StateRestored restored) {
+    restoredStateBytes = restored.stateBytes();
+    restoredSnapshotBytes = restored.snapshotBytes();
   }
 
-  /** Does nothing if it already leads this term or a later one. */
+  /** Does nothing if the server already leads this term or a later one. */
   void becomeLeader(int term) {
     if (term > leadership.term) {
       leadership = new Leadership(term);
@@ -170,9 +178,9 @@ abstract class MutableServerFacts {
     advanceTo(index);
   }
 
-  void onSnapshotApplied(int end) {
-    snapshot.onSnapshotApplied(end);
-    advanceTo(end);
+  void onSnapshotApplied(int lastIncludedIndex) {
+    snapshot.onSnapshotApplied(lastIncludedIndex);
+    advanceTo(lastIncludedIndex);
   }
 
   void advanceTo(int index) {
@@ -193,7 +201,7 @@ abstract class MutableServerFacts {
     legalCommitIndex = Math.max(legalCommitIndex, announcedCommits.accept(append));
   }
 
-  /** The highest commit index that it may have, assuming that it accepts all pending requests. */
+  /** The highest commit index that the server may have if it accepts all unanswered requests. */
   public int maxLegalCommitIndex() {
     int max = legalCommitIndex;
     for (RaftExchange rpc : pending) {

@@ -15,41 +15,42 @@ public final class OpenCalls {
   /**
    * A server's outstanding RPCs.
    *
-   * @param last the ID of the latest RPC
    * @param isLastAlone whether the latest RPC is outstanding and began when no other was
    */
-  private record Calls(int open, long last, int to, boolean isLastAlone) {
+  private record Calls(int openCount, long lastRpc, int lastPeer, boolean isLastAlone) {
     Calls plus(Event.Sent call) {
-      return new Calls(open + 1, call.rpc(), call.to(), open == 0);
+      return new Calls(openCount + 1, call.rpc(), call.to(), openCount == 0);
     }
 
     /**
-     * A call to an unreachable server has no end event, so it stays awaited until the next call.
+     * With long delays, a call to an unreachable server is recorded as lost at once, but its caller
+     * may block for seconds. So the call still counts as awaited until the next one.
      */
     Calls withoutUnreachable() {
-      return new Calls(open - 1, last, to, isLastAlone);
+      return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone);
     }
 
     Calls without(long rpc) {
-      return new Calls(open - 1, last, to, isLastAlone && rpc != last);
+      return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone && rpc != lastRpc);
     }
   }
 
-  private final Map<Integer, Calls> calls = new HashMap<>();
+  private final Map<Integer, Calls> callsByServer = new HashMap<>();
 
-  /** With long delays, calls to unreachable servers take seconds to fail. */
+  /** Updates the counts. With long delays, calls to unreachable servers take seconds to fail. */
   public void onEvent(Event event, boolean hasLongDelays) {
     switch (event) {
-      case Event.Crashed(int server) -> calls.remove(server);
-      case Event.Exited(int server) -> calls.remove(server);
+      case Event.Crashed(int server) -> callsByServer.remove(server);
+      case Event.Exited(int server) -> callsByServer.remove(server);
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          calls.merge(sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
-      case Event.Arrived(long rpc, Caller at) -> onCallEnded(rpc, at);
+          callsByServer.merge(
+              sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
+      case Event.Arrived(long rpc, Caller caller) -> onCallEnded(rpc, caller);
       case Event.Lost(long rpc, Caller caller, Event.Loss why) -> {
         if (!hasLongDelays || why != Event.Loss.UNREACHABLE) {
           onCallEnded(rpc, caller);
         } else if (caller.kind() == Caller.Kind.SERVER) {
-          calls.computeIfPresent(caller.number(), (_, known) -> known.withoutUnreachable());
+          callsByServer.computeIfPresent(caller.number(), (_, known) -> known.withoutUnreachable());
         }
       }
       default -> {}
@@ -58,13 +59,13 @@ public final class OpenCalls {
 
   private void onCallEnded(long rpc, Caller caller) {
     if (caller.kind() == Caller.Kind.SERVER) {
-      calls.computeIfPresent(caller.number(), (_, known) -> known.without(rpc));
+      callsByServer.computeIfPresent(caller.number(), (_, known) -> known.without(rpc));
     }
   }
 
   /** The peer of the server's only outstanding RPC, or {@link #NOBODY}. */
   public int onlyAwaitedPeer(int server) {
-    Calls open = calls.getOrDefault(server, NONE);
-    return open.isLastAlone ? open.to : NOBODY;
+    Calls known = callsByServer.getOrDefault(server, NONE);
+    return known.isLastAlone ? known.lastPeer : NOBODY;
   }
 }

@@ -11,15 +11,15 @@ import org.jspecify.annotations.Nullable;
 /** An RPC between two servers: the request, the reply, and the receiver's state on delivery. */
 public final class RaftExchange extends RaftMessage {
 
-  /** The {@link #senderStarts} of a network duplicate, whose reply reaches nobody. */
+  /** The {@link #senderStarts} of a copy made by the network, whose reply reaches nobody. */
   static final int DUPLICATE = -1;
 
   /** A message with only a few numeric fields is smaller than this. */
   private static final int MAX_BYTES_WITHOUT_ENTRIES = 200;
 
   /**
-   * The monitors keep logs in arrays, so a wild prevLogIndex would exhaust the heap. Entries beyond
-   * this index count as unknown; no test comes close to it.
+   * The monitors keep logs in arrays, so an absurdly high prevLogIndex would exhaust the heap.
+   * Entries beyond this index count as unknown; no test comes close to it.
    */
   private static final int MAX_TRACKED_INDEX = 500_000;
 
@@ -41,18 +41,22 @@ public final class RaftExchange extends RaftMessage {
   /** Whether this is an AppendEntries without log fields, as in Lab 3A. */
   final boolean lacksLogFields;
 
-  /** How many times the sender had started when it sent the request. */
+  /** How many times the sender had booted when it sent the request. */
   int senderStarts = DUPLICATE;
 
-  private RaftReply reply = NO_REPLY;
+  int overwrittenIndex = -1;
+  int changedCommandIndex = -1;
 
-  // ---- Set on delivery
+  // ---- Set on delivery. The getters document most of these fields.
 
   long deliveredEvent = -1;
   int receiverStarts;
   int savesBefore;
   int replyTermBefore;
+
+  /** An upper bound on the length of the receiver's log before this request. */
   int maxLogLengthBefore;
+
   int leaderRpcCount;
   RaftExchange firstVoteRequest = this;
   @Nullable String rejectionReason;
@@ -61,13 +65,14 @@ public final class RaftExchange extends RaftMessage {
   /** Whether this is a snapshot that replaces the whole log (Figure 13). */
   boolean replacesLog;
 
-  /** Whether the request's entries end before the receiver's log did. */
+  /** Whether the receiver's log, on delivery, extended past the request's last entry. */
   boolean endsEarly;
 
+  // ---- Set as the reply travels back
+
+  private RaftReply reply = NO_REPLY;
   boolean hasReply;
   boolean isReplyReceived;
-  int overwrittenIndex = -1;
-  int changedCommandIndex = -1;
 
   RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
     super(kind, sent.request());
@@ -114,7 +119,7 @@ public final class RaftExchange extends RaftMessage {
     return isVote() && reply.isYes();
   }
 
-  /** Whether the vote counts, which it does not if the reply has a later term. */
+  /** Whether the vote was granted and counts. A reply from a later term does not count. */
   public boolean isGrantedInTerm() {
     return isGranted() && replyTerm() <= term;
   }
@@ -125,6 +130,7 @@ public final class RaftExchange extends RaftMessage {
         && ((isSnapshot() && !reply.isNo()) || (isAppend() && reply.isYes()));
   }
 
+  /** Whether the follower reports success, but with a matchIndex before the last entry sent. */
   boolean isPartlyAccepted() {
     return reply.result() == RaftReply.Result.PARTLY;
   }
@@ -153,14 +159,17 @@ public final class RaftExchange extends RaftMessage {
     return reply.maxIndex();
   }
 
+  /** The sequence number of the event that delivered the request, or -1 until then. */
   public long deliveredEvent() {
     return deliveredEvent;
   }
 
+  /** How many times the receiver had booted when the request arrived. */
   public int receiverStarts() {
     return receiverStarts;
   }
 
+  /** How many times the receiver had persisted its state when the request arrived. */
   public int savesBefore() {
     return savesBefore;
   }

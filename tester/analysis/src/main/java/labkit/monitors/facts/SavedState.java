@@ -5,10 +5,11 @@ import labkit.events.ServerId;
 import labkit.timeline.MessageFields;
 
 /**
- * A server's persisted state. Term and vote are known only if it is JSON that starts with them.
+ * A server's persisted state. The term and vote are known only if the state is JSON that starts
+ * with those fields.
  *
  * @param term -1 if unknown
- * @param vote the {@link ServerId} of the candidate that it voted for
+ * @param vote the {@link ServerId} of the candidate, {@link #NOBODY} or {@link #UNKNOWN_VOTE}
  */
 public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) {
 
@@ -23,17 +24,18 @@ public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) 
   static SavedState of(Event.Saved saved) {
     MessageFields fields = MessageFields.of(saved.statePrefix());
     int group = ServerId.groupOf(saved.server());
+    // MessageFields lowercases field names.
     int term = fields.number("currentterm");
-    int vote = vote(fields, "votedfor", group);
+    int vote = readVote(fields, "votedfor", group);
     return new SavedState(
         term < 0 ? fields.number("term") : term,
-        vote == UNKNOWN_VOTE ? vote(fields, "vote", group) : vote,
+        vote == UNKNOWN_VOTE ? readVote(fields, "vote", group) : vote,
         saved.stateBytes(),
         saved.snapshotBytes());
   }
 
   /** Converts votedFor, an index within the group, to a server ID. */
-  private static int vote(MessageFields fields, String name, int group) {
+  private static int readVote(MessageFields fields, String name, int group) {
     if (fields.text(name).orElse("").equals("-1")) {
       return NOBODY;
     }

@@ -6,20 +6,22 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A read-only view of what is certain about a server.
+ * A read-only view of what is certain about a server. "Its start" means its most recent boot, and
+ * an event number is a position in the run's sequence of events.
  *
  * <p>A reply is recorded after its handler has released the lock, so it shows only what was true at
  * some point since the request was delivered.
  */
 public final class ServerFacts extends MutableServerFacts {
 
+  /** A vote for {@code term} that arrived when the candidate was already in a later term. */
   public record LateVote(int voter, int term, int arrivalTerm) {}
 
   ServerFacts(int id) {
     super(id);
   }
 
-  /** How many times the server has started. */
+  /** How many times the server has booted. */
   public int starts() {
     return starts;
   }
@@ -40,7 +42,7 @@ public final class ServerFacts extends MutableServerFacts {
     return startedNanos;
   }
 
-  /** The first event since its start in which it accepted a leader's entries, or -1. */
+  /** When the server first accepted an AppendEntries since its start, or -1. */
   public long firstAcceptEvent() {
     return firstAcceptEvent;
   }
@@ -50,11 +52,11 @@ public final class ServerFacts extends MutableServerFacts {
     return maxTerm;
   }
 
+  /** The highest term that the server had sent before its start. */
   public int termBeforeStart() {
     return termBeforeStart;
   }
 
-  /** The last vote that arrived after its election was over, if any. */
   public @Nullable LateVote lateVote() {
     return lateVote;
   }
@@ -76,12 +78,10 @@ public final class ServerFacts extends MutableServerFacts {
     return previousSaved;
   }
 
-  /** The last InstallSnapshot that it received, if any. */
   public @Nullable RaftExchange lastSnapshot() {
     return lastSnapshot;
   }
 
-  /** How many requests it has received from leaders. */
   public int leaderRpcCount() {
     return leaderRpcCount;
   }
@@ -100,19 +100,19 @@ public final class ServerFacts extends MutableServerFacts {
   }
 
   /**
-   * The event after it last accepted a short append, or -1. A short append is an AppendEntries that
-   * ends before the log does. A buggy server truncates its log there, even without a conflict.
+   * The event number just after the server last accepted a short append, or -1. A short append is
+   * an AppendEntries that ends before the receiver's log does. A buggy server truncates its log
+   * there, even without a conflict.
    */
   public long shortAppendEvent() {
     return shortAppendEvent;
   }
 
-  /** The last index in that short append. */
   public int shortAppendEnd() {
     return shortAppendEnd;
   }
 
-  /** The highest commit index that the requests it has answered allow. */
+  /** The highest commit index that the server may have, ignoring requests it has yet to answer. */
   public int legalCommitIndex() {
     return legalCommitIndex;
   }
@@ -127,11 +127,12 @@ public final class ServerFacts extends MutableServerFacts {
     return lastApplied;
   }
 
+  /** The highest index that it has ever applied, even before a restart. */
   public int maxApplied() {
     return maxApplied;
   }
 
-  /** Its latest leadership since its start. */
+  /** Its latest term as leader since its start, even if that term is over. */
   public Leadership leadership() {
     return leadership;
   }
@@ -191,13 +192,14 @@ public final class ServerFacts extends MutableServerFacts {
     return lastSnapshot != null && lastSnapshot.receiverStarts == starts;
   }
 
-  /** Whether it saw this term in a message since its start, and certainly has not persisted it. */
+  /** Whether it first learned of this term from a message, and has persisted nothing since. */
   public boolean hasNotSavedSinceSeeing(int term) {
     return !mayHaveUnseenTerm && savesWhenTermSeen.getOrDefault(term, -1) == saves;
   }
 
+  /** How many followers it has sent the entry at this index. */
   public long recipientsOf(int index) {
-    return lastSentTo.values().stream().filter(end -> end >= index).count();
+    return lastSentTo.values().stream().filter(lastSent -> lastSent >= index).count();
   }
 
   /** The last index in its persisted snapshot, or a negative number if that is uncertain. */
@@ -205,6 +207,7 @@ public final class ServerFacts extends MutableServerFacts {
     return snapshot.index();
   }
 
+  /** An upper bound on {@link #snapshotIndex}, or a negative number if none is known. */
   public int snapshotIndexBound() {
     return snapshot.maxIndex();
   }
@@ -213,6 +216,7 @@ public final class ServerFacts extends MutableServerFacts {
     return snapshot.isEmpty();
   }
 
+  /** The terms in which it has been a candidate since its start. */
   public Set<Integer> campaignTerms() {
     return Collections.unmodifiableSet(campaignTerms);
   }

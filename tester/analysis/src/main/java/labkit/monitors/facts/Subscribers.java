@@ -30,7 +30,7 @@ public final class Subscribers {
     subscribe(all.stream().filter(filter.negate()).toList());
   }
 
-  /** Builds new lists, because {@link #publish} may be iterating over an old one. */
+  /** Builds new lists, because {@link #publish} may be iterating over the old lists. */
   private void subscribe(List<Monitor> monitors) {
     all = monitors;
     requestSent = select(monitors, Listener.RequestSent.class);

@@ -11,26 +11,31 @@ import labkit.events.Violation.Certainty;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The violations reported so far, how long each lasted, and whether a crash made it harmful.
+ * The violations reported so far, how long each lasted, and whether a crash made it harmful. A
+ * violation is either certain or only suspected.
  *
- * <p>By default, a suspicion ends once its servers have caught up and applied an entry that is
- * newer than the suspicion. A certain violation ends once all servers have.
+ * <p>Unless its monitor supplies a condition, a suspected violation ends once the servers involved
+ * have caught up and applied an entry that is newer than the violation. A certain violation ends
+ * once all servers have done so.
  */
 final class ViolationLog {
 
-  /** Keeps each rule's earliest violations and its latest, evicting harmless ones first. */
+  /**
+   * At this limit, a new violation replaces the newest one that needs a crash to do harm, or else
+   * the newest of all. So the earliest violations and the latest survive.
+   */
   private static final int MAX_PER_RULE = 3;
 
   private final ClusterFacts facts;
-  private final List<Entry> all = new ArrayList<>();
-  private final List<Entry> latest = new ArrayList<>();
+  private final List<Entry> entries = new ArrayList<>();
+  private final List<Entry> fromCurrentEvent = new ArrayList<>();
 
   private final class Entry {
     private final Certainty certainty;
     private final RuleId rule;
     private final Evidence evidence;
     private final long nanos = facts.nanos();
-    private final int appliedBefore = facts.maxApplied();
+    private final int maxAppliedWhenReported = facts.maxApplied();
     private long untilNanos = Violation.ONGOING;
 
     /** The server that crashed while its state was still unpersisted, if any. */
@@ -50,14 +55,14 @@ final class ViolationLog {
       if (evidence.condition != null) {
         return evidence.condition.getAsBoolean();
       }
-      int newest = facts.maxApplied();
+      int maxApplied = facts.maxApplied();
       Stream<ServerFacts> involved =
           certainty == Certainty.SURE
               ? facts.servers().stream()
               : evidence.servers.stream().map(facts::server);
       return evidence.servers.isEmpty()
-          || newest <= appliedBefore
-          || involved.anyMatch(server -> !server.isUp || server.lastApplied < newest);
+          || maxApplied <= maxAppliedWhenReported
+          || involved.anyMatch(server -> !server.isUp || server.lastApplied < maxApplied);
     }
 
     private Violation toViolation() {
@@ -84,14 +89,14 @@ final class ViolationLog {
   }
 
   void onNextEvent() {
-    latest.clear();
+    fromCurrentEvent.clear();
     if (facts.isTick()) {
       closeEndedViolations();
     }
   }
 
   private void closeEndedViolations() {
-    for (Entry entry : all) {
+    for (Entry entry : entries) {
       if (entry.untilNanos == Violation.ONGOING && !entry.isOngoing()) {
         entry.untilNanos = facts.nanos();
       }
@@ -100,23 +105,23 @@ final class ViolationLog {
 
   /** Stores a copy of the evidence, and returns the copy so that the monitor can add details. */
   Evidence add(Certainty certainty, RuleId rule, Evidence evidence) {
-    List<Entry> others = all.stream().filter(entry -> entry.rule.equals(rule)).toList();
-    if (others.size() >= MAX_PER_RULE) {
-      all.remove(
-          others.reversed().stream()
+    List<Entry> sameRule = entries.stream().filter(entry -> entry.rule.equals(rule)).toList();
+    if (sameRule.size() >= MAX_PER_RULE) {
+      entries.remove(
+          sameRule.reversed().stream()
               .filter(Entry::needsCrashToHarm)
               .findFirst()
-              .orElse(others.getLast()));
+              .orElse(sameRule.getLast()));
     }
     Entry entry = new Entry(certainty, rule, evidence.copy());
-    all.add(entry);
-    latest.add(entry);
+    entries.add(entry);
+    fromCurrentEvent.add(entry);
     return entry.evidence;
   }
 
   void beforeCrash(int server) {
     closeEndedViolations();
-    for (Entry entry : all) {
+    for (Entry entry : entries) {
       if (entry.needsCrashToHarm()
           && entry.untilNanos == Violation.ONGOING
           && entry.evidence.servers.contains(server)) {
@@ -127,7 +132,7 @@ final class ViolationLog {
 
   /** Restarting without the unpersisted state turns potential harm into real harm. */
   void onServerStarted(int server) {
-    for (Entry entry : all) {
+    for (Entry entry : entries) {
       if (entry.needsCrashToHarm()
           && entry.crashedServer != null
           && entry.crashedServer == server) {
@@ -137,12 +142,13 @@ final class ViolationLog {
   }
 
   List<Violation> latest() {
-    return latest.isEmpty() ? List.of() : latest.stream().map(Entry::toViolation).toList();
+    return fromCurrentEvent.isEmpty()
+        ? List.of() : fromCurrentEvent.stream().map(Entry::toViolation).toList();
   }
 
   List<Violation> all() {
     closeEndedViolations();
-    return all.stream()
+    return entries.stream()
         .map(Entry::toViolation)
         .sorted(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos))
         .toList();
