@@ -8,10 +8,10 @@ import labkit.timeline.ServerRole;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the cluster view needs to draw any moment of a run. An {@code event} is a position in the
- * run's list of events. It orders changes that share a timestamp, as several script lines often do.
+ * The JSON data from which the cluster view draws the servers and their logs at any moment. Each
+ * {@code event} is an index into the run's events, which orders changes that share a timestamp.
  *
- * @param logs the runs of entries that {@link State#log} refers to
+ * @param logs the segments of all logs; {@link State#log} is an index into this list
  * @param calledEvents for each of {@link PageData#operations}, the event of its call
  * @param returnedEvents likewise, the event of its return; -1 if it never returned
  * @param script null if the run is a test rather than a script
@@ -31,17 +31,17 @@ public record ClusterData(
     @Nullable Problem problem,
     boolean areLogsReadable) {
 
-  /** The {@link State#log} of an empty log, and the {@link LinkedRun#previous} of a first run. */
+  /** Stands for an empty log, or for the missing predecessor of a log's first segment. */
   static final int NO_RUN = -1;
 
-  /** The states of one server, in order. */
+  /** The states of the server with this ID, in order. A server without Raft has no log. */
   public record History(int number, boolean hasLog, List<State> states) {}
 
   /**
    * A server's state from some event on. Numbers are -1 where they are unknown.
    *
    * @param snapshot the last index that its snapshot covers; 0 if it has no snapshot
-   * @param log the position in {@link ClusterData#logs} of the log's last run
+   * @param log the index in {@link ClusterData#logs} of the log's last segment
    * @param match a leader's matchIndex by follower; null for other roles
    */
   public record State(
@@ -56,23 +56,22 @@ public record ClusterData(
       int applied,
       @Nullable Map<Integer, Integer> match) {
 
-    State withLog(int position) {
+    State withLog(int lastSegment) {
       return new State(
-          event, atMicros, role, term, vote, snapshot, position, commit, applied, match);
+          event, atMicros, role, term, vote, snapshot, lastSegment, commit, applied, match);
     }
 
-    /** The same state at another moment. */
     State at(int otherEvent, long micros) {
       return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
     }
   }
 
   /**
-   * Entries from one term. Logs are linked lists of these, so that thousands of states can share
-   * their common prefixes. There can be so many that the JSON has an array for each.
+   * Log entries from one term. Logs are linked lists of segments, so that thousands of states can
+   * share their common prefixes. To save space, each segment is serialized as an array.
    *
    * @param term 0 if it is unknown
-   * @param previous the position of the preceding run
+   * @param previous the index in {@link ClusterData#logs} of the preceding segment
    */
   public record LinkedRun(int first, int last, int term, int previous) {
 
@@ -93,7 +92,7 @@ public record ClusterData(
   public record Reach(int event, long atMicros, int client, @Nullable List<Integer> servers) {}
 
   /**
-   * A place where stepping stops: the end of a script line, or a notable event of a test.
+   * A stop for the view's step buttons: the end of a script line, or a notable event of a test.
    *
    * @param event the last event of the step
    * @param atMicros when the step ended
@@ -108,7 +107,7 @@ public record ClusterData(
    * @param indexes the log indexes involved
    * @param shard the shard involved; -1 if there is none
    * @param isEarlyCommit whether its servers wrongly treat those entries as committed
-   * @param isFailure whether it is what the test reported, rather than an earlier cause
+   * @param isFailure whether this is the test's failure itself, rather than an earlier cause
    */
   public record Problem(
       int event,

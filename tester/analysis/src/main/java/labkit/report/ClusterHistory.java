@@ -30,18 +30,17 @@ final class ClusterHistory {
   private final ClusterSteps steps;
 
   private final Map<Integer, List<State>> states = new LinkedHashMap<>();
-  private final Map<LinkedRun, Integer> runPositions = new LinkedHashMap<>();
+  private final Map<LinkedRun, Integer> segmentIndexes = new LinkedHashMap<>();
 
-  /** The positions of the runs seen so far, so that a long log is not linked again and again. */
-  private final IdentityHashMap<LogRun, Integer> linked = new IdentityHashMap<>();
+  /** Caches each segment's index, so that a long log is not traversed at every event. */
+  private final IdentityHashMap<LogRun, Integer> alreadyLinked = new IdentityHashMap<>();
 
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
-  private final List<ClusterData.Reach> reaches = new ArrayList<>();
+  private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
 
-  /** Event positions, by operation number. */
-  private final Map<Integer, Integer> called = new HashMap<>();
-
-  private final Map<Integer, Integer> returned = new HashMap<>();
+  // By operation number, the indexes of the events at which it was called and returned.
+  private final Map<Integer, Integer> callEvents = new HashMap<>();
+  private final Map<Integer, Integer> returnEvents = new HashMap<>();
 
   /** Lab 5 reuses group numbers, so each incarnation of a group has its own commands. */
   private record Incarnation(int group, int event, LogCommands commands) {}
@@ -49,12 +48,10 @@ final class ClusterHistory {
   private final List<Incarnation> incarnations = new ArrayList<>();
   private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
 
-  private int event = -1;
+  private int event = -1; // the index of the current event
   private String scriptLine = "";
 
-  /**
-   * @param servers the caller updates these before it passes on an event
-   */
+  /** The caller must pass each event to {@code servers} before calling {@link #update}. */
   ClusterHistory(Timeline timeline, ServerStates servers) {
     this.timeline = timeline;
     this.servers = servers;
@@ -62,7 +59,6 @@ final class ClusterHistory {
     servers.all().forEach(server -> states.put(server, new ArrayList<>()));
   }
 
-  /** Must be called for every event of the timeline, in order. */
   void update(RecordedEvent entry) {
     event++;
     steps.update(event, entry);
@@ -73,19 +69,20 @@ final class ClusterHistory {
               new ClusterData.Partition(
                   event, entry.micros(), partition.group(), partition.sides()));
       case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) ->
-          reaches.add(
+          clientReaches.add(
               new ClusterData.Reach(event, entry.micros(), client, reachesAll ? null : reached));
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
         servers.all().forEach(server -> recordState(server, entry.micros()));
       }
-      case Event.Called call -> called.putIfAbsent(call.operation(), event);
-      case Event.Returned result -> returned.putIfAbsent(result.operation(), event);
+      case Event.Called call -> callEvents.putIfAbsent(call.operation(), event);
+      case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), event);
       case Event.ScriptLine(int _, String text) -> scriptLine = text;
       case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
           timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
       case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
+      // The command is the last word of a script line such as "submit S0 x".
       case Event.Accepted accepted when scriptLine.contains(SUBMIT) ->
           commandsOf(accepted.server())
               .onAccepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
@@ -112,7 +109,7 @@ final class ClusterHistory {
             now.term(),
             now.votedFor(),
             now.snapshot(),
-            link(servers.log(server)),
+            linkSegments(servers.log(server)),
             now.commit(),
             now.applied(),
             now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
@@ -129,47 +126,49 @@ final class ClusterHistory {
     return one.role() == other.role() && one.term() == other.term();
   }
 
-  /** Adds a log to the shared runs, and returns the position of its last run. */
-  private int link(List<LogRun> log) {
-    int known = log.size();
-    while (known > 0 && !linked.containsKey(log.get(known - 1))) {
-      known--;
+  /** Adds a log to the shared linked segments, and returns the index of its last segment. */
+  private int linkSegments(List<LogRun> log) {
+    int linkedCount = log.size();
+    while (linkedCount > 0 && !alreadyLinked.containsKey(log.get(linkedCount - 1))) {
+      linkedCount--;
     }
-    int position =
-        known == 0 ? ClusterData.NO_RUN : Objects.requireNonNull(linked.get(log.get(known - 1)));
-    for (LogRun run : log.subList(known, log.size())) {
-      LinkedRun next = new LinkedRun(run.first(), run.last(), run.term(), position);
-      position = runPositions.computeIfAbsent(next, _ -> runPositions.size());
-      linked.put(run, position);
+    int index =
+        linkedCount == 0
+            ? ClusterData.NO_RUN
+            : Objects.requireNonNull(alreadyLinked.get(log.get(linkedCount - 1)));
+    for (LogRun segment : log.subList(linkedCount, log.size())) {
+      LinkedRun next = new LinkedRun(segment.first(), segment.last(), segment.term(), index);
+      index = segmentIndexes.computeIfAbsent(next, _ -> segmentIndexes.size());
+      alreadyLinked.put(segment, index);
     }
-    return position;
+    return index;
   }
 
-  /** Renumbers the runs, leaving out those that only omitted states refer to. */
-  private static final class UsedRuns {
+  /** Renumbers the segments, leaving out any that no displayed state refers to. */
+  private static final class UsedSegments {
     private final List<LinkedRun> all;
     private final List<LinkedRun> kept = new ArrayList<>();
-    private final Map<Integer, Integer> newPositions = new HashMap<>();
+    private final Map<Integer, Integer> newIndexes = new HashMap<>();
 
-    UsedRuns(List<LinkedRun> all) {
+    UsedSegments(List<LinkedRun> all) {
       this.all = all;
-      newPositions.put(ClusterData.NO_RUN, ClusterData.NO_RUN);
+      newIndexes.put(ClusterData.NO_RUN, ClusterData.NO_RUN);
     }
 
-    /** Keeps the log that ends at a position, and returns its new position. */
-    int keep(int position) {
+    /** Keeps a segment and its predecessors, and returns the segment's new index. */
+    int keep(int oldIndex) {
       List<Integer> missing = new ArrayList<>();
-      int known = position;
-      while (!newPositions.containsKey(known)) {
-        missing.add(known);
-        known = all.get(known).previous();
+      int ancestor = oldIndex;
+      while (!newIndexes.containsKey(ancestor)) {
+        missing.add(ancestor);
+        ancestor = all.get(ancestor).previous();
       }
-      int previous = Objects.requireNonNull(newPositions.get(known));
+      int previous = Objects.requireNonNull(newIndexes.get(ancestor));
       for (int old : missing.reversed()) {
-        LinkedRun run = all.get(old);
-        kept.add(new LinkedRun(run.first(), run.last(), run.term(), previous));
+        LinkedRun segment = all.get(old);
+        kept.add(new LinkedRun(segment.first(), segment.last(), segment.term(), previous));
         previous = kept.size() - 1;
-        newPositions.put(old, previous);
+        newIndexes.put(old, previous);
       }
       return previous;
     }
@@ -177,7 +176,7 @@ final class ClusterHistory {
 
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
     List<Integer> operations = List.copyOf(timeline.operations().keySet());
-    UsedRuns used = new UsedRuns(List.copyOf(runPositions.keySet()));
+    UsedSegments used = new UsedSegments(List.copyOf(segmentIndexes.keySet()));
     List<ClusterData.History> histories = new ArrayList<>();
     states.forEach((server, all) -> {
       List<State> kept = new ArrayList<>();
@@ -191,9 +190,9 @@ final class ClusterHistory {
             .map(it -> new ClusterData.Commands(it.group, it.event, it.commands.entries()))
             .toList(),
         partitions,
-        reaches,
-        operations.stream().map(number -> called.getOrDefault(number, -1)).toList(),
-        operations.stream().map(number -> returned.getOrDefault(number, -1)).toList(),
+        clientReaches,
+        operations.stream().map(number -> callEvents.getOrDefault(number, -1)).toList(),
+        operations.stream().map(number -> returnEvents.getOrDefault(number, -1)).toList(),
         steps.toData(problem),
         steps.isScript() ? ScriptOutline.of(timeline.recording().log().script()) : null,
         problem.orElse(null),

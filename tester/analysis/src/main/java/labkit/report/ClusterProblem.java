@@ -17,7 +17,7 @@ import labkit.timeline.Timeline;
 /** Finds the first thing that went wrong in a run, with the servers and entries to highlight. */
 final class ClusterProblem {
 
-  /** The server treats an entry as committed, although it is not. */
+  /** The violations in which a server treats an uncommitted entry as committed. */
   private static final Set<ViolationKind> EARLY_COMMITS =
       Set.of(
           ViolationKind.APPLIED_UNCOMMITTED,
@@ -32,7 +32,7 @@ final class ClusterProblem {
 
   private final Timeline timeline;
 
-  /** The moment that the timeline opens at; negative if nothing is known to be wrong. */
+  /** When something first went wrong, as determined by {@link PageFocus}. */
   private final long atMicros;
 
   private ClusterProblem(Timeline timeline, long atMicros) {
@@ -40,7 +40,7 @@ final class ClusterProblem {
     this.atMicros = atMicros;
   }
 
-  /** Ranks the explanations as {@link PageFocus} does, so that both views show the same one. */
+  /** Ranks the causes as {@link PageFocus} does, so that the cluster view and timeline agree. */
   static Optional<Problem> of(Timeline timeline, PageData.Focus focus) {
     return focus.wrongMicros() < 0
         ? Optional.empty()
@@ -52,26 +52,27 @@ final class ClusterProblem {
     return timeline.explanations().stream()
         .findFirst()
         .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
-        .map(this::violation)
-        .or(this::deadlock)
+        .map(this::fromViolation)
+        .or(this::fromDeadlock)
         .or(() ->
             FirstViolation.thrown(timeline)
                 .map(thrown ->
-                    problem("Exception", thrown.label(), "", thrown.servers(), List.of())))
-        .or(() -> timeline.linearizabilityViolation().map(this::history))
-        .or(() -> conflict.map(it -> conflict(it.event())));
+                    testFailure("Exception", thrown.label(), "", thrown.servers(), List.of())))
+        .or(() -> timeline.linearizabilityViolation().map(this::fromNonLinearizable))
+        .or(() -> conflict.map(it -> fromConflict(it.event())));
   }
 
-  private Problem violation(Violation violation) {
+  private Problem fromViolation(Violation violation) {
     List<Integer> servers =
         Stream.concat(violation.servers().stream(), violation.subjects().servers().stream())
             .distinct()
             .toList();
-    // The kit assumes that a follower's log matches whatever it accepts, which would hide this bug.
+    // Show the logs just before a Log Matching violation. Once the follower has accepted the
+    // request, its log is inferred to match the leader's, which hides the bug.
     int event =
         violation.kind() == ViolationKind.LOG_MATCHING
-            ? lastEventBy(violation.sinceNanos() - 1)
-            : lastEventBy(violation.sinceNanos());
+            ? lastEventIndexAt(violation.sinceNanos() - 1)
+            : lastEventIndexAt(violation.sinceNanos());
     return new Problem(
         event,
         atMicros,
@@ -93,37 +94,39 @@ final class ClusterProblem {
         .toList();
   }
 
-  private Optional<Problem> deadlock() {
+  private Optional<Problem> fromDeadlock() {
     return timeline.warnings().stream()
         .filter(warned -> warned.kind() == Event.Warning.DEADLOCK)
         .findFirst()
         .map(warned ->
-            problem(
+            testFailure(
                 "Deadlock",
                 "threads wait for each other in a cycle",
-                lines(
+                joinLines(
                     (warned.details().isEmpty() ? List.of(warned.summary()) : warned.details())
                         .stream().map(ThreadSentence::text)),
                 warned.servers(),
                 List.of()));
   }
 
-  private Problem history(Event.NotLinearizable illegal) {
+  private Problem fromNonLinearizable(Event.NotLinearizable result) {
     // The monitors may have seen which server gave the impossible answer.
-    Optional<Violation> answer =
+    Optional<Violation> cause =
         timeline.explanations().stream().findFirst().filter(Violation::explainsWrongAnswer);
-    return problem(
+    return testFailure(
         "First violation",
-        ResultText.of(illegal),
-        answer.map(it -> lines(Stream.of(it.text()))).orElse(lines(illegal.explanation().stream())),
-        answer.map(Violation::servers).orElse(List.of()),
-        answer.map(ClusterProblem::indexes).orElse(List.of()));
+        ResultText.of(result),
+        cause
+            .map(it -> joinLines(Stream.of(it.text())))
+            .orElse(joinLines(result.explanation().stream())),
+        cause.map(Violation::servers).orElse(List.of()),
+        cause.map(ClusterProblem::indexes).orElse(List.of()));
   }
 
-  private Problem conflict(Event.Conflict conflict) {
+  private Problem fromConflict(Event.Conflict conflict) {
     String other = conflict.first() == conflict.second() ? "before" : "S" + conflict.first();
     return new Problem(
-        lastEvent(),
+        lastEventIndex(),
         atMicros,
         "First violation",
         "S%d applies a different command at index %d than %s"
@@ -136,7 +139,7 @@ final class ClusterProblem {
         false);
   }
 
-  private Problem problem(
+  private Problem testFailure(
       String label,
       String headline,
       String evidence,
@@ -144,7 +147,7 @@ final class ClusterProblem {
       List<Integer> indexes) {
     String line = OneLine.of(headline, MAX_TEXT_LENGTH);
     return new Problem(
-        lastEvent(),
+        lastEventIndex(),
         atMicros,
         label,
         line,
@@ -156,16 +159,16 @@ final class ClusterProblem {
         true);
   }
 
-  private static String lines(Stream<String> lines) {
+  private static String joinLines(Stream<String> lines) {
     return String.join(
         "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
   }
 
-  private int lastEvent() {
-    return lastEventBy(atMicros * 1000 + 999);
+  private int lastEventIndex() {
+    return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
   }
 
-  private int lastEventBy(long nanos) {
+  private int lastEventIndexAt(long nanos) {
     return (int)
             timeline.entries().stream()
                 .mapToLong(RecordedEvent::nanos)

@@ -16,21 +16,21 @@ import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the places where stepping stops: each line of a script, or a test's notable events. */
+/** Finds the stops for the cluster view's step buttons: script lines, or notable events. */
 final class ClusterSteps {
 
-  private static final long INSTANT_MICROS = 500;
+  private static final long SAME_INSTANT_MICROS = 500;
 
   private final Timeline timeline;
   private final EventFormatter formatter;
   private final PartitionEnds partitionEnds;
 
-  /** Until {@link #toData}, each of these holds the moment at which its line started. */
+  /** The start of each script line. Its end is not known until the next line starts. */
   private final List<Step> lineStarts = new ArrayList<>();
 
   private final List<Step> notable = new ArrayList<>();
-  private final Set<Integer> started = new HashSet<>();
-  private int lastPartition = -1;
+  private final Set<Integer> startedServers = new HashSet<>();
+  private int lastPartitionEvent = -1;
   private @Nullable Step failure;
 
   ClusterSteps(Timeline timeline) {
@@ -50,17 +50,17 @@ final class ClusterSteps {
     }
     describe(entry)
         .ifPresent(text -> {
-          // A test changes a partition one link at a time, and only the result is worth a step.
+          // A test changes a partition one link at a time, so only the final state gets a step.
           boolean isPartition = entry.event() instanceof Event.PartitionChanged;
           if (!notable.isEmpty()) {
             Step last = notable.getLast();
             boolean isSuperseded =
-                last.text().equals(text) || (isPartition && last.event() == lastPartition);
-            if (isSuperseded && entry.micros() - last.atMicros() < INSTANT_MICROS) {
+                last.text().equals(text) || (isPartition && last.event() == lastPartitionEvent);
+            if (isSuperseded && entry.micros() - last.atMicros() < SAME_INSTANT_MICROS) {
               notable.removeLast();
             }
           }
-          lastPartition = isPartition ? event : lastPartition;
+          lastPartitionEvent = isPartition ? event : lastPartitionEvent;
           add(event, entry.micros(), text);
         });
   }
@@ -68,12 +68,13 @@ final class ClusterSteps {
   private Optional<String> describe(RecordedEvent entry) {
     return Optional.ofNullable(
         switch (entry.event()) {
-          case Event.Started(int server) -> started.add(server) ? null : "S" + server + " restarts";
+          case Event.Started(int server) ->
+              startedServers.add(server) ? null : "S" + server + " restarts";
           case Event.Crashed(int server) -> "S" + server + " crashes";
           case Event.SnapshotApplied(int server, int index) ->
               "S%d applies a snapshot through index %d".formatted(server, index);
-          // The test's title and the simulator's parameters are not things that happen.
-          case Event.Step _ when entry.micros() < INSTANT_MICROS -> null;
+          // Steps at time 0 only announce the test's title and the simulator's parameters.
+          case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
           case Event.PartitionChanged _ when partitionEnds.isByCrash(entry) -> null;
           case Event.PartitionChanged _,
               Event.Step _,
@@ -86,7 +87,7 @@ final class ClusterSteps {
   }
 
   void onRoleChanged(int server, State now, @Nullable State before) {
-    // A server that is cut off starts one election after another, and only the first is news.
+    // An isolated server starts one election after another, so only the first gets a step.
     boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
     if (now.role() == ServerRole.LEADER || (now.role() == ServerRole.CANDIDATE && !wasCandidate)) {
       String term = now.term() > 0 ? " in term " + now.term() : "";
@@ -107,11 +108,10 @@ final class ClusterSteps {
   }
 
   List<Step> toData(Optional<ClusterData.Problem> problem) {
-    return isScript() ? lines() : events(problem);
+    return isScript() ? scriptSteps() : testSteps(problem);
   }
 
-  /** A line lasts until the next one starts. */
-  private List<Step> lines() {
+  private List<Step> scriptSteps() {
     List<Step> lines = new ArrayList<>();
     for (int i = 0; i < lineStarts.size(); i++) {
       Step start = lineStarts.get(i);
@@ -120,20 +120,20 @@ final class ClusterSteps {
       long endMicros = isLast ? timeline.endMicros() : lineStarts.get(i + 1).atMicros();
       lines.add(new Step(nextEvent - 1, endMicros, start.atMicros(), start.line(), start.text()));
     }
-    // A script that opens with a setting already has a step that shows the initial state.
+    // Add a step for the initial state, unless the first line takes no time and shows that state.
     Step first = lineStarts.getFirst();
-    if (lines.getFirst().atMicros() - first.atMicros() >= INSTANT_MICROS) {
+    if (lines.getFirst().atMicros() - first.atMicros() >= SAME_INSTANT_MICROS) {
       lines.addFirst(new Step(first.event(), first.atMicros(), first.atMicros(), 0, "start"));
     }
     return lines;
   }
 
-  private List<Step> events(Optional<ClusterData.Problem> problem) {
+  private List<Step> testSteps(Optional<ClusterData.Problem> problem) {
     List<Step> events = new ArrayList<>(notable);
     events.add(new Step(-1, 0, 0, 0, "The run starts"));
     problem.ifPresent(
         it -> events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label())));
-    // A failure at the same instant would be listed before its own cause.
+    // Omit the failure unless it follows the problem, so that it is never listed before its cause.
     if (failure != null && failure.event() > problem.map(ClusterData.Problem::event).orElse(-1)) {
       events.add(failure);
     }

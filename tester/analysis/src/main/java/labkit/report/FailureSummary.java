@@ -12,7 +12,6 @@ import labkit.timeline.UnrecognizedMessages;
 public final class FailureSummary {
 
   private static final int SCREEN_LINES = 40;
-
   private static final int MAX_EVENTS = 8;
   private static final String INDENT = "    ";
 

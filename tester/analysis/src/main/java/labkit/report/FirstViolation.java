@@ -16,15 +16,14 @@ import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The first thing that went wrong in a run, as the timeline highlights it.
+ * The first thing that went wrong in a run, as the timeline highlights it: an invariant violation,
+ * a deadlock or an exception.
  *
  * @param nanos when it began
- * @param foundNanos when it was detected, which is later for something that failed to happen
- * @param isSure whether no correct run does this
- * @param label a short description for the servers' lanes
- * @param evidence the supporting details
- * @param servers the servers in whose lanes it appears
- * @param shard see {@link PageData.Mark}
+ * @param foundNanos when it was detected, which is later for a liveness problem
+ * @param isSure whether it is certainly a bug, rather than only suspicious
+ * @param label a short description for the servers' lanes (their rows in the timeline)
+ * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
 record FirstViolation(
@@ -53,12 +52,12 @@ record FirstViolation(
         simultaneous.stream().flatMap(entry -> entry.event().lane().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
-      // A suspicion is reported on a timeout, so other events at that time are unrelated.
-      rpc(timeline, entry.event())
+      // A suspicion is raised by a timeout, so most RPCs at that time are unrelated to it.
+      rpcOf(timeline, entry.event())
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
           .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
-      commitNotice(timeline, entry).ifPresent(messages::add);
+      rpcAnnouncingCommit(timeline, entry).ifPresent(messages::add);
     }
     String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.prefix;
     return new FirstViolation(
@@ -72,7 +71,7 @@ record FirstViolation(
         messages);
   }
 
-  /** Whether this is the misleading reply with which a suspicion began. */
+  /** Whether this event is the arrival of the reply at which a suspected violation began. */
   private static boolean isTriggeringReply(Violation violation, RecordedEvent entry) {
     return violation.sinceNanos() < violation.nanos()
         && entry.nanos() == violation.sinceNanos()
@@ -88,7 +87,7 @@ record FirstViolation(
       if (other.sentNanos() > violation.nanos()) {
         break;
       }
-      if ((isElection && isVote(other, rpc.request().term, violation.servers()))
+      if ((isElection && isGrantedVote(other, rpc.request().term, violation.servers()))
           || (isCommit && isFirstToReplicate(messages, other, rpc))) {
         messages.add(other);
       }
@@ -96,7 +95,7 @@ record FirstViolation(
   }
 
   /** Whether this is a vote in the given term that one of these servers granted or received. */
-  private static boolean isVote(RecordedRpc rpc, int term, List<Integer> servers) {
+  private static boolean isGrantedVote(RecordedRpc rpc, int term, List<Integer> servers) {
     return rpc.request().isVote()
         && rpc.request().term == term
         && rpc.isAccepted()
@@ -117,7 +116,7 @@ record FirstViolation(
             .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
   }
 
-  private static Optional<RecordedRpc> rpc(Timeline timeline, Event event) {
+  private static Optional<RecordedRpc> rpcOf(Timeline timeline, Event event) {
     return switch (event) {
       case Event.Sent sent -> timeline.rpcs().get(sent.rpc());
       case Event.Delivered(long rpc, int _) -> timeline.rpcs().get(rpc);
@@ -128,7 +127,7 @@ record FirstViolation(
   }
 
   /** The RPC that told a server that the entry it is applying was committed. */
-  private static Optional<RecordedRpc> commitNotice(Timeline timeline, RecordedEvent entry) {
+  private static Optional<RecordedRpc> rpcAnnouncingCommit(Timeline timeline, RecordedEvent entry) {
     if (!(entry.event() instanceof Event.Applied(int server, int index, Object _))) {
       return Optional.empty();
     }
@@ -150,14 +149,14 @@ record FirstViolation(
             .findFirst();
     return deadlock.map(warned -> {
       Set<Integer> cycle = new HashSet<>(warned.servers());
-      Set<RecordedRpc> calls = firstCalls(timeline, cycle);
-      long closedNanos =
+      Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
+      long cycleNanos =
           calls.stream()
               .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
               .max()
               .orElseGet(() -> lastActivityNanos(timeline, cycle));
       return new FirstViolation(
-          closedNanos, closedNanos, true, "", "", warned.servers(), null, calls);
+          cycleNanos, cycleNanos, true, "", "", warned.servers(), null, calls);
     });
   }
 
@@ -196,7 +195,7 @@ record FirstViolation(
   }
 
   /** The first unanswered call between each pair of servers in the cycle. */
-  private static Set<RecordedRpc> firstCalls(Timeline timeline, Set<Integer> cycle) {
+  private static Set<RecordedRpc> firstUnansweredCalls(Timeline timeline, Set<Integer> cycle) {
     Set<List<Integer>> pairs = new HashSet<>();
     Set<RecordedRpc> found = new LinkedHashSet<>();
     for (RecordedRpc rpc : timeline.rpcs().all()) {

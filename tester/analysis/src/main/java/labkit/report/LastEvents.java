@@ -24,30 +24,30 @@ import shardkv.ShardConfig;
 
 /**
  * Selects the last events before a failure that are likely to matter, formatted as in the text log.
- * Messages are omitted, and a run of similar events is folded to its first and last.
+ * Messages are omitted, and a series of similar events is collapsed to its first and last.
  */
 final class LastEvents {
 
   private static final int COLUMNS = 100;
   private static final int MAX_SHARDS = 2;
 
-  /** Consecutive lines of the same kind can be folded. */
+  /** A series of more than {@code maxLines} lines of the same kind is collapsed. */
   private enum Kind {
     ELECTION(3),
     LIFECYCLE(3),
     PARTITION(3),
     NETWORK(3),
     OPERATION(8),
-    MOVE(3),
+    MIGRATION(3),
     APPLY(4),
     SNAPSHOT(3),
     NOTE(3),
     FAILURE(3);
 
-    private final int maxUnfolded;
+    private final int maxLines;
 
-    Kind(int maxUnfolded) {
-      this.maxUnfolded = maxUnfolded;
+    Kind(int maxLines) {
+      this.maxLines = maxLines;
     }
   }
 
@@ -58,10 +58,10 @@ final class LastEvents {
   private final TextLog log;
   private final PartitionEnds partitionEnds;
 
-  /** The operations that the checker's explanation mentions, or else the unanswered ones. */
+  /** The operations that make the history non-linearizable, or else the pending operations. */
   private final Set<Integer> operations = new HashSet<>();
 
-  /** The shards whose moves are shown: the violation's shard, or the operations' shards. */
+  /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
   private final Set<Integer> shards = new HashSet<>();
 
   private final Optional<CommandConflict> conflict;
@@ -81,8 +81,8 @@ final class LastEvents {
   static List<String> of(Timeline timeline, int maxLines) {
     LastEvents events = new LastEvents(timeline);
     List<Line> lines =
-        timeline.untilFailure().stream().flatMap(entry -> events.relevant(entry).stream()).toList();
-    return newest(folded(lines), maxLines);
+        timeline.untilFailure().stream().flatMap(it -> events.lineIfRelevant(it).stream()).toList();
+    return newest(collapseSeries(lines), maxLines);
   }
 
   private void chooseOperations(List<RecordedEvent> entries) {
@@ -107,7 +107,7 @@ final class LastEvents {
   }
 
   private void chooseShards() {
-    Optional<Integer> named =
+    Optional<Integer> violationShard =
         timeline.explanations().stream()
             .findFirst()
             .map(Violation::shard)
@@ -118,14 +118,14 @@ final class LastEvents {
             .filter(called -> operations.contains(called.operation()) && !called.key().isEmpty())
             .map(called -> ShardConfig.shardOf(called.key()))
             .collect(Collectors.toSet());
-    if (named.isPresent()) {
-      shards.add(named.get());
+    if (violationShard.isPresent()) {
+      shards.add(violationShard.get());
     } else if (keyShards.size() <= MAX_SHARDS) {
       shards.addAll(keyShards);
     }
   }
 
-  private Optional<Line> relevant(RecordedEvent entry) {
+  private Optional<Line> lineIfRelevant(RecordedEvent entry) {
     Optional<String> election = log.advance(entry, ServerState::electionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
@@ -153,7 +153,7 @@ final class LastEvents {
         .map(step ->
             "%ss shard %d for configuration %d, at the request of %s"
                 .formatted(step.kind().label(), step.shard(), step.num(), sent.get().from()))
-        .map(what -> line(Kind.MOVE, "shard migration steps", entry, what));
+        .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
   /** Warnings are omitted, because they have already been printed. */
@@ -198,46 +198,48 @@ final class LastEvents {
     return new Line(kind, label, OneLine.of(log.line(entry, what), COLUMNS));
   }
 
-  // Keeps the first and the last line of a run of similar ones, and counts the others.
-  private static List<Line> folded(List<Line> lines) {
-    List<Line> folded = new ArrayList<>();
+  // Keeps the first and the last line of each long series, and counts the others.
+  private static List<Line> collapseSeries(List<Line> lines) {
+    List<Line> collapsed = new ArrayList<>();
     for (int first = 0; first < lines.size(); ) {
       Kind kind = lines.get(first).kind();
       int end = first + 1;
       while (end < lines.size() && lines.get(end).kind() == kind) {
         end++;
       }
-      if (end - first > kind.maxUnfolded) {
-        folded.add(lines.get(first));
-        folded.add(fold(lines.subList(first + 1, end - 1)));
-        folded.add(lines.get(end - 1));
+      if (end - first > kind.maxLines) {
+        collapsed.add(lines.get(first));
+        collapsed.add(countLine(lines.subList(first + 1, end - 1)));
+        collapsed.add(lines.get(end - 1));
       } else {
-        folded.addAll(lines.subList(first, end));
+        collapsed.addAll(lines.subList(first, end));
       }
       first = end;
     }
-    return folded;
+    return collapsed;
   }
 
-  private static boolean isAlwaysShown(Line line) {
-    return line.kind() == Kind.OPERATION || line.kind() == Kind.APPLY || line.kind() == Kind.MOVE;
+  private static boolean hasPriority(Line line) {
+    return line.kind() == Kind.OPERATION
+        || line.kind() == Kind.APPLY
+        || line.kind() == Kind.MIGRATION;
   }
 
-  private static Line fold(List<Line> similar) {
+  private static Line countLine(List<Line> similar) {
     String labels =
         similar.stream().map(Line::label).distinct().sorted().collect(Collectors.joining(" and "));
     String text = TextLog.remark("… %d more %s".formatted(similar.size(), labels));
     return new Line(similar.getFirst().kind(), labels, text);
   }
 
-  // Reserves up to half of the lines for the operations involved, however old they are.
+  // Reserves up to half of the lines for lines with priority, however old they are.
   private static List<String> newest(List<Line> lines, int maxLines) {
-    long operations = lines.stream().filter(LastEvents::isAlwaysShown).count();
-    long reserved = Math.min(operations, maxLines / 2);
+    long priorityLines = lines.stream().filter(LastEvents::hasPriority).count();
+    long reserved = Math.min(priorityLines, maxLines / 2);
     long free = maxLines - reserved;
     Deque<String> newest = new ArrayDeque<>();
     for (Line line : lines.reversed()) {
-      if (isAlwaysShown(line) && reserved > 0) {
+      if (hasPriority(line) && reserved > 0) {
         reserved--;
         newest.addFirst(line.text());
       } else if (free > 0) {

@@ -10,8 +10,8 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * Turns lost messages into script lines. If there are many, no single loss matters, and the script
- * just makes the network unreliable.
+ * Turns lost messages into script lines that drop them. If there are many, no single loss matters,
+ * so there are no such lines and the script just makes the network unreliable.
  */
 final class LostMessages {
 
@@ -46,7 +46,7 @@ final class LostMessages {
   List<String> linesBefore(Event.Called called, String client) {
     return lost.stream()
         .filter(rpc -> called.equals(calls.get(rpc)))
-        .flatMap(rpc -> line(rpc, client).stream())
+        .flatMap(rpc -> dropLine(rpc, client).stream())
         .toList();
   }
 
@@ -55,10 +55,10 @@ final class LostMessages {
     return lost.stream()
         .filter(rpc -> rpc.number() == sent.rpc())
         .findFirst()
-        .flatMap(rpc -> names.server(sent.from().number()).flatMap(server -> line(rpc, server)));
+        .flatMap(rpc -> names.server(sent.from().number()).flatMap(from -> dropLine(rpc, from)));
   }
 
-  private Optional<String> line(RecordedRpc rpc, String from) {
+  private Optional<String> dropLine(RecordedRpc rpc, String from) {
     String method = rpc.sent().method();
     return names
         .server(rpc.sent().to())

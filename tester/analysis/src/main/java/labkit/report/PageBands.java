@@ -15,12 +15,10 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the timeline's bands, which show how long each partition or network mode lasted. */
+/** Collects the timeline's bands: shaded periods in which a partition or network mode applies. */
 final class PageBands {
 
   private final List<Band> closed = new ArrayList<>();
-
-  /** Bands that have not ended yet. */
   private final Map<BandKind, Band> open = new EnumMap<>(BandKind.class);
 
   /** Only the groups that are currently partitioned. */

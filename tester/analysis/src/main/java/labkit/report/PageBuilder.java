@@ -60,10 +60,10 @@ final class PageBuilder {
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
         timeline.operations().values().stream().map(PageBuilder::operation).toList();
-    List<Check> checks = checks();
+    List<Check> testSteps = testSteps();
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning =
-        new PageThinning(timeline, focus, marks, operations.size() + checks.size());
+        new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
     List<PageData.Server> lanes = thinning.lanes(servers.lanes());
     List<PageData.Shard> shards = shards();
     List<RecordedRpc> rpcs = thinning.kept(timeline.rpcs().all());
@@ -87,7 +87,7 @@ final class PageBuilder {
         thinning.kept(marks),
         new PageMessages(rpcs, requests, timeline).columns(),
         PageBands.of(timeline),
-        checks,
+        testSteps,
         servers.history().toData(thinning, ClusterProblem.of(timeline, initialFocus)),
         thinning.notes(),
         similar.flatMap(other -> comparison(other, summary)).orElse(null));
@@ -98,27 +98,27 @@ final class PageBuilder {
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
     return FirstDifference.of(timeline, other)
-        .map(first ->
+        .map(difference ->
             new PageData.Comparison(
                 similar.label(),
-                first.atMicros(),
-                first.here(),
-                first.there(),
+                difference.atMicros(),
+                difference.here(),
+                difference.there(),
                 build(other, passed)));
   }
 
   private List<PageData.Group> groups() {
     List<PageData.Group> groups = new ArrayList<>();
-    Map<Integer, Long> running = new TreeMap<>();
+    Map<Integer, Long> addedMicros = new TreeMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
-        case Event.GroupAdded(int group, int _) -> running.put(group, entry.micros());
-        case Event.GroupRemoved(int group) when running.containsKey(group) ->
-            groups.add(new PageData.Group(group, running.remove(group), entry.micros()));
+        case Event.GroupAdded(int group, int _) -> addedMicros.put(group, entry.micros());
+        case Event.GroupRemoved(int group) when addedMicros.containsKey(group) ->
+            groups.add(new PageData.Group(group, addedMicros.remove(group), entry.micros()));
         default -> {}
       }
     }
-    running.forEach((group, micros) -> groups.add(new PageData.Group(group, micros, null)));
+    addedMicros.forEach((group, micros) -> groups.add(new PageData.Group(group, micros, null)));
     return groups;
   }
 
@@ -140,7 +140,7 @@ final class PageBuilder {
     return shards;
   }
 
-  /** A key as the page shows it. */
+  /** Shortens a key for display. */
   static String key(String key) {
     return OneLine.of(key, MAX_KEY_LENGTH);
   }
@@ -159,45 +159,44 @@ final class PageBuilder {
             .orElse(Outcome.PENDING));
   }
 
-  private List<Check> checks() {
-    List<Check> checks = new ArrayList<>();
+  private List<Check> testSteps() {
+    List<Check> steps = new ArrayList<>();
     ResultText.certainViolation(timeline)
         .ifPresent(violation ->
-            checks.add(
-                failedCheck(
+            steps.add(
+                failedStep(
                     violation.sinceNanos() / 1000, violation.title(), violation.evidence())));
     for (RecordedEvent entry : timeline.entries()) {
       long atMicros = entry.micros();
       switch (entry.event()) {
         case Event.Step(String what, Event.StepResult result) ->
-            checks.add(new Check(atMicros, OneLine.of(what), result, null));
+            steps.add(new Check(atMicros, OneLine.of(what), result, null));
         case Event.GroupAdded _,
             Event.GroupRemoved _,
             Event.ClientReachChanged _,
             Event.ScriptLine _ -> {
           String text = new EventFormatter(timeline).of(entry.event());
-          checks.add(new Check(atMicros, text, Event.StepResult.NONE, null));
+          steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
         }
-        case Event.Failed(String why) -> checks.add(failedCheck(atMicros, failureText(why), why));
+        case Event.Failed(String why) -> steps.add(failedStep(atMicros, failureText(why), why));
         case Event.NotLinearizable illegal ->
-            checks.add(
-                failedCheck(
+            steps.add(
+                failedStep(
                     atMicros, ResultText.of(illegal), String.join("\n", illegal.explanation())));
         default -> {}
       }
     }
-    checks.sort(Comparator.comparingLong(Check::atMicros));
-    return checks;
+    steps.sort(Comparator.comparingLong(Check::atMicros));
+    return steps;
   }
 
-  /** Includes the full text as details, but only if it adds something. */
-  private static Check failedCheck(long atMicros, String text, String fullText) {
+  private static Check failedStep(long atMicros, String text, String fullText) {
     String shown = OneLine.of(text);
     return new Check(
         atMicros, shown, Event.StepResult.FAILED, ProblemMarks.details(fullText, shown));
   }
 
-  /** The first line of the failure; if it is about the number of RPCs, with their counts. */
+  /** The failure's first line, plus the RPC counts if the test failed for too many RPCs. */
   private String failureText(String why) {
     String first = ResultText.firstLine(why).orElse("failed");
     return RpcCounts.of(timeline).map(counts -> first + ": " + counts.line()).orElse(first);

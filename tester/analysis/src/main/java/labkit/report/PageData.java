@@ -18,7 +18,8 @@ import org.jspecify.annotations.Nullable;
  * names. Times are in microseconds since the test started, and lists are in chronological order.
  * Long strings are already truncated, but may contain any characters.
  *
- * <p>A lane is a row of the timeline: a server, a client, a shard or the test.
+ * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code notes} say
+ * what was omitted, and {@code beside} is shown next to this run for comparison.
  */
 public record PageData(
     Run run,
@@ -58,7 +59,12 @@ public record PageData(
    */
   public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
 
-  /** Identifies the run. The seed is a string, because it may not fit in a JavaScript number. */
+  /**
+   * Identifies the run.
+   *
+   * @param seed a string, because it may not fit in a JavaScript number
+   * @param replay the command that repeats the run
+   */
   public record Run(
       String test,
       String seed,
@@ -79,12 +85,12 @@ public record PageData(
    *
    * @param sentence what went wrong, in one line
    * @param lines the explanation, as printed by the runner
-   * @param found problems that are reported even if the test passes
+   * @param found warnings, and the RPC counts if there were too many RPCs
    */
   public record Verdict(
       RunSummary.Result result, String sentence, List<String> lines, List<Finding> found) {}
 
-  /** A problem that is reported even if the test passes. */
+  /** A warning or other finding that is listed below the verdict. */
   public record Finding(String sentence, List<String> details) {}
 
   /**
@@ -95,8 +101,8 @@ public record PageData(
    * @param waiting operations that are blocked only because of a problem elsewhere
    * @param key the key that the highlighted operations share; empty if there is none
    * @param messages the highlighted messages, as indexes into {@link PageData#messages}
-   * @param labels a label for each of these messages; empty if only the reply matters
-   * @param isAboutRpcs whether the failure is about the RPC count, so that heartbeats are shown
+   * @param labels a label for each highlighted message; an empty string if only its reply matters
+   * @param isAboutRpcs whether the test failed for too many RPCs; if so, heartbeats are shown
    */
   public record Focus(
       long fromMicros,
@@ -119,26 +125,17 @@ public record PageData(
   public record Server(
       int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
 
-  /** The role of a server from some time on; term 0 if unknown. */
+  /** A server's role from some time on. The term is 0 if unknown. Cut off means in a minority. */
   public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}
 
-  /**
-   * The lifetime of a group other than group 0, which always exists.
-   *
-   * @param toMicros when it was removed; null if it never was
-   */
+  /** A shard group's lifetime. {@code toMicros} is null if the group was never removed. */
   public record Group(int number, long fromMicros, @Nullable Long toMicros) {}
 
-  /**
-   * A Lab 5 shard's lane.
-   *
-   * @param phases its owners over time
-   * @param steps the migration steps that groups confirmed
-   */
+  /** A Lab 5 shard's lane: its owners over time, and the migration steps that groups confirmed. */
   public record Shard(
       int number, List<ShardOwners.Phase> phases, List<ShardOwners.ConfirmedStep> steps) {}
 
-  /** An index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
+  /** A log index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
   public record Progress(long atMicros, int index) {
     static final int UNKNOWN = -1;
   }
@@ -150,7 +147,7 @@ public record PageData(
    * @param fromMicros when it was called
    * @param toMicros when it returned; null if it did not
    * @param key empty if it has none
-   * @param what the call: {@code Put("a", version 4)}
+   * @param what the call, such as {@code Put("a", version 4)}
    * @param answer its result; empty if there was none
    */
   public record Operation(
@@ -162,6 +159,7 @@ public record PageData(
       String answer,
       Outcome result) {}
 
+  /** The values of {@link Event.Answer}, plus one for an operation that never returned. */
   public enum Outcome {
     DONE,
     REFUSED,
@@ -170,7 +168,7 @@ public record PageData(
   }
 
   /**
-   * An instantaneous event in a server's lane, or in the test's if the server is -1.
+   * An instantaneous event in a server's lane, or in the test's lane if the server is -1.
    *
    * @param text one line, as in the text log
    * @param code the thread and the line of code that caused it; empty if unknown
@@ -186,7 +184,6 @@ public record PageData(
       @Nullable String more,
       @Nullable Integer shard) {
 
-    /** Creates a mark without a code position or details. */
     public Mark(long atMicros, int server, MarkKind kind, String text) {
       this(atMicros, server, kind, text, "", null, null);
     }
@@ -247,11 +244,11 @@ public record PageData(
       String[] request,
       String[] reply) {}
 
-  /** An RPC method, and which of the paper's RPCs it is. */
+  /** An RPC method's name, and which of the Raft paper's RPCs it implements. */
   public record MessageKind(String name, RaftMessage.Kind what) {}
 
   /**
-   * A period during which the network is partitioned or in some mode.
+   * A period during which the network is partitioned, unreliable or otherwise faulty.
    *
    * @param toMicros null if it lasts until the end of the run
    * @param sides the sides of a partition; otherwise empty
@@ -271,7 +268,7 @@ public record PageData(
     DUPLICATING
   }
 
-  /** A step in the test's lane. {@code more} has further details, or is null. */
+  /** An action or check in the test's lane. {@code more} has further details, or is null. */
   public record Check(long atMicros, String text, Event.StepResult result, @Nullable String more) {}
 
   String toJson() {

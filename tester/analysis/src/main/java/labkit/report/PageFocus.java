@@ -28,12 +28,13 @@ final class PageFocus {
   private static final long NANOS_PER_MILLISECOND = 1_000_000;
   private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLISECOND;
 
+  // How much time to show before and after each kind of cause. A suspicion is a likely violation.
   private static final long MIN_RANGE_NANOS = 20 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_FAILURE_NANOS = 1500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
   private static final long AFTER_STALL_NANOS = 500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_PENDING_CALL_NANOS = 100 * NANOS_PER_MILLISECOND;
-  private static final long WITHOUT_FAILURE_NANOS = 5 * NANOS_PER_SECOND;
+  private static final long PASSED_RANGE_NANOS = 5 * NANOS_PER_SECOND;
   private static final long BEFORE_CONFLICT_NANOS = 200 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_VIOLATION_NANOS = 250 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_MESSAGE_NANOS = 50 * NANOS_PER_MILLISECOND;
@@ -47,29 +48,28 @@ final class PageFocus {
   private static final int MAX_PENDING = 2;
 
   private static final int MAX_LABEL_LENGTH = 80;
-  private static final int LAST_ELECTIONS = 3;
+  private static final int ELECTIONS_SHOWN = 3;
   private static final long UNKNOWN = -1;
-
   private static final long NEAR_CAUSE_MICROS = 20_000;
 
-  private static final double MARGIN = 0.3;
+  private static final double MARGIN_FRACTION = 0.3;
   private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
   private final Timeline timeline;
   private final ClientRequests requests;
   private final List<ClientCall> calls;
 
-  /** The positions of the operations that the checker's explanation mentions. */
+  /** The operations that make the history non-linearizable, as indexes into {@link #calls}. */
   private final List<Integer> operations;
 
   private long fromMicros;
   private long toMicros;
-  private List<Integer> waiting = List.of();
+  private List<Integer> blockedCalls = List.of();
   private long causeMicros = UNKNOWN;
-  private String key = "";
+  private String sharedKey = "";
 
-  /** The highlighted messages with their labels. */
-  private final Map<RecordedRpc, String> rpcs = new LinkedHashMap<>();
+  /** The highlighted RPCs with their labels. */
+  private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
 
   PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {
     this.timeline = timeline;
@@ -93,7 +93,7 @@ final class PageFocus {
     if (conflict.isPresent()) {
       focusOn(conflict.get());
     } else if (failure.isEmpty()) {
-      setRange(timeline.endNanos() - WITHOUT_FAILURE_NANOS, timeline.endNanos());
+      setRange(timeline.endNanos() - PASSED_RANGE_NANOS, timeline.endNanos());
     } else if (RpcCounts.of(timeline).isPresent()) {
       setRange(0, failure.get().nanos());
     } else {
@@ -109,7 +109,7 @@ final class PageFocus {
     return toMicros;
   }
 
-  /** How far a time is outside the range. */
+  /** How far a time is outside the chosen range; 0 if it is inside. */
   long distanceMicros(long micros) {
     return Math.max(0, Math.max(fromMicros - micros, micros - toMicros));
   }
@@ -120,7 +120,7 @@ final class PageFocus {
   }
 
   boolean isHighlighted(RecordedRpc rpc) {
-    return rpcs.containsKey(rpc);
+    return rpcLabels.containsKey(rpc);
   }
 
   /** {@code shown} lists the RPCs on the timeline, to which the result's indexes refer. */
@@ -128,7 +128,7 @@ final class PageFocus {
     List<Integer> messages = new ArrayList<>();
     List<String> labels = new ArrayList<>();
     for (int i = 0; i < shown.size(); i++) {
-      String label = rpcs.get(shown.get(i));
+      String label = rpcLabels.get(shown.get(i));
       if (label != null) {
         messages.add(i);
         labels.add(OneLine.of(label, MAX_LABEL_LENGTH));
@@ -139,8 +139,8 @@ final class PageFocus {
         toMicros,
         causeMicros,
         operations,
-        waiting,
-        key,
+        blockedCalls,
+        sharedKey,
         messages,
         labels,
         RpcCounts.of(timeline).isPresent());
@@ -148,10 +148,10 @@ final class PageFocus {
 
   // ---- The first violation
 
-  /** A certain violation, or a suspicion if those count; or else a deadlock or an exception. */
-  private Optional<FirstViolation> firstViolation(boolean suspicionsCount) {
+  /** A certain violation or, if allowed, a suspected one; or else a deadlock or an exception. */
+  private Optional<FirstViolation> firstViolation(boolean allowSuspicion) {
     return FirstViolation.fromMonitors(timeline)
-        .filter(found -> found.isSure() || suspicionsCount)
+        .filter(found -> found.isSure() || allowSuspicion)
         .or(() -> FirstViolation.deadlock(timeline))
         .or(() -> FirstViolation.thrown(timeline));
   }
@@ -164,13 +164,13 @@ final class PageFocus {
     boolean wasDetectedLater = violation.foundNanos() > nanos;
     long beginNanos =
         nanos - (violation.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
-    violation.messages().forEach(rpc -> rpcs.put(rpc, rpc.request().describeFully()));
+    violation.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
     conflict.ifPresent(
-        found -> found.replication().forEach(rpc -> rpcs.putIfAbsent(rpc, found.describe(rpc))));
-    for (RecordedRpc rpc : rpcs.keySet()) {
-      long leadNanos = rpc.sentNanos() - BEFORE_MESSAGE_NANOS;
-      if (nanos - leadNanos <= MAX_LEAD_UP_NANOS) {
-        beginNanos = Math.min(beginNanos, leadNanos);
+        it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
+    for (RecordedRpc rpc : rpcLabels.keySet()) {
+      long leadUpNanos = rpc.sentNanos() - BEFORE_MESSAGE_NANOS;
+      if (nanos - leadUpNanos <= MAX_LEAD_UP_NANOS) {
+        beginNanos = Math.min(beginNanos, leadUpNanos);
       }
     }
     // Include recent restarts, because a server may have lost state in one.
@@ -183,10 +183,10 @@ final class PageFocus {
         Math.clamp(
             violation.foundNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
-    long bothFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
-    long bothToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
-    if (!operations.isEmpty() && bothToNanos - bothFromNanos <= MAX_LEAD_UP_NANOS) {
-      setRange(bothFromNanos, bothToNanos);
+    long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
+    long unionToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
+    if (!operations.isEmpty() && unionToNanos - unionFromNanos <= MAX_LEAD_UP_NANOS) {
+      setRange(unionFromNanos, unionToNanos);
     } else {
       setRange(beginNanos, endNanos);
     }
@@ -194,11 +194,11 @@ final class PageFocus {
     if (operations.isEmpty()) {
       timeline
           .failure()
-          .ifPresent(failure -> waiting = timeline.pendingCalls(endNanos, failure.nanos()));
+          .ifPresent(failure -> blockedCalls = timeline.pendingCalls(endNanos, failure.nanos()));
     }
   }
 
-  // ---- The operations in the checker's explanation
+  // ---- A non-linearizable history
 
   private List<Integer> offendingOperations() {
     return timeline
@@ -221,18 +221,18 @@ final class PageFocus {
       RecordedEvent end = call.returned().map(Timeline.Return::entry).orElse(call.entry());
       firstNanos = Math.min(firstNanos, call.entry().nanos());
       lastNanos = Math.max(lastNanos, end.nanos());
-      requests.relevantRpcs(index).forEach(rpc -> rpcs.put(rpc, ""));
+      requests.relevantRpcs(index).forEach(rpc -> rpcLabels.put(rpc, ""));
     }
     long marginNanos = marginNanos(lastNanos - firstNanos);
     setRange(firstNanos - marginNanos, lastNanos + marginNanos);
     causeMicros = lastNanos / NANOS_PER_MICRO;
     List<String> keys =
         operations.stream().map(i -> calls.get(i).called().key()).distinct().toList();
-    key = keys.size() == 1 ? PageBuilder.key(keys.getFirst()) : "";
+    sharedKey = keys.size() == 1 ? PageBuilder.key(keys.getFirst()) : "";
   }
 
   private static long marginNanos(long lengthNanos) {
-    return Math.min(Math.round(lengthNanos * MARGIN), MAX_MARGIN_NANOS);
+    return Math.min(Math.round(lengthNanos * MARGIN_FRACTION), MAX_MARGIN_NANOS);
   }
 
   // ---- Conflicting commands
@@ -247,7 +247,7 @@ final class PageFocus {
     long endNanos = Math.max(secondNanos, conflict.entry().nanos());
     long marginNanos = marginNanos(endNanos - beginNanos);
     setRange(beginNanos - Math.max(marginNanos, BEFORE_CONFLICT_NANOS), endNanos + marginNanos / 3);
-    conflict.replication().forEach(rpc -> rpcs.put(rpc, conflict.describe(rpc)));
+    conflict.replication().forEach(rpc -> rpcLabels.put(rpc, conflict.describe(rpc)));
     causeMicros = secondNanos / NANOS_PER_MICRO;
   }
 
@@ -257,50 +257,50 @@ final class PageFocus {
     long progressNanos = servers.lastProgressNanos();
     boolean isStuck = failureNanos - progressNanos > BEFORE_FAILURE_NANOS;
     long beginNanos =
-        isStuck ? progressNanos - BEFORE_STALL_NANOS : beginNanos(servers.lanes(), failureNanos);
+        isStuck ? progressNanos - BEFORE_STALL_NANOS : leadUpStart(servers.lanes(), failureNanos);
     long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
-    waiting = timeline.pendingCalls(endNanos, failureNanos);
-    for (int i : waiting) {
+    blockedCalls = timeline.pendingCalls(endNanos, failureNanos);
+    for (int i : blockedCalls) {
       beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
-      if (waiting.size() <= MAX_PENDING) {
-        requests.relevantRpcs(i).forEach(rpc -> rpcs.put(rpc, ""));
+      if (blockedCalls.size() <= MAX_PENDING) {
+        requests.relevantRpcs(i).forEach(rpc -> rpcLabels.put(rpc, ""));
       }
     }
     setRange(beginNanos, endNanos);
   }
 
   /** Shortly before the failure, or before the last few elections if none of them had a winner. */
-  private static long beginNanos(List<PageData.Server> lanes, long failureNanos) {
-    Map<Integer, Long> beginNanosOfTerm = new TreeMap<>();
+  private static long leadUpStart(List<PageData.Server> lanes, long failureNanos) {
+    Map<Integer, Long> electionNanosByTerm = new TreeMap<>();
     long lastLeaderNanos = -1;
     for (PageData.Server lane : lanes) {
       long untilNanos = failureNanos;
       for (Phase phase : lane.roles().reversed()) {
         long nanos = phase.atMicros() * NANOS_PER_MICRO;
         if (phase.role() == ServerRole.CANDIDATE) {
-          beginNanosOfTerm.merge(phase.term(), nanos, Math::min);
+          electionNanosByTerm.merge(phase.term(), nanos, Math::min);
         } else if (phase.role() == ServerRole.LEADER) {
           lastLeaderNanos = Math.max(lastLeaderNanos, untilNanos);
         }
         untilNanos = nanos;
       }
     }
-    long sinceNanos = lastLeaderNanos;
-    List<Long> beginsNanos =
-        beginNanosOfTerm.values().stream()
-            .filter(nanos -> nanos > sinceNanos && nanos <= failureNanos)
+    long leaderlessSinceNanos = lastLeaderNanos;
+    List<Long> electionsNanos =
+        electionNanosByTerm.values().stream()
+            .filter(nanos -> nanos > leaderlessSinceNanos && nanos <= failureNanos)
             .toList();
-    if (beginsNanos.size() < LAST_ELECTIONS) {
+    if (electionsNanos.size() < ELECTIONS_SHOWN) {
       return failureNanos - BEFORE_FAILURE_NANOS;
     }
-    long firstNanos = beginsNanos.get(beginsNanos.size() - LAST_ELECTIONS);
-    return firstNanos - (failureNanos - firstNanos) / 20;
+    long firstNanos = electionsNanos.get(electionsNanos.size() - ELECTIONS_SHOWN);
+    return firstNanos - (failureNanos - firstNanos) / 20; // with a 5% margin
   }
 
   private void setRange(long beginNanos, long endNanos) {
-    long missingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
-    long firstNanos = Math.max(0, beginNanos - missingNanos / 2);
-    long lastNanos = Math.max(endNanos + missingNanos / 2, firstNanos + MIN_RANGE_NANOS);
+    long paddingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
+    long firstNanos = Math.max(0, beginNanos - paddingNanos / 2);
+    long lastNanos = Math.max(endNanos + paddingNanos / 2, firstNanos + MIN_RANGE_NANOS);
     fromMicros = firstNanos / NANOS_PER_MICRO;
     toMicros = lastNanos / NANOS_PER_MICRO;
   }

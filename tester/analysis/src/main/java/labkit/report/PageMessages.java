@@ -29,24 +29,21 @@ final class PageMessages {
   private static final long NEVER = -1;
   private static final int UNKNOWN = -1;
 
+  private static final int MIN_JSON_LENGTH = 60;
   private static final int MAX_JSON_LENGTH = 600;
 
   /** If all messages together exceed this, each one is truncated further. */
   private static final long MAX_TOTAL_JSON_LENGTH = 8_000_000;
 
-  private static final int MIN_JSON_LENGTH = 60;
-
   private final List<RecordedRpc> rpcs;
   private final ClientRequests requests;
 
-  /** Messages that look like heartbeats, but cause entries to be applied. */
+  /** RPCs that advance a commit index, and so must not be hidden as heartbeats. */
   private final Set<RecordedRpc> commitAdvances;
 
-  private final int jsonLength;
+  private final int maxJsonLength;
 
-  /**
-   * @param rpcs the RPCs to show, in the order in which they were sent
-   */
+  /** The RPCs must be in the order in which they were sent. */
   PageMessages(List<RecordedRpc> rpcs, ClientRequests requests, Timeline timeline) {
     this.rpcs = rpcs;
     this.commitAdvances = commitAdvances(timeline);
@@ -55,24 +52,24 @@ final class PageMessages {
     while (length > MIN_JSON_LENGTH && totalJsonLength(length) > MAX_TOTAL_JSON_LENGTH) {
       length = length * 3 / 4;
     }
-    this.jsonLength = length;
+    this.maxJsonLength = length;
   }
 
   /** The AppendEntries that raised their receiver's commit index since its last start. */
   private static Set<RecordedRpc> commitAdvances(Timeline timeline) {
     Set<RecordedRpc> advances = Collections.newSetFromMap(new IdentityHashMap<>());
-    Map<Integer, Integer> known = new HashMap<>();
+    Map<Integer, Integer> commitByServer = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       if (entry.event() instanceof Event.Started(int server)) {
-        known.remove(server);
+        commitByServer.remove(server);
       } else if (entry.event() instanceof Event.Delivered(long number, int server)) {
         timeline
             .rpcs()
             .get(number)
             .filter(rpc -> rpc.request().isAppend() && !rpc.isRejected())
-            .filter(rpc -> rpc.request().leaderCommit > known.getOrDefault(server, 0))
+            .filter(rpc -> rpc.request().leaderCommit > commitByServer.getOrDefault(server, 0))
             .ifPresent(rpc -> {
-              known.put(server, rpc.request().leaderCommit);
+              commitByServer.put(server, rpc.request().leaderCommit);
               advances.add(rpc);
             });
       }
@@ -100,12 +97,12 @@ final class PageMessages {
         ints(requests::operation),
         ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
-        ints(rpc -> rpc.reply().map(PageMessages::agreed).orElse(UNKNOWN)),
+        ints(rpc -> rpc.reply().map(PageMessages::encodeResult).orElse(UNKNOWN)),
         texts(RecordedRpc::describePosition),
         texts(rpc -> OneLine.of(rpc.request().describeFully())),
         texts(rpc -> OneLine.of(rpc.outcome())),
-        texts(rpc -> json(rpc.sent().request())),
-        texts(rpc -> rpc.replyPayload().map(this::json).orElse("")));
+        texts(rpc -> abbreviateJson(rpc.sent().request())),
+        texts(rpc -> rpc.replyPayload().map(this::abbreviateJson).orElse("")));
   }
 
   private long totalJsonLength(int maxLength) {
@@ -117,11 +114,12 @@ final class PageMessages {
     return sum;
   }
 
-  private String json(MessageJson payload) {
+  private String abbreviateJson(MessageJson payload) {
     String text = payload.text();
-    return text.length() <= jsonLength && payload.isTruncated()
+    // If the event log has already truncated the text, the extra space forces an ellipsis.
+    return text.length() <= maxJsonLength && payload.isTruncated()
         ? OneLine.abbreviate(text + " ", text.length(), payload.size())
-        : OneLine.abbreviate(text, jsonLength, payload.size());
+        : OneLine.abbreviate(text, maxJsonLength, payload.size());
   }
 
   private static PageData.MessageKind kind(RecordedRpc rpc) {
@@ -131,7 +129,7 @@ final class PageMessages {
         request.isSnapshotChunk() ? RaftMessage.Kind.INSTALL_SNAPSHOT : request.kind);
   }
 
-  private static int agreed(RaftReply reply) {
+  private static int encodeResult(RaftReply reply) {
     return switch (reply.result()) {
       case YES -> 1;
       case NO -> 0;

@@ -29,7 +29,7 @@ import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
-/** Builds the timeline's server lanes and their marks. */
+/** Builds each server's lane (its row in the timeline) and marks (the icons for its events). */
 final class PageServers {
 
   private static final String STARTED = "started";
@@ -40,7 +40,7 @@ final class PageServers {
   private final Optional<CommandConflict> conflict;
   private final IdentityHashMap<RecordedEvent, Restart> restarts;
 
-  /** Servers whose start event was dropped, so that their initial role is unknown. */
+  /** Servers whose start is no longer in the event log, so that their initial role is unknown. */
   private final Set<Integer> withoutStart;
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
@@ -54,7 +54,7 @@ final class PageServers {
     rpcs = timeline.rpcs();
     conflict = CommandConflict.of(timeline);
     restarts = Restart.of(timeline);
-    withoutStart = withoutStart(timeline);
+    withoutStart = serversWithoutStart(timeline);
     for (int server : servers.all()) {
       lanes.put(
           server,
@@ -83,7 +83,7 @@ final class PageServers {
     return lastProgressNanos;
   }
 
-  private static Set<Integer> withoutStart(Timeline timeline) {
+  private static Set<Integer> serversWithoutStart(Timeline timeline) {
     Map<Integer, Event> firstEvents = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       entry.event().lane().ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
@@ -159,31 +159,31 @@ final class PageServers {
       }
     }
     if (servers.hasLog(number)) {
-      addStep(lane.commit(), atMicros, state.commit());
-      addStep(lane.applied(), atMicros, state.applied());
+      addIfChanged(lane.commit(), atMicros, state.commit());
+      addIfChanged(lane.applied(), atMicros, state.applied());
     }
   }
 
-  private static void addStep(List<Progress> steps, long atMicros, int index) {
-    int before = steps.isEmpty() ? Progress.UNKNOWN : steps.getLast().index();
+  private static void addIfChanged(List<Progress> points, long atMicros, int index) {
+    int before = points.isEmpty() ? Progress.UNKNOWN : points.getLast().index();
     int now = Math.max(index, Progress.UNKNOWN);
     if (now != before) {
-      steps.add(new Progress(atMicros, now));
+      points.add(new Progress(atMicros, now));
     }
   }
 
   /** Adds what a server found on its disk to the mark of its last start. */
-  private void addRestoredState(Event.StateRestored found) {
+  private void addRestoredState(Event.StateRestored restored) {
     for (int i = marks.size() - 1; i >= 0; i--) {
       Mark start = marks.get(i);
-      if (start.server() == found.server() && start.kind() == MarkKind.START) {
+      if (start.server() == restored.server() && start.kind() == MarkKind.START) {
         marks.set(
             i,
             new Mark(
                 start.atMicros(),
                 start.server(),
                 start.kind(),
-                describeRestored(found, servers.of(found.server()))
+                describeRestored(restored, servers.of(restored.server()))
                     + start.text().substring(STARTED.length()),
                 "",
                 start.more(),
@@ -207,7 +207,7 @@ final class PageServers {
                 restart.map(Restart::beforeAndAfter).orElse(null),
                 null));
       }
-      case Event.StateRestored found -> addRestoredState(found);
+      case Event.StateRestored restored -> addRestoredState(restored);
       case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION, "exited");
       case Event.Saved saved ->
@@ -251,10 +251,10 @@ final class PageServers {
     marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more, null));
   }
 
-  private static String describeRestored(Event.StateRestored found, ServerState state) {
-    return found.snapshotBytes() > 0
+  private static String describeRestored(Event.StateRestored restored, ServerState state) {
+    return restored.snapshotBytes() > 0
         ? "starts with a snapshot" + state.describeSnapshot()
-        : String.format(Locale.ROOT, "starts with %,d B", found.stateBytes());
+        : String.format(Locale.ROOT, "starts with %,d B", restored.stateBytes());
   }
 
   private static String roleSuffix(ServerState state) {

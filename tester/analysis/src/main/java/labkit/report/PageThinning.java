@@ -19,19 +19,19 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * Limits the size of the HTML timeline. It omits heartbeats first, then saves, then other messages
- * and applied commands, then other marks, always starting farthest from the focus. Items inside the
- * focus go last, and those right at the cause never do. The text log still has everything.
+ * Limits the size of the HTML timeline. It omits the least important kinds of item first, starting
+ * farthest from the focus (the range that the timeline opens at). Items in the focus are omitted
+ * last, and items at the failure's cause never are.
  */
 final class PageThinning {
 
   /** A larger page is slow to open. */
   private static final int MAX_EVENTS = 100_000;
 
-  /** The most points in a server's commit or applied graph, not counting those in the focus. */
-  private static final int MAX_STEPS = 4000;
+  /** The limit on a server's states, and on the points in each of its graphs, outside the focus. */
+  private static final int MAX_POINTS = 4000;
 
-  private static final String STATES_THINNED =
+  private static final String STATES_THINNED_NOTE =
       "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
 
   /** The lowest rank is omitted first. */
@@ -54,7 +54,7 @@ final class PageThinning {
   /** An RPC or mark that may be omitted, and its distance from the focus. */
   private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
 
-    boolean isNear() {
+    boolean isInFocus() {
       return distanceMicros == 0;
     }
   }
@@ -64,17 +64,15 @@ final class PageThinning {
   private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<String> notes = new ArrayList<>();
 
-  /**
-   * @param fixedItems the number of operations and test steps, which are never omitted
-   */
+  /** {@code fixedItems} counts the operations and test steps, which are never omitted. */
   PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedItems) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
     List<Item> items = new ArrayList<>();
-    int size = marks.size();
+    int eventCount = marks.size();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      size += rpc.eventCount();
+      eventCount += rpc.eventCount();
       if (!focus.isHighlighted(rpc) && !focus.isNearCause(rpc.sentMicros())) {
         Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
         items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.eventCount(), rpc));
@@ -85,7 +83,7 @@ final class PageThinning {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
     }
-    omit(items, size - Math.max(0, MAX_EVENTS - fixedItems));
+    omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedItems));
   }
 
   <T> List<T> kept(Collection<T> all) {
@@ -95,45 +93,46 @@ final class PageThinning {
   /** Returns the lanes with fewer points in any long commit or applied graphs. */
   List<PageData.Server> lanes(List<PageData.Server> all) {
     List<PageData.Server> lanes = new ArrayList<>();
-    int missing = 0;
+    int omittedPoints = 0;
     for (PageData.Server lane : all) {
       List<Progress> commit = thinned(lane.commit(), Progress::atMicros);
       List<Progress> applied = thinned(lane.applied(), Progress::atMicros);
       lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied));
-      missing += lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
+      omittedPoints +=
+          lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
     }
-    if (missing > 0) {
-      addNote(missing, "updates of commitIndex and lastApplied", 0);
+    if (omittedPoints > 0) {
+      addNote(omittedPoints, "updates of commitIndex and lastApplied", 0);
     }
     return lanes;
   }
 
-  /** A server's states, fewer of them if there are many. Every change of role or term is kept. */
+  /** Downsamples a long list of one server's states, but keeps every change of role or term. */
   List<ClusterData.State> states(List<ClusterData.State> all) {
     List<ClusterData.State> kept =
         thinned(all, ClusterData.State::atMicros, (a, b) -> !ClusterHistory.hasSameRole(a, b));
-    if (kept.size() < all.size() && !notes.contains(STATES_THINNED)) {
-      notes.add(STATES_THINNED);
+    if (kept.size() < all.size() && !notes.contains(STATES_THINNED_NOTE)) {
+      notes.add(STATES_THINNED_NOTE);
     }
     return kept;
   }
 
-  private <T> List<T> thinned(List<T> steps, ToLongFunction<T> microsOf) {
-    return thinned(steps, microsOf, (_, _) -> false);
+  private <T> List<T> thinned(List<T> points, ToLongFunction<T> microsOf) {
+    return thinned(points, microsOf, (_, _) -> false);
   }
 
   // Keeps every nth point and the last one, which is enough to draw the graph.
   private <T> List<T> thinned(
-      List<T> steps, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
-    int stride = Math.ceilDiv(steps.size(), MAX_STEPS);
+      List<T> points, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
+    int stride = Math.ceilDiv(points.size(), MAX_POINTS);
     List<T> kept = new ArrayList<>();
-    for (int i = 0; i < steps.size(); i++) {
-      boolean isNear = focus.distanceMicros(microsOf.applyAsLong(steps.get(i))) == 0;
+    for (int i = 0; i < points.size(); i++) {
+      boolean isInFocus = focus.distanceMicros(microsOf.applyAsLong(points.get(i))) == 0;
       if (i % stride == 0
-          || i == steps.size() - 1
-          || isNear
-          || isMajorChange.test(steps.get(i - 1), steps.get(i))) {
-        kept.add(steps.get(i));
+          || i == points.size() - 1
+          || isInFocus
+          || isMajorChange.test(points.get(i - 1), points.get(i))) {
+        kept.add(points.get(i));
       }
     }
     return kept;
@@ -145,29 +144,30 @@ final class PageThinning {
   }
 
   private void omit(List<Item> items, int excess) {
-    int surplus = excess;
-    if (surplus <= 0) {
+    int remaining = excess;
+    if (remaining <= 0) {
       return;
     }
     items.sort(
-        Comparator.comparing(Item::isNear)
+        Comparator.comparing(Item::isInFocus)
             .thenComparingInt(item -> item.kind().rank)
             .thenComparing(Comparator.comparingLong(Item::distanceMicros).reversed()));
-    Map<Kind, Integer> far = new EnumMap<>(Kind.class);
-    Map<Kind, Integer> near = new EnumMap<>(Kind.class);
+    Map<Kind, Integer> outsideFocus = new EnumMap<>(Kind.class);
+    Map<Kind, Integer> insideFocus = new EnumMap<>(Kind.class);
     Map<Kind, Long> nearestMicros = new EnumMap<>(Kind.class);
     for (Item item : items) {
-      if (surplus <= 0) {
+      if (remaining <= 0) {
         break;
       }
-      surplus -= item.eventCount();
+      remaining -= item.eventCount();
       omitted.add(item.value());
-      (item.isNear() ? near : far).merge(item.kind(), 1, Integer::sum);
+      (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }
-    far.forEach((kind, count) -> addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
+    outsideFocus.forEach((kind, count) ->
+        addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
     String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
-    near.forEach((kind, count) ->
+    insideFocus.forEach((kind, count) ->
         notes.add(
             counted(count, kind.label) + between + " are also omitted because there are too many"));
   }
@@ -187,8 +187,8 @@ final class PageThinning {
     return String.format(Locale.ROOT, "%,d %s", count, label);
   }
 
-  private static String seconds(String before, long micros) {
-    return String.format(Locale.ROOT, "%s %.3f s", before, micros / 1e6);
+  private static String seconds(String prefix, long micros) {
+    return String.format(Locale.ROOT, "%s %.3f s", prefix, micros / 1e6);
   }
 
   private static Kind kind(Mark mark) {

@@ -25,13 +25,13 @@ import labkit.Sha256;
  */
 final class PageWriter {
 
-  private static final String FOLDER = "/labkit/report/";
+  private static final String RESOURCE_FOLDER = "/labkit/report/";
 
   private static final List<String> STYLES =
       List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css");
 
-  /** Lists the scripts to concatenate, in order. */
-  private static final String SCRIPTS = "page/scripts.txt";
+  /** Lists the JavaScript files to concatenate, in order. */
+  private static final String SCRIPT_LIST = "page/scripts.txt";
 
   private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
 
@@ -58,12 +58,12 @@ final class PageWriter {
     return html(compress(data), "", "");
   }
 
-  /** Returns the page without a run, plus HTML that may load scripts and styles from its server. */
-  static String playground(String extension) throws IOException {
-    return html("", "'self'", extension);
+  /** Returns the page without data, plus extra HTML that may load from the playground's server. */
+  static String playground(String extraHtml) throws IOException {
+    return html("", "'self'", extraHtml);
   }
 
-  private static String html(String data, String server, String extension) throws IOException {
+  private static String html(String data, String origin, String extraHtml) throws IOException {
     StringBuilder styles = new StringBuilder();
     for (String name : STYLES) {
       styles.append(resource(name));
@@ -73,14 +73,14 @@ final class PageWriter {
     String policy =
         "default-src 'none'; base-uri 'none'; form-action 'none'; script-src '%s' %s; style-src '%s' %s; connect-src %s"
             .formatted(
-                hash(script), server, hash(style), server, server.isEmpty() ? "'none'" : server);
+                hash(script), origin, hash(style), origin, origin.isEmpty() ? "'none'" : origin);
     Map<String, String> parts =
         Map.of(
             "policy", policy,
             "style", style,
             "script", script,
             "data", data,
-            "extension", extension);
+            "extension", extraHtml);
     return PLACEHOLDER
         .matcher(resource("page/page.html"))
         .replaceAll(placeholder ->
@@ -90,7 +90,7 @@ final class PageWriter {
   // The scripts share one function scope, to keep their names out of the global one.
   private static String script() throws IOException {
     StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
-    for (String name : resource(SCRIPTS).lines().toList()) {
+    for (String name : resource(SCRIPT_LIST).lines().toList()) {
       script
           .append("// ---------- ")
           .append(name)
@@ -102,9 +102,9 @@ final class PageWriter {
   }
 
   private static String resource(String name) throws IOException {
-    try (InputStream in = PageWriter.class.getResourceAsStream(FOLDER + name)) {
+    try (InputStream in = PageWriter.class.getResourceAsStream(RESOURCE_FOLDER + name)) {
       if (in == null) {
-        throw new IOException("the kit is missing " + FOLDER + name);
+        throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);
       }
       // The browser normalizes line endings before it hashes the text.
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");

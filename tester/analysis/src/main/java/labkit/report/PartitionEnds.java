@@ -17,7 +17,7 @@ import labkit.timeline.Timeline;
  */
 final class PartitionEnds {
 
-  private final Set<RecordedEvent> byCrash = new HashSet<>();
+  private final Set<RecordedEvent> endedByCrash = new HashSet<>();
 
   PartitionEnds(Timeline timeline) {
     Map<Integer, List<List<Integer>>> sidesByGroup = new HashMap<>();
@@ -28,7 +28,7 @@ final class PartitionEnds {
         if (before != null
             && partition.sides().size() == 1
             && before.containsAll(partition.sides())) {
-          byCrash.add(entry);
+          endedByCrash.add(entry);
         }
       }
     }
@@ -36,7 +36,7 @@ final class PartitionEnds {
 
   /** Whether only one side of a partition remains because the other servers are down. */
   boolean isByCrash(RecordedEvent entry) {
-    return entry.event() instanceof Event.PartitionChanged && byCrash.contains(entry);
+    return entry.event() instanceof Event.PartitionChanged && endedByCrash.contains(entry);
   }
 
   /** Describes a partition that ended by a crash, or returns empty for any other event. */

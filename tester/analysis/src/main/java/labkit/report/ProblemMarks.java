@@ -18,7 +18,7 @@ import labkit.report.PageData.MarkKind;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Adds error marks for violations and warnings to the lanes of the servers involved. */
+/** Marks violations and warnings as errors in the timeline lanes of the servers involved. */
 final class ProblemMarks {
 
   private static final int MAX_DETAIL_LINES = 20;
@@ -42,11 +42,11 @@ final class ProblemMarks {
   static List<Mark> allMarks(PageServers servers, Timeline timeline) {
     List<Mark> marks = new ArrayList<>(servers.marks());
     // Warnings are found at the end of a run, so show them at the time when it got stuck.
-    long stoppedNanos =
+    long stuckNanos =
         FirstViolation.deadlock(timeline)
             .map(FirstViolation::nanos)
             .orElse(servers.lastProgressNanos());
-    marks.addAll(warningMarks(timeline, stoppedNanos / 1000));
+    marks.addAll(warningMarks(timeline, stuckNanos / 1000));
     FirstViolation.fromMonitors(timeline)
         .ifPresent(violation ->
             violation.servers().stream()
@@ -61,7 +61,7 @@ final class ProblemMarks {
   private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     for (Event.Warned warned : timeline.warnings()) {
-      // The summary adds nothing to the details, if there are any.
+      // If there are details, the summary only repeats them.
       List<ThreadSentence> sentences =
           warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
       marks.addAll(sentenceMarks(sentences, timeline.servers(), atMicros));
@@ -74,24 +74,24 @@ final class ProblemMarks {
   }
 
   /**
-   * Marks each sentence in the lane of the first server that it names. A server that never comes
-   * first gets the first sentence that names it.
+   * Puts each sentence in the lane of the first server that it mentions. A server that is still
+   * unmarked then gets the first sentence that mentions it at all.
    */
   private static List<Mark> sentenceMarks(
       List<ThreadSentence> sentences, List<Integer> servers, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     Set<Integer> marked = new LinkedHashSet<>();
-    Map<Integer, ThreadSentence> named = new LinkedHashMap<>();
+    Map<Integer, ThreadSentence> firstMentions = new LinkedHashMap<>();
     for (ThreadSentence sentence : sentences) {
-      List<Integer> known = sentence.servers().stream().filter(servers::contains).toList();
-      known.forEach(server -> named.putIfAbsent(server, sentence));
-      if (!known.isEmpty()) {
-        marked.add(known.getFirst());
-        marks.add(mark(atMicros, known.getFirst(), sentence));
+      List<Integer> mentioned = sentence.servers().stream().filter(servers::contains).toList();
+      mentioned.forEach(server -> firstMentions.putIfAbsent(server, sentence));
+      if (!mentioned.isEmpty()) {
+        marked.add(mentioned.getFirst());
+        marks.add(mark(atMicros, mentioned.getFirst(), sentence));
       }
     }
-    named.keySet().removeAll(marked);
-    named.forEach((server, sentence) -> marks.add(mark(atMicros, server, sentence)));
+    firstMentions.keySet().removeAll(marked);
+    firstMentions.forEach((server, sentence) -> marks.add(mark(atMicros, server, sentence)));
     return marks;
   }
 

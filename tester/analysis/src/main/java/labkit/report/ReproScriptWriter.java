@@ -20,12 +20,12 @@ import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /**
- * Turns a run's faults and requests into a playground script. The script repeats the same sequence
- * of events, but its message timing differs.
+ * Turns a run's faults and requests into a playground script. Message timing differs in the script,
+ * so actions that may fail start with {@code try}, which lets the script continue.
  */
 final class ReproScriptWriter {
 
-  /** The value that the course's tests use. */
+  /** The snapshot threshold in bytes, as in the course's tests. */
   private static final int MAX_RAFT_STATE = 1000;
 
   private static final long BACK_TO_BACK_NANOS = 1_000_000;
@@ -34,7 +34,7 @@ final class ReproScriptWriter {
   private final ServerStates states;
   private final ScriptNames names;
   private final ScriptClients clients;
-  private final LostMessages lost;
+  private final LostMessages lostMessages;
   private final ScriptLines lines = new ScriptLines();
   private final Set<Integer> started = new HashSet<>();
 
@@ -42,23 +42,19 @@ final class ReproScriptWriter {
   private final Map<Integer, Long> returnedNanos = new HashMap<>();
 
   /** By group, the current partition line, or an empty string if there is no partition. */
-  private final Map<Integer, String> partitions = new HashMap<>();
+  private final Map<Integer, String> partitionLines = new HashMap<>();
 
-  private int commands;
+  private int commandCount;
 
   private ReproScriptWriter(Timeline timeline) {
     this.timeline = timeline;
     states = new ServerStates(timeline);
     names = new ScriptNames(timeline);
     clients = new ScriptClients(timeline, names);
-    lost = new LostMessages(timeline, names);
+    lostMessages = new LostMessages(timeline, names);
   }
 
-  /**
-   * Returns the run's script, or empty if the script language cannot express the run.
-   *
-   * @param file where the script will be written
-   */
+  /** Returns the script to write to {@code file}, or empty if no script can express the run. */
   static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scripts();
     boolean isScript =
@@ -80,7 +76,7 @@ final class ReproScriptWriter {
             String.join("\n", lines) + "\n", command.run(file), command.play(file)));
   }
 
-  /** Counts the servers in group 0. */
+  /** Counts the servers in group 0, which is the only group unless the lab is sharded. */
   private static long serverCount(Timeline timeline) {
     return timeline.servers().stream().filter(it -> ServerId.groupOf(it) == 0).count();
   }
@@ -90,7 +86,7 @@ final class ReproScriptWriter {
     for (RecordedEvent entry : entries) {
       Optional<ServerState> before = entry.event().lane().map(states::of);
       states.update(entry);
-      before.ifPresent(previous -> addElection(entry, previous));
+      before.ifPresent(previous -> addElectionIfWon(entry, previous));
       translate(entry);
     }
     List<String> all = new ArrayList<>();
@@ -110,13 +106,14 @@ final class ReproScriptWriter {
     return all;
   }
 
+  /** Whether the solution's own service took snapshots, rather than the test's service. */
   private boolean usesServiceSnapshots() {
     return timeline.entries().stream()
             .anyMatch(it -> it.event() instanceof Event.Saved saved && saved.hasNewSnapshot())
         && timeline.entries().stream().noneMatch(it -> it.event() instanceof Event.SnapshotTaken);
   }
 
-  private void addElection(RecordedEvent entry, ServerState before) {
+  private void addElectionIfWon(RecordedEvent entry, ServerState before) {
     int server = entry.event().lane().orElseThrow();
     ServerState now = states.of(server);
     if (now.isLeader() && !now.isSameRoleAs(before)) {
@@ -131,7 +128,7 @@ final class ReproScriptWriter {
           add(entry, server, "restart");
         }
       }
-      case Event.Crashed(int server) when !isLeaving(entry, ServerId.groupOf(server)) ->
+      case Event.Crashed(int server) when !isGroupRemoval(entry, ServerId.groupOf(server)) ->
           add(entry, server, "crash");
       case Event.GroupAdded(int group, int _) ->
           started.removeIf(server -> ServerId.groupOf(server) == group);
@@ -140,10 +137,10 @@ final class ReproScriptWriter {
           when mode == Event.NetworkMode.UNRELIABLE ->
           lines.add(entry.nanos(), isOn ? "network unreliable" : "network reliable");
       case Event.Accepted(int server, int _, int _) ->
-          lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commands));
+          lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commandCount));
       case Event.SnapshotTaken(int server, int _, int _) -> add(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          lost.linesBefore(sent).ifPresent(line -> lines.add(entry.nanos(), line));
+          lostMessages.linesBefore(sent).ifPresent(line -> lines.add(entry.nanos(), line));
       case Event.Called called -> addCall(entry, called);
       case Event.Returned(int operation, Event.Answer _, String _) ->
           Optional.ofNullable(timeline.operations().get(operation))
@@ -162,7 +159,7 @@ final class ReproScriptWriter {
     if (client.isEmpty()) {
       return;
     }
-    List<String> all = new ArrayList<>(lost.linesBefore(called, client.get()));
+    List<String> all = new ArrayList<>(lostMessages.linesBefore(called, client.get()));
     all.addAll(clients.call(client.get(), called));
     // A client's back-to-back operations need no wait between them.
     boolean isBackToBack =
@@ -176,7 +173,7 @@ final class ReproScriptWriter {
   }
 
   /** Whether the crash is part of removing a group. In a script, such a group keeps running. */
-  private boolean isLeaving(RecordedEvent crash, int group) {
+  private boolean isGroupRemoval(RecordedEvent crash, int group) {
     return group > 0
         && timeline.entries().stream()
             .anyMatch(entry ->
@@ -187,21 +184,21 @@ final class ReproScriptWriter {
 
   /** Stopped servers are put on the first side, since they are unreachable anyway. */
   private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
-    List<Integer> first =
+    List<Integer> firstSide =
         new ArrayList<>(
             timeline.servers().stream()
                 .filter(server -> ServerId.groupOf(server) == partition.group())
                 .toList());
-    partition.sides().stream().skip(1).forEach(first::removeAll);
+    partition.sides().stream().skip(1).forEach(firstSide::removeAll);
     List<List<Integer>> all = new ArrayList<>(partition.sides());
-    all.set(0, first);
+    all.set(0, firstSide);
     String now =
-        all.size() < 2 || names.server(first.getFirst()).isEmpty()
+        all.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
             ? ""
             : all.stream().map(names::servers).collect(Collectors.joining(" | ", "partition ", ""));
-    if (!now.equals(partitions.getOrDefault(partition.group(), ""))) {
+    if (!now.equals(partitionLines.getOrDefault(partition.group(), ""))) {
       lines.addPartition(entry.nanos(), now.isEmpty() ? "heal" : now);
     }
-    partitions.put(partition.group(), now);
+    partitionLines.put(partition.group(), now);
   }
 }

@@ -51,13 +51,12 @@ final class ResultText {
     return OneLine.of(sentence.text(), MAX_LINE_LENGTH);
   }
 
-  /** Summarizes the result in one line. */
   static String sentence(Timeline timeline, RunSummary summary) {
     return OneLine.of(
         switch (summary.result()) {
           case PASSED ->
               certainViolation(timeline)
-                  .map(wrong -> "passed, but " + wrong.headline())
+                  .map(violation -> "passed, but " + violation.headline())
                   .orElse("passed");
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
@@ -66,7 +65,7 @@ final class ResultText {
         });
   }
 
-  /** The cause according to the monitors, the checker or an uncaught exception. */
+  /** An invariant violation, a non-linearizable history or an uncaught exception, if any. */
   private static Optional<String> cause(Timeline timeline) {
     return certainViolation(timeline)
         .map(Violation::line)
@@ -74,8 +73,8 @@ final class ResultText {
         .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::label));
   }
 
-  static String of(Event.NotLinearizable illegal) {
-    return "history is not linearizable: " + illegal.kind();
+  static String of(Event.NotLinearizable result) {
+    return "history is not linearizable: " + result.kind();
   }
 
   private static Optional<String> reason(Timeline timeline, RunSummary summary) {
@@ -84,7 +83,7 @@ final class ResultText {
         .map(reason -> withSuspicion(timeline, reason));
   }
 
-  // Drops the part about threads, which is printed below.
+  // Replaces the reason's thread details, which follow a semicolon, with the best suspicion.
   private static String withSuspicion(Timeline timeline, String reason) {
     return timeline.explanations().stream()
         .findFirst()
@@ -92,7 +91,7 @@ final class ResultText {
         .orElse(reason);
   }
 
-  /** The best explanation, if it is a certain violation rather than a suspicion. */
+  /** The violation that best explains the failure, unless it is only suspected. */
   static Optional<Violation> certainViolation(Timeline timeline) {
     return timeline.explanations().stream().findFirst().filter(Violation::isSure);
   }

@@ -7,7 +7,7 @@ import labkit.events.RecordedRun;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
-/** The viewer as the playground uses it, to show one run after another. */
+/** The HTML timeline as the playground uses it: one page that loads the data of each new run. */
 public final class RunPage {
 
   private RunPage() {}
@@ -18,8 +18,8 @@ public final class RunPage {
     Files.writeString(file, PageBuilder.build(Timeline.of(recording), summary).toJson());
   }
 
-  /** The viewer without a run, followed by the playground's own HTML. */
-  public static String html(String extension) throws IOException {
-    return PageWriter.playground(extension);
+  /** The page without a run's data, followed by the playground's own HTML. */
+  public static String html(String playgroundHtml) throws IOException {
+    return PageWriter.playground(playgroundHtml);
   }
 }

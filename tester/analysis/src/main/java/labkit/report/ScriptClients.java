@@ -22,17 +22,17 @@ final class ScriptClients {
 
   private final Timeline timeline;
   private final ScriptNames names;
-  private final Set<String> shownKeys;
-  private Set<String> members = Set.of();
-  private int valueCount;
+  private final Set<String> includedKeys;
+  private Set<String> lastConfigGroups = Set.of();
+  private int valueCount; // makes each value unique: x1, x2, ...
 
   ScriptClients(Timeline timeline, ScriptNames names) {
     this.timeline = timeline;
     this.names = names;
-    shownKeys = shownKeys(timeline);
+    includedKeys = chooseKeys(timeline);
   }
 
-  /** A server that is not the leader rejects an operation without any effect. */
+  /** Whether the operation had no effect, because the server was not the leader. */
   private boolean isRefused(int operation) {
     return Optional.ofNullable(timeline.operations().get(operation))
         .flatMap(ClientCall::returned)
@@ -40,9 +40,9 @@ final class ScriptClients {
         .isPresent();
   }
 
-  /** The keys in the checker's explanation, plus others while the operation limit allows. */
-  private static Set<String> shownKeys(Timeline timeline) {
-    Map<String, Integer> calls = new LinkedHashMap<>();
+  /** The keys of the non-linearizable operations, plus other keys up to the operation limit. */
+  private static Set<String> chooseKeys(Timeline timeline) {
+    Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
     timeline
         .linearizabilityViolation()
         .map(Event.NotLinearizable::operations)
@@ -50,29 +50,29 @@ final class ScriptClients {
         .stream()
         .map(timeline.operations()::get)
         .filter(call -> call != null)
-        .forEach(call -> calls.put(call.called().key(), 0));
+        .forEach(call -> callCountsByKey.put(call.called().key(), 0));
     timeline
         .operations()
         .values()
-        .forEach(call -> calls.merge(call.called().key(), 1, Integer::sum));
-    Set<String> shown = new HashSet<>();
-    int sum = 0;
-    for (Map.Entry<String, Integer> keyCalls : calls.entrySet()) {
-      sum += keyCalls.getValue();
-      if (shown.isEmpty() || sum <= MAX_OPERATIONS) {
-        shown.add(keyCalls.getKey());
+        .forEach(call -> callCountsByKey.merge(call.called().key(), 1, Integer::sum));
+    Set<String> included = new HashSet<>();
+    int totalCalls = 0;
+    for (Map.Entry<String, Integer> keyCalls : callCountsByKey.entrySet()) {
+      totalCalls += keyCalls.getValue();
+      if (included.isEmpty() || totalCalls <= MAX_OPERATIONS) {
+        included.add(keyCalls.getKey());
       }
     }
-    return shown;
+    return included;
   }
 
   /** The line that changes which servers a client can reach, if a script can express it. */
-  Optional<String> connection(String client, Event.ClientReachChanged reaches) {
-    if (names.groupCount() > 0) { // a script cannot reconnect such a client
-      names.retireName(reaches.client());
-      return reaches.reachesAll() ? Optional.empty() : Optional.of("disconnect " + client);
+  Optional<String> connection(String client, Event.ClientReachChanged change) {
+    if (names.groupCount() > 0) { // in a sharded lab, a script cannot reconnect a client
+      names.retireName(change.client());
+      return change.reachesAll() ? Optional.empty() : Optional.of("disconnect " + client);
     }
-    String servers = names.servers(reaches.servers());
+    String servers = names.servers(change.servers());
     return servers.isEmpty()
         ? Optional.empty()
         : Optional.of("connect " + client + " to " + servers);
@@ -85,25 +85,25 @@ final class ScriptClients {
       return List.of("recover " + client);
     }
     return OperationText.asSubmit(what)
-        .map(submit -> submit(called.operation(), submit))
-        .or(() -> OperationText.groupsOf(what).map(groups -> configChange(client, groups)))
-        .or(() -> OperationText.asLockCall(what).map(lock -> lock(client, lock)))
-        .orElseGet(() -> getOrPut(client, called));
+        .map(submit -> submitLines(called.operation(), submit))
+        .or(() -> OperationText.groupsOf(what).map(groups -> configChangeLines(client, groups)))
+        .or(() -> OperationText.asLockCall(what).map(lock -> lockLines(client, lock)))
+        .orElseGet(() -> getOrPutLines(client, called));
   }
 
-  private List<String> submit(int operation, OperationText.Submit submit) {
+  private List<String> submitLines(int operation, OperationText.Submit submit) {
     return isRefused(operation)
         ? List.of()
         : List.of("try submit S%s x%d".formatted(submit.server(), ++valueCount));
   }
 
-  private List<String> lock(String client, OperationText.LockCall call) {
+  private List<String> lockLines(String client, OperationText.LockCall call) {
     String action = call.isAcquire() ? "acquire" : "release";
     return List.of("%s %s %s".formatted(action, client, names.key(call.lock())));
   }
 
-  private List<String> getOrPut(String client, Event.Called called) {
-    if (!shownKeys.contains(called.key())) {
+  private List<String> getOrPutLines(String client, Event.Called called) {
+    if (!includedKeys.contains(called.key())) {
       return List.of();
     }
     long version = OperationText.versionIn(called.text());
@@ -117,21 +117,21 @@ final class ScriptClients {
   }
 
   /** Join and leave lines for the difference from the last requested configuration. */
-  private List<String> configChange(String client, List<Integer> groups) {
+  private List<String> configChangeLines(String client, List<Integer> groups) {
     Set<String> next =
         groups.stream()
             .flatMap(group -> names.group(group).stream())
             .collect(Collectors.toCollection(TreeSet::new));
     List<String> lines = new ArrayList<>();
-    if (!members.isEmpty()) { // a script already starts in the first configuration
+    if (!lastConfigGroups.isEmpty()) { // a script already starts in the first configuration
       next.stream()
-          .filter(group -> !members.contains(group))
+          .filter(group -> !lastConfigGroups.contains(group))
           .forEach(group -> lines.add("join %s %s".formatted(client, group)));
-      members.stream()
+      lastConfigGroups.stream()
           .filter(group -> !next.contains(group))
           .forEach(group -> lines.add("leave %s %s".formatted(client, group)));
     }
-    members = next;
+    lastConfigGroups = next;
     return lines;
   }
 }

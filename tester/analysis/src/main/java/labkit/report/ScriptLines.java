@@ -12,7 +12,7 @@ final class ScriptLines {
   /** The wait before an election, which is long enough for earlier messages to arrive. */
   private static final long BEFORE_ELECTION_NANOS = 50 * NANOS_PER_MILLI;
 
-  /** Slightly less than a script's time limit. */
+  /** Slightly less than the time limit for running a script. */
   private static final long MAX_TOTAL_MILLIS = 50_000;
 
   private record Action(long nanos, String line) {
@@ -28,8 +28,8 @@ final class ScriptLines {
     actions.add(new Action(nanos, line));
   }
 
-  long lastNanos(long fallback) {
-    return actions.isEmpty() ? fallback : actions.getLast().nanos;
+  long lastNanos(long defaultNanos) {
+    return actions.isEmpty() ? defaultNanos : actions.getLast().nanos;
   }
 
   /** A test builds a partition one server at a time, so only the final state is kept. */
@@ -49,18 +49,18 @@ final class ScriptLines {
 
   /** Returns all lines, shortening the longest waits if the run exceeds a script's time limit. */
   List<String> linesUntil(long nanos) {
-    add(nanos, "");
+    add(nanos, ""); // a placeholder that produces the final wait
     long maxWaitMillis = MAX_TOTAL_MILLIS;
     while (totalWaitMillis(maxWaitMillis) > MAX_TOTAL_MILLIS) {
       maxWaitMillis /= 2;
     }
     List<String> lines = new ArrayList<>();
-    long beforeMillis = 0;
+    long previousMillis = 0;
     for (Action action : actions) {
       long atMillis = action.nanos / NANOS_PER_MILLI;
-      if (atMillis > beforeMillis) {
-        lines.add("wait " + seconds(Math.min(atMillis - beforeMillis, maxWaitMillis)));
-        beforeMillis = atMillis;
+      if (atMillis > previousMillis) {
+        lines.add("wait " + seconds(Math.min(atMillis - previousMillis, maxWaitMillis)));
+        previousMillis = atMillis;
       }
       lines.add(action.line);
     }
@@ -70,11 +70,11 @@ final class ScriptLines {
 
   private long totalWaitMillis(long maxWaitMillis) {
     long sum = 0;
-    long beforeMillis = 0;
+    long previousMillis = 0;
     for (Action action : actions) {
       long atMillis = action.nanos / NANOS_PER_MILLI;
-      sum += Math.min(atMillis - beforeMillis, maxWaitMillis);
-      beforeMillis = atMillis;
+      sum += Math.min(atMillis - previousMillis, maxWaitMillis);
+      previousMillis = atMillis;
     }
     return sum;
   }

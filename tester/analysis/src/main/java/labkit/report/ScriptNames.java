@@ -23,11 +23,11 @@ final class ScriptNames {
   private final List<Integer> groups;
 
   /** By client, the time of its last activity, after which its name can be reused. */
-  private final Map<Integer, Long> lastNanos = new HashMap<>();
+  private final Map<Integer, Long> lastActiveNanos = new HashMap<>();
 
-  private final Map<Integer, Integer> clients = new HashMap<>();
-  private final Set<Integer> retired = new HashSet<>();
-  private final Map<String, String> keys = new HashMap<>();
+  private final Map<Integer, Integer> nameByClient = new HashMap<>();
+  private final Set<Integer> retiredNames = new HashSet<>();
+  private final Map<String, String> substituteKeys = new HashMap<>();
 
   ScriptNames(Timeline timeline) {
     groups =
@@ -41,18 +41,18 @@ final class ScriptNames {
         .operations()
         .values()
         .forEach(call ->
-            lastNanos.merge(
+            lastActiveNanos.merge(
                 call.called().client(),
                 call.returned().map(end -> end.entry().nanos()).orElse(Long.MAX_VALUE),
                 Math::max));
   }
 
-  /** Excludes group 0. */
+  /** The number of shard groups; 0 unless the lab is sharded. */
   int groupCount() {
     return groups.size();
   }
 
-  /** Returns a name such as {@code G1}. */
+  /** Returns a name such as {@code G1}, or empty if the script has no room for the group. */
   Optional<String> group(int number) {
     return Optional.of(groups.indexOf(number))
         .filter(position -> position >= 0)
@@ -76,38 +76,38 @@ final class ScriptNames {
     if (number < 0) {
       return Optional.empty();
     }
-    if (!clients.containsKey(number)) {
+    if (!nameByClient.containsKey(number)) {
       Optional<Integer> free = freeName(nanos);
       if (free.isEmpty()) {
         return Optional.empty();
       }
-      clients.values().remove(free.get());
-      clients.put(number, free.get());
+      nameByClient.values().remove(free.get());
+      nameByClient.put(number, free.get());
     }
-    return Optional.of("C" + clients.get(number));
+    return Optional.of("C" + nameByClient.get(number));
   }
 
   private Optional<Integer> freeName(long nanos) {
-    if (clients.size() < MAX_CLIENTS) {
-      return Optional.of(clients.size());
+    if (nameByClient.size() < MAX_CLIENTS) {
+      return Optional.of(nameByClient.size());
     }
-    return clients.entrySet().stream()
-        .filter(entry -> lastNanos.getOrDefault(entry.getKey(), Long.MAX_VALUE) < nanos)
-        .filter(entry -> !retired.contains(entry.getValue()))
-        .min(Comparator.comparing(entry -> lastNanos.get(entry.getKey())))
+    return nameByClient.entrySet().stream()
+        .filter(entry -> lastActiveNanos.getOrDefault(entry.getKey(), Long.MAX_VALUE) < nanos)
+        .filter(entry -> !retiredNames.contains(entry.getValue()))
+        .min(Comparator.comparing(entry -> lastActiveNanos.get(entry.getKey())))
         .map(Map.Entry::getValue);
   }
 
-  /** Prevents the reuse of a disconnected client's name. */
+  /** Keeps a disconnected client's name from being given to another client. */
   void retireName(int client) {
-    Optional.ofNullable(clients.get(client)).ifPresent(retired::add);
+    Optional.ofNullable(nameByClient.get(client)).ifPresent(retiredNames::add);
   }
 
   /** Returns the key itself, or a substitute if it is not a single word. */
   String key(String key) {
     return WORD.matcher(key).matches()
         ? key
-        : keys.computeIfAbsent(key, _ -> "key" + (keys.size() + 1));
+        : substituteKeys.computeIfAbsent(key, _ -> "key" + (substituteKeys.size() + 1));
   }
 
   /** Returns a list such as {@code S0 S2}, omitting servers that have no name. */

@@ -4,20 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The story that a script's comments tell.
+ * A script's comments, split into the parts that the cluster view shows as it plays the script.
  *
  * @param question the opening comment, up to its first line that ends with a question mark
- * @param scenes one for each group of lines; a comment or a blank line starts a new group
+ * @param scenes the blocks of actions, which are separated by comments or blank lines
  * @param answer the closing comment
  */
 public record ScriptOutline(String question, List<Scene> scenes, String answer) {
 
-  /**
-   * A group of lines.
-   *
-   * @param line the number of its first line, from 1
-   * @param caption the comment directly above it; may be empty
-   */
+  /** A block of actions, with its first line's number (from 1) and the comment above it, if any. */
   public record Scene(int line, String caption) {}
 
   static ScriptOutline of(String source) {

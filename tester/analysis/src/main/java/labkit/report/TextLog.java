@@ -30,8 +30,8 @@ import org.apache.commons.lang3.StringUtils;
  * </pre>
  *
  * <p>The columns are: seconds from the start, the server or client, a server's term and role after
- * the event, the event, and the thread and line of code that caused it, if known. #881 is an RPC,
- * op17 an operation.
+ * the event, the event, and the thread and line of code that caused it, if known. #881 is an RPC's
+ * number, op17 a client operation's number, and t7 means term 7.
  */
 final class TextLog {
 
@@ -55,14 +55,14 @@ final class TextLog {
       throws IOException {
     TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, messages));
     try (Writer out = Files.newBufferedWriter(file)) {
-      header(out, timeline, summary);
+      writeHeader(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
         boolean isRedundant = log.isRedundant(entry.event());
         Optional<String> change = log.advance(entry, ServerState::changeSince);
         if (!isRedundant) {
-          String code =
+          String position =
               entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
-          out.write(log.line(entry, log.describe(entry)) + code + "\n");
+          out.write(log.line(entry, log.describe(entry)) + position + "\n");
         }
         if (change.isPresent()) {
           out.write(log.line(entry, change.get()) + "\n");
@@ -76,7 +76,7 @@ final class TextLog {
     }
   }
 
-  /** Whether getState() repeats the known state, which happens thousands of times. */
+  /** Whether this is a getState() result with nothing new. A run has thousands of these. */
   private boolean isRedundant(Event event) {
     return event instanceof Event.StateObserved(int server, int term, boolean isLeader)
         && servers.of(server).term() == term
@@ -86,15 +86,15 @@ final class TextLog {
   /**
    * Advances to an event. Call this before formatting the event's line.
    *
-   * @param change describes how a server's state differs from its previous state
+   * @param describeChange describes how a server's state differs from its previous state
    * @return the change that the event caused at its server, if any
    */
   Optional<String> advance(
-      RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> change) {
+      RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
     Optional<Integer> server = entry.event().lane();
     Optional<ServerState> before = server.map(servers::of);
     servers.update(entry);
-    return before.flatMap(previous -> change.apply(servers.of(server.orElseThrow()), previous));
+    return before.flatMap(old -> describeChange.apply(servers.of(server.orElseThrow()), old));
   }
 
   /** Describes an event in light of its server's current state. */
@@ -123,23 +123,24 @@ final class TextLog {
         + text;
   }
 
-  private static void header(Writer out, Timeline timeline, RunSummary summary) throws IOException {
+  private static void writeHeader(Writer out, Timeline timeline, RunSummary summary)
+      throws IOException {
     RecordedRun recording = timeline.recording();
-    comment(out, "test " + recording.test() + ", seed " + recording.seed());
+    writeComment(out, "test " + recording.test() + ", seed " + recording.seed());
     if (!summary.replay().isEmpty()) {
-      comment(out, "replay: " + summary.replay());
+      writeComment(out, "replay: " + summary.replay());
     }
-    comment(out, ResultText.sentence(timeline, summary));
+    writeComment(out, ResultText.sentence(timeline, summary));
     for (String line : summary.lines()) {
-      comment(out, "  " + line.stripTrailing());
+      writeComment(out, "  " + line.stripTrailing());
     }
     for (String note : DroppedEvents.notes(recording.log())) {
-      comment(out, note);
+      writeComment(out, note);
     }
-    comment(out, "time     who  term role      event (#: an RPC, op: a client operation)");
+    writeComment(out, "time     who  term role      event (#: an RPC, op: a client operation)");
   }
 
-  private static void comment(Writer out, String text) throws IOException {
+  private static void writeComment(Writer out, String text) throws IOException {
     out.write("# " + OneLine.of(text, MAX_HEADER_LENGTH) + "\n");
   }
 }

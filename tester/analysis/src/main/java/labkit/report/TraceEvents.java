@@ -30,22 +30,24 @@ import labkit.timeline.Timeline;
 
 /**
  * Writes a run as Chrome trace events, which Perfetto opens. There is a process for the servers,
- * one for the clients and one for the test. Each server is a thread, its roles are slices, and
- * messages are arrows between these slices. Times are in microseconds, as the format requires.
+ * one for the clients and one for the test. Each server is a thread, its roles are slices (time
+ * spans), and messages are arrows between slices. The format's event types are M (metadata), X
+ * (slice), i (instant), C (counter), b and e (asynchronous slice), and s and f (start and finish of
+ * an arrow).
  */
 final class TraceEvents {
 
   /** A row in the trace. Events that belong to a whole process go on its thread 0. */
   private record Track(int process, int thread) {
 
-    /** The test itself is client -1. */
+    /** Client numbers are shifted by 1, because the test itself is client -1. */
     static Track of(Caller caller) {
       return caller.server().isPresent()
-          ? SERVERS.with(caller.number())
-          : CLIENTS.with(caller.number() + 1);
+          ? SERVERS.withThread(caller.number())
+          : CLIENTS.withThread(caller.number() + 1);
     }
 
-    Track with(int otherThread) {
+    Track withThread(int otherThread) {
       return new Track(process, otherThread);
     }
   }
@@ -53,12 +55,12 @@ final class TraceEvents {
   private static final Track SERVERS = new Track(1, 0);
   private static final Track CLIENTS = new Track(2, 0);
   private static final Track TEST = new Track(3, 0);
-  private static final Track NETWORK = TEST.with(1);
+  private static final Track NETWORK = TEST.withThread(1);
 
   /** Spaces out thread IDs, so that they are unique across processes. */
   private static final int THREADS_PER_PROCESS = 10_000;
 
-  /** The first thread for operations that overlap others of the same client. */
+  /** Threads from this number up hold the operations that overlap others of the same client. */
   private static final int FIRST_SPARE_THREAD = 5000;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -90,17 +92,17 @@ final class TraceEvents {
   }
 
   private void writeEvents() throws IOException {
-    endWith(begin("M", "process_name", SERVERS, 0), "name", "servers");
-    endWith(begin("M", "process_name", CLIENTS, 0), "name", "clients");
-    endWith(begin("M", "process_name", TEST, 0), "name", "test");
-    thread(TEST, "test");
-    thread(NETWORK, "network");
+    endWithArgument(beginEvent("M", "process_name", SERVERS, 0), "name", "servers");
+    endWithArgument(beginEvent("M", "process_name", CLIENTS, 0), "name", "clients");
+    endWithArgument(beginEvent("M", "process_name", TEST, 0), "name", "test");
+    nameThread(TEST, "test");
+    nameThread(NETWORK, "network");
     PageServers servers = new PageServers(timeline);
     for (PageData.Server lane : servers.lanes()) {
       writeServer(lane);
     }
     for (Mark mark : servers.marks()) {
-      Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.with(mark.server());
+      Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.withThread(mark.server());
       instant(track, mark.atMicros(), mark.text());
     }
     // The order matters: Perfetto attaches an arrow to the thread's latest slice, and reads
@@ -116,9 +118,9 @@ final class TraceEvents {
   }
 
   private void writeServer(PageData.Server lane) throws IOException {
-    Track track = SERVERS.with(lane.number());
+    Track track = SERVERS.withThread(lane.number());
     String name = "S" + lane.number();
-    thread(track, name);
+    nameThread(track, name);
     List<Phase> roles = lane.roles();
     List<Progress> terms = new ArrayList<>();
     for (int i = 0; i < roles.size(); i++) {
@@ -142,12 +144,12 @@ final class TraceEvents {
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
-      } else { // not on the client's track, where it would capture the arrows of later requests
-        begin("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
+      } else { // process scope, since on the client's track it would capture later arrows
+        beginEvent("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
       }
     }
     if (rpc.delivered().isPresent()) {
-      Track to = SERVERS.with(rpc.sent().to());
+      Track to = SERVERS.withThread(rpc.sent().to());
       long deliveredMicros = rpc.delivered().get().micros();
       arrow(2 * rpc.number(), name, Track.of(from), rpc.sentMicros(), to, deliveredMicros);
     }
@@ -157,15 +159,16 @@ final class TraceEvents {
     if (rpc.delivered().isEmpty() || rpc.answered().isEmpty()) {
       return;
     }
-    Track server = SERVERS.with(rpc.sent().to());
+    Track server = SERVERS.withThread(rpc.sent().to());
     long answeredMicros = rpc.answered().get().micros();
     // Handlers are asynchronous slices, because several can run at once.
     String name = rpc.request().describe();
     String handlers = "S" + server.thread + " handlers";
-    begin("b", name, server, rpc.delivered().get().micros());
-    endWith(id(handlers, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
-    begin("e", name, server, answeredMicros);
-    id(handlers, rpc.number()).endObject();
+    beginEvent("b", name, server, rpc.delivered().get().micros());
+    endWithArgument(
+        addId(handlers, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
+    beginEvent("e", name, server, answeredMicros);
+    addId(handlers, rpc.number()).endObject();
     if (rpc.arrived().isPresent()) {
       Track caller = Track.of(rpc.sent().from());
       long arrivedMicros = rpc.arrived().get().micros();
@@ -178,7 +181,7 @@ final class TraceEvents {
   private void writeOperations() throws IOException {
     Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();
-    int spare = FIRST_SPARE_THREAD;
+    int nextSpareThread = FIRST_SPARE_THREAD;
     for (Timeline.ClientCall call : timeline.operations().values()) {
       Caller client = Caller.client(call.called().client());
       long fromMicros = call.entry().micros();
@@ -190,9 +193,9 @@ final class TraceEvents {
               .findFirst()
               .orElse(null);
       if (free == null) {
-        free = tracks.isEmpty() ? Track.of(client) : CLIENTS.with(spare++);
+        free = tracks.isEmpty() ? Track.of(client) : CLIENTS.withThread(nextSpareThread++);
         tracks.add(free);
-        thread(free, client.toString());
+        nameThread(free, client.toString());
       }
       busyUntilMicros.put(free, toMicros);
       String answer =
@@ -230,25 +233,25 @@ final class TraceEvents {
 
   // ---- Trace event format
 
-  private void thread(Track track, String name) throws IOException {
-    endWith(begin("M", "thread_name", track, 0), "name", name);
-    begin("M", "thread_sort_index", track, 0);
+  private void nameThread(Track track, String name) throws IOException {
+    endWithArgument(beginEvent("M", "thread_name", track, 0), "name", name);
+    beginEvent("M", "thread_sort_index", track, 0);
     out.name("args").beginObject().name("sort_index").value(track.thread).endObject().endObject();
   }
 
   private void slice(Track track, long fromMicros, long toMicros, String name) throws IOException {
-    begin("X", name, track, fromMicros);
+    beginEvent("X", name, track, fromMicros);
     out.name("dur").value(Math.max(0, toMicros - fromMicros)).endObject();
   }
 
   private void instant(Track track, long atMicros, String name) throws IOException {
-    begin("i", name, track, atMicros).name("s").value("t").endObject();
+    beginEvent("i", name, track, atMicros).name("s").value("t").endObject(); // thread scope
   }
 
   private void counter(String name, List<Progress> steps) throws IOException {
     for (Progress step : steps) {
       if (step.index() != Progress.UNKNOWN) {
-        begin("C", name, SERVERS, step.atMicros());
+        beginEvent("C", name, SERVERS, step.atMicros());
         out.name("args").beginObject().name("index").value(step.index()).endObject().endObject();
       }
     }
@@ -257,32 +260,33 @@ final class TraceEvents {
   /** A message, as an arrow from the slice that sends it to the slice that receives it. */
   private void arrow(long id, String name, Track from, long fromMicros, Track to, long toMicros)
       throws IOException {
-    begin("s", name, from, fromMicros);
-    id("message", id).endObject();
-    begin("f", name, to, toMicros);
-    id("message", id).name("bp").value("e").endObject();
+    beginEvent("s", name, from, fromMicros);
+    addId("message", id).endObject();
+    beginEvent("f", name, to, toMicros);
+    addId("message", id).name("bp").value("e").endObject(); // bind to the enclosing slice
   }
 
   /** Opens an event's JSON object. The caller adds the remaining fields and closes it. */
   @CanIgnoreReturnValue
-  private JsonWriter begin(String kind, String name, Track track, long atMicros)
+  private JsonWriter beginEvent(String type, String name, Track track, long atMicros)
       throws IOException {
-    out.beginObject().name("ph").value(kind).name("name").value(OneLine.of(name));
+    out.beginObject().name("ph").value(type).name("name").value(OneLine.of(name));
     out.name("pid").value(track.process);
     out.name("tid").value(track.process * THREADS_PER_PROCESS + track.thread);
     return out.name("ts").value(atMicros);
   }
 
   /** Adds the ID that pairs a start event with its end event. */
-  private JsonWriter id(String category, long id) throws IOException {
+  private JsonWriter addId(String category, long id) throws IOException {
     return out.name("cat").value(category).name("id").value(id);
   }
 
-  private static void endWith(JsonWriter event, String argument, String value) throws IOException {
+  private static void endWithArgument(JsonWriter event, String name, String value)
+      throws IOException {
     event
         .name("args")
         .beginObject()
-        .name(argument)
+        .name(name)
         .value(OneLine.of(value))
         .endObject()
         .endObject();

@@ -10,22 +10,23 @@ import labkit.events.Caller;
 import labkit.timeline.Timeline.ClientCall;
 
 /**
- * Matches each client RPC to its operation: one that was pending when the RPC was sent, and is not
- * for a different key.
+ * Matches each client RPC to the operation that sent it: the client's latest operation that was
+ * pending at the time and is not for a different key. Operations are identified by their index in
+ * call order.
  */
 public final class ClientRequests {
 
   static final int NONE = -1;
 
-  /** The most RPCs returned for one operation, since a client may retry many times. */
+  /** Limits {@link #relevantRpcs}, since a client may retry many times. */
   private static final int MAX_RELEVANT_RPCS = 30;
 
-  /** No client has this many operations pending at once. */
+  /** Bounds the search, since no client has this many operations pending at once. */
   private static final int MAX_CONCURRENT = 50;
 
   private final List<ClientCall> calls;
-  private final IdentityHashMap<RecordedRpc, Integer> operations = new IdentityHashMap<>();
-  private final Map<Integer, List<RecordedRpc>> rpcs = new HashMap<>();
+  private final IdentityHashMap<RecordedRpc, Integer> operationByRpc = new IdentityHashMap<>();
+  private final Map<Integer, List<RecordedRpc>> rpcsByOperation = new HashMap<>();
 
   public ClientRequests(Timeline timeline) {
     calls = List.copyOf(timeline.operations().values());
@@ -41,9 +42,9 @@ public final class ClientRequests {
     }
   }
 
-  /** The position of the RPC's operation in the run, or {@link #NONE}. */
+  /** The index of the RPC's operation, or {@link #NONE}. */
   public int operation(RecordedRpc rpc) {
-    return operations.getOrDefault(rpc, NONE);
+    return operationByRpc.getOrDefault(rpc, NONE);
   }
 
   /**
@@ -51,12 +52,12 @@ public final class ClientRequests {
    * replies that it is not the leader has executed nothing.
    */
   public List<RecordedRpc> relevantRpcs(int operation) {
-    List<RecordedRpc> all = rpcs.getOrDefault(operation, List.of());
-    Optional<RecordedRpc> last =
+    List<RecordedRpc> all = rpcsByOperation.getOrDefault(operation, List.of());
+    Optional<RecordedRpc> lastWithReply =
         all.reversed().stream().filter(rpc -> rpc.arrived().isPresent()).findFirst();
     List<RecordedRpc> relevant =
         all.stream()
-            .filter(rpc -> last.equals(Optional.of(rpc)) || mayHaveBeenExecuted(rpc))
+            .filter(rpc -> lastWithReply.equals(Optional.of(rpc)) || mayHaveBeenExecuted(rpc))
             .toList();
     return relevant.subList(Math.max(0, relevant.size() - MAX_RELEVANT_RPCS), relevant.size());
   }
@@ -75,8 +76,8 @@ public final class ClientRequests {
               && !call.called().key().isEmpty()
               && !key.get().equals(call.called().key());
       if (call.isPendingAt(rpc.sentNanos()) && !isOtherKey) {
-        operations.put(rpc, candidates.get(i));
-        rpcs.computeIfAbsent(candidates.get(i), _ -> new ArrayList<>()).add(rpc);
+        operationByRpc.put(rpc, candidates.get(i));
+        rpcsByOperation.computeIfAbsent(candidates.get(i), _ -> new ArrayList<>()).add(rpc);
         return;
       }
     }

@@ -10,12 +10,13 @@ import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
 /**
- * Two servers that applied different commands at the same index.
+ * Two different commands that were applied at the same log index, usually by two servers.
  *
  * @param entry the event that reported the conflict
- * @param first the first server's apply; empty if that event was dropped
- * @param second the second server's apply; empty if it got the command in a snapshot
- * @param replication for each sender, receiver and term, the first RPC that carried the index
+ * @param first the event in which the first server applied its command; empty if it was not kept
+ * @param second the same for the second server; empty if it got the command in a snapshot
+ * @param replication for each sender, receiver and term, the first accepted AppendEntries with an
+ *     entry at that index
  */
 public record CommandConflict(
     RecordedEvent entry,
@@ -32,13 +33,13 @@ public record CommandConflict(
   }
 
   private static CommandConflict of(Timeline timeline, RecordedEvent entry, Event.Conflict event) {
-    List<RecordedEvent> firsts = applied(timeline, event.first(), event.index());
-    List<RecordedEvent> seconds = applied(timeline, event.second(), event.index());
+    List<RecordedEvent> firstApplies = appliesAt(timeline, event.first(), event.index());
+    List<RecordedEvent> secondApplies = appliesAt(timeline, event.second(), event.index());
     return new CommandConflict(
         entry,
         event,
-        firsts.stream().findFirst(),
-        seconds.reversed().stream().findFirst(),
+        firstApplies.stream().findFirst(),
+        secondApplies.reversed().stream().findFirst(),
         replication(timeline, event));
   }
 
@@ -46,6 +47,7 @@ public record CommandConflict(
     return second.orElse(entry).nanos();
   }
 
+  /** Whether this event applies one of the two commands. */
   public boolean involves(RecordedEvent apply) {
     return isSame(first, apply) || isSame(second, apply);
   }
@@ -56,7 +58,7 @@ public record CommandConflict(
     return known.isPresent() && known.get() == entry;
   }
 
-  private static List<RecordedEvent> applied(Timeline timeline, int server, int index) {
+  private static List<RecordedEvent> appliesAt(Timeline timeline, int server, int index) {
     return timeline.entries().stream()
         .filter(entry ->
             entry.event() instanceof Event.Applied(int who, int where, Object _)
@@ -67,12 +69,12 @@ public record CommandConflict(
 
   private static List<RecordedRpc> replication(Timeline timeline, Event.Conflict event) {
     List<RecordedRpc> found = new ArrayList<>();
-    Set<List<Object>> known = new HashSet<>();
+    Set<List<Object>> seen = new HashSet<>();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       if (rpc.isAccepted()
           && ServerId.groupOf(rpc.sent().to()) == ServerId.groupOf(event.second())
           && carriesIndex(rpc.request(), event.index())
-          && known.add(List.of(rpc.sent().from(), rpc.sent().to(), rpc.request().term))) {
+          && seen.add(List.of(rpc.sent().from(), rpc.sent().to(), rpc.request().term))) {
         found.add(rpc);
       }
     }

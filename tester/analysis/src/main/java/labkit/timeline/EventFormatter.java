@@ -50,16 +50,16 @@ public final class EventFormatter {
     }
   }
 
-  /** Who the event belongs to: S2, C0, net or test. */
+  /** The name of the event's lane (its row in the timeline): S2, C0, net or test. */
   public String lane(Event event) {
     Optional<Integer> server = event.lane();
     if (server.isPresent()) {
       return LogLine.server(server.get());
     }
     return switch (event) {
-      case Event.Called called -> client(called.client());
+      case Event.Called called -> clientName(called.client());
       case Event.Returned returned ->
-          timeline.clientOf(returned.operation()).map(EventFormatter::client).orElse("C?");
+          timeline.clientOf(returned.operation()).map(EventFormatter::clientName).orElse("C?");
       case Event.Sent sent -> sent.from().toString();
       case Event.Arrived arrived -> arrived.caller().toString();
       case Event.Lost lost -> lost.caller().toString();
@@ -76,10 +76,9 @@ public final class EventFormatter {
   /**
    * Describes an event, without its time and lane.
    *
-   * @param after the server's state after the event; empty if the event has no server
+   * @param stateAfter the server's state after the event; empty if the event has no server
    */
-  public String of(Event event, Optional<ServerState> after) {
-
+  public String of(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
       case Event.Returned returned ->
@@ -89,26 +88,26 @@ public final class EventFormatter {
               .formatted(
                   client == Caller.TESTER ? "the test" : "client " + client,
                   reachesAll ? "all servers" : describeReachable(servers));
-      case Event.Sent sent -> message(sent.rpc(), "->", receiver(sent.to()));
-      case Event.Delivered(long rpc, int _) -> message(rpc, "<-", caller(rpc));
+      case Event.Sent sent -> describeRequest(sent.rpc(), "->", receiverName(sent.to()));
+      case Event.Delivered(long rpc, int _) -> describeRequest(rpc, "<-", callerName(rpc));
       case Event.Redelivered(Event.Sent copy) ->
-          message(copy.rpc(), "again <-", copy.from().toString());
-      case Event.Answered answered -> reply(answered);
-      case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
+          describeRequest(copy.rpc(), "again <-", copy.from().toString());
+      case Event.Answered answered -> describeAnswered(answered);
+      case Event.Arrived(long rpc, Caller _) -> describeArrival(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) ->
-          message(rpc, "->", receiver(rpc)) + " " + RecordedRpc.describe(why);
+          describeRequest(rpc, "->", receiverName(rpc)) + " " + RecordedRpc.describe(why);
       case Event.GroupAdded(int group, int servers) ->
           "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
       case Event.GroupRemoved(int group) -> "group " + group + " has left permanently";
       case Event.Started _ -> "started";
-      case Event.StateRestored found -> restored(found, after);
+      case Event.StateRestored restored -> describeRestore(restored, stateAfter);
       case Event.Accepted(int _, int index, int term) ->
           "start: index " + index + " in term " + term;
       case Event.Crashed _ -> "crashed";
       case Event.Exited _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
-      case Event.Saved saved -> saved(saved, after);
+      case Event.Saved saved -> describeSave(saved, stateAfter);
       case Event.Applied(int _, int index, Object command) -> applied(index, command);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
           String.format(
@@ -130,14 +129,14 @@ public final class EventFormatter {
               : "no partition" + (partition.group() > 0 ? " in group " + partition.group() : "");
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           mode.label() + (isOn ? ": on" : ": off");
-      case Event.Step(String text, Event.StepResult result) -> step(text, result);
+      case Event.Step(String text, Event.StepResult result) -> describeStep(text, result);
       case Event.ScriptLine(int line, String text) -> "line " + line + ": " + OneLine.of(text);
       case Event.Conflict(int index, int first, int second) ->
           "S%d applied a different command at index %d than %s"
               .formatted(second, index, first == second ? "before" : "S" + first);
       case Event.Warned warned -> "warning: " + OneLine.of(warned.summary().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
-      case Event.NotLinearizable illegal -> notLinearizable(illegal);
+      case Event.NotLinearizable result -> describeNotLinearizable(result);
     };
   }
 
@@ -147,25 +146,25 @@ public final class EventFormatter {
         : servers.stream().map(LogLine::server).collect(Collectors.joining(" ", "only ", ""));
   }
 
-  private static String restored(Event.StateRestored found, Optional<ServerState> state) {
+  private static String describeRestore(Event.StateRestored restored, Optional<ServerState> state) {
     String text =
-        String.format(Locale.ROOT, "finds %,d bytes of persisted state", found.stateBytes());
-    return found.snapshotBytes() == 0
+        String.format(Locale.ROOT, "finds %,d bytes of persisted state", restored.stateBytes());
+    return restored.snapshotBytes() == 0
         ? text
-        : text + ", and a snapshot" + snapshot(state, found.snapshotBytes());
+        : text + ", and a snapshot" + describeSnapshot(state, restored.snapshotBytes());
   }
 
-  private static String saved(Event.Saved saved, Optional<ServerState> state) {
+  private static String describeSave(Event.Saved saved, Optional<ServerState> state) {
     String text = String.format(Locale.ROOT, "persisted %,d bytes", saved.stateBytes());
     return saved.snapshotBytes() == 0 && !saved.hasNewSnapshot()
         ? text
         : text
             + (saved.hasNewSnapshot() ? ", new snapshot" : ", same snapshot")
-            + snapshot(state, saved.snapshotBytes());
+            + describeSnapshot(state, saved.snapshotBytes());
   }
 
   /** What a snapshot covers, if that is known, and its size. */
-  private static String snapshot(Optional<ServerState> state, int bytes) {
+  private static String describeSnapshot(Optional<ServerState> state, int bytes) {
     return state.map(ServerState::describeSnapshot).orElse("")
         + String.format(Locale.ROOT, " (%,d bytes)", bytes);
   }
@@ -200,11 +199,11 @@ public final class EventFormatter {
     };
   }
 
-  private static String client(int client) {
+  private static String clientName(int client) {
     return client == Caller.TESTER ? "test" : "C" + client;
   }
 
-  private static String step(String description, Event.StepResult result) {
+  private static String describeStep(String description, Event.StepResult result) {
     String text = OneLine.of(description);
     return switch (result) {
       case NONE -> text;
@@ -213,58 +212,58 @@ public final class EventFormatter {
     };
   }
 
-  private static String notLinearizable(Event.NotLinearizable illegal) {
+  private static String describeNotLinearizable(Event.NotLinearizable result) {
     String operations =
-        illegal.operations().stream().map(number -> "op" + number).collect(Collectors.joining(" "));
+        result.operations().stream().map(number -> "op" + number).collect(Collectors.joining(" "));
     return "the history is not linearizable: "
-        + OneLine.of(illegal.kind())
+        + OneLine.of(result.kind())
         + (operations.isEmpty() ? "" : " (" + OneLine.of(operations) + ")");
   }
 
-  private String message(long number, String arrow, String other) {
+  private String describeRequest(long number, String arrow, String peer) {
     String text =
         rpc(number)
             .map(rpc -> rpc.request().describeFully(maxJsonLength))
             .orElse("an earlier request");
-    return text + " " + arrow + " " + other + " #" + number;
+    return text + " " + arrow + " " + peer + " #" + number;
   }
 
-  private String reply(Event.Answered answered) {
+  private String describeAnswered(Event.Answered answered) {
     String reply =
         rpc(answered.rpc())
-            .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCount(rpc))
+            .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCountSuffix(rpc))
             .orElseGet(() -> RaftMessage.json(answered.reply(), RaftMessage.MAX_JSON_LENGTH));
-    return reply + " -> " + caller(answered.rpc()) + " #" + answered.rpc();
+    return reply + " -> " + callerName(answered.rpc()) + " #" + answered.rpc();
   }
 
-  private String repeatCount(RecordedRpc rpc) {
+  private String repeatCountSuffix(RecordedRpc rpc) {
     int times = rejections.map(all -> all.positionInStreak(rpc)).orElse(0);
     return times > 1 ? " (" + times + " times so far)" : "";
   }
 
-  private String arrived(long number) {
+  private String describeArrival(long number) {
     String reply =
         rpc(number)
             .flatMap(RecordedRpc::reply)
             .map(it -> it.describe(maxJsonLength))
             .orElse("a reply");
-    return reply + " <- " + receiver(number) + " #" + number;
+    return reply + " <- " + receiverName(number) + " #" + number;
   }
 
   private Optional<RecordedRpc> rpc(long number) {
     return timeline.rpcs().get(number);
   }
 
-  private String caller(long number) {
+  private String callerName(long number) {
     return rpc(number).map(rpc -> rpc.sent().from().toString()).orElse("?");
   }
 
-  private String receiver(long number) {
-    return rpc(number).map(rpc -> receiver(rpc.sent().to())).orElse("?");
+  private String receiverName(long number) {
+    return rpc(number).map(rpc -> receiverName(rpc.sent().to())).orElse("?");
   }
 
   /** A client may address a server that does not exist. */
-  private static String receiver(int server) {
+  private static String receiverName(int server) {
     return server < 0 ? "nobody" : LogLine.server(server);
   }
 }

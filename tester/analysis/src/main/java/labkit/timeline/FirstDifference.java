@@ -8,7 +8,12 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 
-/** The moment at which two runs of a test diverge, and what happens then in each of them. */
+/**
+ * The moment at which two runs of a test diverge.
+ *
+ * @param here what happens at that moment in the first run
+ * @param there what happens instead in the other run
+ */
 public record FirstDifference(long atMicros, String here, String there) {
 
   private static final int MAX_TEXT_LENGTH = 160;

@@ -19,10 +19,10 @@ final class JsonScanner {
   }
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // it has no stack trace
-  private static final EndException END = new EndException();
+  private static final EndException END_OF_JSON = new EndException();
 
-  private static final int MAX_DIGITS = 9;
-  private static final int HASHED_BYTES = 200;
+  private static final int MAX_DIGITS = 9; // always fits in an int
+  private static final int HASHED_BYTES_PER_END = 200;
 
   private final byte[] bytes;
   private int offset;
@@ -45,14 +45,14 @@ final class JsonScanner {
 
   byte byteAt(int position) {
     if (position >= bytes.length) {
-      throw END;
+      throw END_OF_JSON;
     }
     return bytes[position];
   }
 
   /** Skips whitespace, and returns the next byte without consuming it. */
   byte peek() {
-    while (byteAt(offset) <= ' ' && bytes[offset] >= 0) {
+    while (byteAt(offset) <= ' ' && bytes[offset] >= 0) { // non-ASCII bytes are negative
       offset++;
     }
     return bytes[offset];
@@ -68,7 +68,7 @@ final class JsonScanner {
 
   void consume(char expected) {
     if (!tryConsume(expected)) {
-      throw END;
+      throw END_OF_JSON;
     }
   }
 
@@ -110,7 +110,7 @@ final class JsonScanner {
       offset++;
     }
     if (offset == start) {
-      throw END;
+      throw END_OF_JSON;
     }
   }
 
@@ -144,8 +144,8 @@ final class JsonScanner {
     int hash = to - from;
     for (int i = from; i < to; i++) {
       hash = 31 * hash + bytes[i];
-      if (i == from + HASHED_BYTES && to - i > HASHED_BYTES) {
-        i = to - HASHED_BYTES;
+      if (i == from + HASHED_BYTES_PER_END && to - i > HASHED_BYTES_PER_END) {
+        i = to - HASHED_BYTES_PER_END;
       }
     }
     return hash == 0 ? 1 : hash;

@@ -8,34 +8,36 @@ import java.util.TreeMap;
 
 /**
  * The terms of the entries in one server's log, as far as they can be inferred from what it sent as
- * leader, accepted as follower or received from clients.
+ * leader, accepted as follower or received from clients. A segment is a series of entries with the
+ * same term, and a gap is a segment whose term is unknown.
  */
 final class KnownLogTerms {
 
   private static final int UNKNOWN_TERM = 0;
 
-  /** Maps the first index of each run of equal terms to that term. */
-  private final TreeMap<Integer, Integer> runs = new TreeMap<>(Map.of(0, UNKNOWN_TERM));
+  /** Maps the first index of each segment to its term. */
+  private final TreeMap<Integer, Integer> termByStart = new TreeMap<>(Map.of(0, UNKNOWN_TERM));
 
-  /** The last result of {@link #runs}, and the lowest index that has changed since. */
+  /** The last result of {@link #runs(int, int)}. */
   private final List<LogRun> cached = new ArrayList<>();
 
+  /** The lowest index that has changed since the cache was filled. */
   private int firstChanged = Integer.MAX_VALUE;
 
   void put(int index, int term) {
     if (index >= 1 && termAt(index) != term) {
       firstChanged = Math.min(firstChanged, index);
-      int next = termAt(index + 1);
-      runs.put(index, term);
-      runs.put(index + 1, next);
+      int nextTerm = termAt(index + 1);
+      termByStart.put(index, term);
+      termByStart.put(index + 1, nextTerm);
       mergeWithPrevious(index + 1);
       mergeWithPrevious(index);
     }
   }
 
   private void mergeWithPrevious(int index) {
-    if (runs.lowerEntry(index).getValue().equals(runs.get(index))) {
-      runs.remove(index);
+    if (termByStart.lowerEntry(index).getValue().equals(termByStart.get(index))) {
+      termByStart.remove(index);
     }
   }
 
@@ -43,19 +45,19 @@ final class KnownLogTerms {
   void learnFrom(RaftMessage message) {
     if (message.isAppend() && message.prevLogIndex >= 0) {
       for (int i = message.prevLogIndex; i <= message.end(); i++) {
-        putKnown(i, message.termAt(i));
+        putReplacingConflict(i, message.termAt(i));
       }
     }
   }
 
   // A server that accepts an entry that conflicts with its own drops all entries after it (§5.3).
-  private void putKnown(int index, int term) {
+  private void putReplacingConflict(int index, int term) {
     if (index < 1 || term <= 0) {
       return;
     }
     if (termAt(index) != UNKNOWN_TERM && termAt(index) != term) {
-      runs.tailMap(index, true).clear();
-      runs.put(index, UNKNOWN_TERM);
+      termByStart.tailMap(index, true).clear();
+      termByStart.put(index, UNKNOWN_TERM);
     }
     put(index, term);
   }
@@ -66,12 +68,12 @@ final class KnownLogTerms {
   }
 
   private int termAt(int index) {
-    return runs.floorEntry(index).getValue();
+    return termByStart.floorEntry(index).getValue();
   }
 
   /**
-   * The entries from {@code first} through {@code last}, as runs of equal terms. This is called for
-   * every event, so it rebuilds only the runs that may have changed. The next call overwrites the
+   * The entries from {@code first} through {@code last}, as segments. This is called for every
+   * event, so it rebuilds only the segments that may have changed. The next call overwrites the
    * result.
    */
   List<LogRun> runs(int first, int last) {
@@ -80,13 +82,14 @@ final class KnownLogTerms {
     }
     int cachedLast = cached.isEmpty() ? 0 : cached.getLast().last();
     if (cachedLast != last || firstChanged != Integer.MAX_VALUE) {
-      int unchanged = Math.max(0, Math.min(firstChanged - 1, Math.min(last, cachedLast)));
-      // A change can also put an earlier gap between equal terms.
-      int from = Math.max(first, runs.floorKey(Math.max(0, runs.floorKey(unchanged) - 1)));
+      int lastUnchanged = Math.max(0, Math.min(firstChanged - 1, Math.min(last, cachedLast)));
+      // Also rebuild the preceding segment: if it is a gap, its inferred term may have changed.
+      int unchangedStart = termByStart.floorKey(lastUnchanged);
+      int from = Math.max(first, termByStart.floorKey(Math.max(0, unchangedStart - 1)));
       truncateCache(from - 1);
       int begin = from;
-      while (begin > 0 && begin <= last) { // the index after Integer.MAX_VALUE is negative
-        Integer next = runs.higherKey(begin);
+      while (begin > 0 && begin <= last) { // stops if begin overflows
+        Integer next = termByStart.higherKey(begin);
         int end = next == null ? last : Math.min(last, next - 1);
         appendToCache(new LogRun(begin, end, inferredTerm(begin)));
         begin = end + 1;
@@ -105,22 +108,25 @@ final class KnownLogTerms {
     }
   }
 
-  private void appendToCache(LogRun run) {
-    boolean continues = !cached.isEmpty() && cached.getLast().term() == run.term();
-    cached.add(continues ? new LogRun(cached.removeLast().first(), run.last(), run.term()) : run);
+  private void appendToCache(LogRun segment) {
+    boolean continues = !cached.isEmpty() && cached.getLast().term() == segment.term();
+    cached.add(
+        continues
+            ? new LogRun(cached.removeLast().first(), segment.last(), segment.term())
+            : segment);
   }
 
   /** Terms never decrease along a log, so a gap between equal terms has that term, too. */
   private int inferredTerm(int index) {
-    int start = runs.floorKey(index);
+    int start = termByStart.floorKey(index);
     boolean isEnclosedGap =
         termAt(index) == UNKNOWN_TERM && start > 0 && termAt(start - 1) == termAfter(index);
     return isEnclosedGap ? termAfter(index) : termAt(index);
   }
 
-  /** The term of the run that follows the run with this index. */
+  /** The term of the segment after the one that contains this index. */
   private int termAfter(int index) {
-    Map.Entry<Integer, Integer> next = runs.higherEntry(index);
+    Map.Entry<Integer, Integer> next = termByStart.higherEntry(index);
     return next == null ? UNKNOWN_TERM : next.getValue();
   }
 }

@@ -23,28 +23,28 @@ import labkit.events.OneLine;
 /** Short labels for the commands in one Raft group's logs, such as {@code Put k=v}. */
 public final class LogCommands {
 
-  /** The term under which applied commands are listed, since applying does not reveal a term. */
-  private static final int APPLIED = 0;
+  /** Applied commands are listed under this term, since applying does not reveal a term. */
+  private static final int UNKNOWN_TERM = 0;
 
   private static final int MAX_LABEL_LENGTH = 60;
   private static final int MAX_DEPTH = 8;
-  private static final List<String> PAYLOAD_FIELDS =
+  private static final List<String> COMMAND_FIELDS =
       List.of("command", "cmd", "req", "request", "op", "operation");
 
   /**
    * The command of a log entry.
    *
    * @param term 0 if the command is known only from having been applied
-   * @param text lists each command if a bug has put several at this index and term
+   * @param text lists two commands if a bug has put different ones at this index and term
    */
   public record Entry(int index, int term, String text) {}
 
   private record Position(int index, int term) {}
 
-  private record Version(Position position, int commandHash) {}
+  private record EntryIdentity(Position position, int commandHash) {}
 
   private final Map<Position, List<String>> labels = new LinkedHashMap<>();
-  private final Set<Version> seen = new HashSet<>();
+  private final Set<EntryIdentity> seen = new HashSet<>();
   private final Set<Integer> sentIndexes = new HashSet<>();
 
   /** Reads the commands of an AppendEntries. It parses the JSON only if an entry is new. */
@@ -57,7 +57,7 @@ public final class LogCommands {
     for (int i = 0; i < request.entryCount(); i++) {
       int index = request.prevLogIndex + 1 + i;
       Position position = new Position(index, request.termAt(index));
-      if (position.term > 0 && seen.add(new Version(position, request.commandAt(index)))) {
+      if (position.term > 0 && seen.add(new EntryIdentity(position, request.commandAt(index)))) {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
         if (i < entries.size()) {
           add(position, entryLabel(entries.get(i)));
@@ -67,7 +67,7 @@ public final class LogCommands {
     }
   }
 
-  /** Records a command that a script gave to a leader, which may never get to send it. */
+  /** Records a command that a script submitted, since the leader may never replicate it. */
   public void onAccepted(Event.Accepted accepted, String command) {
     add(new Position(accepted.index(), accepted.term()), command);
   }
@@ -75,7 +75,7 @@ public final class LogCommands {
   /** Records an applied command that no readable message has carried. */
   public void onApplied(Event.Applied applied) {
     if (!sentIndexes.contains(applied.index())) {
-      add(new Position(applied.index(), APPLIED), EventFormatter.textOf(applied.command()));
+      add(new Position(applied.index(), UNKNOWN_TERM), EventFormatter.textOf(applied.command()));
     }
   }
 
@@ -107,7 +107,7 @@ public final class LogCommands {
         }
       }
     } catch (IOException | JsonParseException _) {
-      // The entries before the cut are still valid.
+      // The entries before the truncation are still valid.
     }
     return entries;
   }
@@ -124,16 +124,16 @@ public final class LogCommands {
   }
 
   private static String entryLabel(JsonElement entry) {
-    JsonObject rest = new JsonObject();
+    JsonObject commandFields = new JsonObject();
     entry
         .getAsJsonObject()
         .asMap()
         .forEach((name, value) -> {
           if (!List.of("term", "index").contains(MessageFields.normalize(name))) {
-            rest.add(name, value);
+            commandFields.add(name, value);
           }
         });
-    return rest.isEmpty() ? "no-op" : label(rest, "", 0);
+    return commandFields.isEmpty() ? "no-op" : label(commandFields, "", 0);
   }
 
   /**
@@ -153,12 +153,12 @@ public final class LogCommands {
         .getAsJsonObject()
         .asMap()
         .forEach((name, it) -> fields.put(MessageFields.normalize(name), it));
-    Optional<String> subject = text(fields, "key").or(() -> text(fields, "shard"));
-    if (subject.isPresent()) {
-      return (type + " " + subject.get() + text(fields, "value").map("="::concat).orElse(""))
+    Optional<String> keyOrShard = text(fields, "key").or(() -> text(fields, "shard"));
+    if (keyOrShard.isPresent()) {
+      return (type + " " + keyOrShard.get() + text(fields, "value").map("="::concat).orElse(""))
           .strip();
     }
-    for (String name : PAYLOAD_FIELDS) {
+    for (String name : COMMAND_FIELDS) {
       JsonElement payload = fields.get(name);
       if (payload != null && (fields.size() > 1 || depth == 0)) {
         return label(payload, type, depth + 1);
@@ -171,6 +171,7 @@ public final class LogCommands {
     return label(only.getValue(), typeName(only.getKey()).orElse(type), depth + 1);
   }
 
+  /** Turns a wrapper field such as {@code kv.PutArgs} into {@code Put}; empty for other fields. */
   private static Optional<String> typeName(String field) {
     String name = field.replaceFirst(".*[.$]", "").replaceFirst("(?<=.)(Args|Request)$", "");
     return name.matches("[A-Z].*") ? Optional.of(name) : Optional.empty();

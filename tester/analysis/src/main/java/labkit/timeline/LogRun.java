@@ -1,7 +1,7 @@
 package labkit.timeline;
 
 /**
- * Consecutive log entries from the same term.
+ * The log entries from index {@code first} through {@code last}, which all have the same term.
  *
  * @param term 0 if it is unknown
  */

@@ -16,25 +16,33 @@ import labkit.events.MessageJson;
  */
 public final class MessageFields {
 
-  /** A number that is missing or negative. */
+  /** Stands for a number that is missing or negative. */
   public static final int UNKNOWN = -1;
 
-  private static final int[] NONE = {};
+  private static final int[] EMPTY = {};
   private static final int NOT_FOUND = -1;
 
-  /** Each field has four offsets: the start and end of its name, and of its value. */
+  /**
+   * Each field has four byte offsets in {@link #offsets}: the start and end of its name, and of its
+   * value. A field is identified by the array index of its first offset.
+   */
   private static final int OFFSETS_PER_FIELD = 4;
+
+  private static final int NAME_END = 1;
+  private static final int VALUE_START = 2;
+  private static final int VALUE_END = 3;
 
   private static final int MAX_FIELDS = 64;
   private static final int MAX_WRAPPERS = 2;
 
   private final JsonScanner in;
   private int[] offsets = new int[8 * OFFSETS_PER_FIELD];
-  private int size;
-  private int[] entryTerms = NONE;
-  private int[] commandHashes = NONE;
+  private int offsetCount;
+  private int[] entryTerms = EMPTY;
+  private int[] commandHashes = EMPTY;
   private boolean hasAllEntries;
 
+  /** The field whose value is cut short by the end of the JSON, if any. */
   private int truncatedField = NOT_FOUND;
 
   private MessageFields(byte[] json) {
@@ -63,9 +71,9 @@ public final class MessageFields {
 
   /** The normalized names of all fields except arrays. */
   public Stream<String> names() {
-    return IntStream.range(0, size / OFFSETS_PER_FIELD)
+    return IntStream.range(0, offsetCount / OFFSETS_PER_FIELD)
         .map(i -> i * OFFSETS_PER_FIELD)
-        .mapToObj(field -> normalize(in.text(offsets[field], offsets[field + 1])));
+        .mapToObj(field -> normalize(in.text(offsets[field], offsets[field + NAME_END])));
   }
 
   /** A number, which may be written as a string; {@link #UNKNOWN} if it is missing. */
@@ -74,8 +82,8 @@ public final class MessageFields {
     if (field == NOT_FOUND || field == truncatedField) {
       return UNKNOWN;
     }
-    int quote = in.byteAt(offsets[field + 2]) == '"' ? 1 : 0;
-    return in.number(offsets[field + 2] + quote, offsets[field + 3] - quote);
+    int quote = in.byteAt(offsets[field + VALUE_START]) == '"' ? 1 : 0;
+    return in.number(offsets[field + VALUE_START] + quote, offsets[field + VALUE_END] - quote);
   }
 
   /** Like {@link #number}, for values that may not fit in an int. */
@@ -86,7 +94,7 @@ public final class MessageFields {
       return small;
     }
     try {
-      String digits = in.text(offsets[field + 2], offsets[field + 3]);
+      String digits = in.text(offsets[field + VALUE_START], offsets[field + VALUE_END]);
       return Math.max(UNKNOWN, Long.parseLong(digits.replace("\"", "")));
     } catch (NumberFormatException _) {
       return UNKNOWN;
@@ -96,9 +104,10 @@ public final class MessageFields {
   /** The highest number in any field that is not a term; {@link #UNKNOWN} if there is none. */
   int highestIndex() {
     int highest = UNKNOWN;
-    for (int field = 0; field < size; field += OFFSETS_PER_FIELD) {
-      if (field != truncatedField && !in.endsWithTerm(offsets[field], offsets[field + 1])) {
-        highest = Math.max(highest, in.number(offsets[field + 2], offsets[field + 3]));
+    for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
+      if (field != truncatedField && !in.endsWithTerm(offsets[field], offsets[field + NAME_END])) {
+        highest =
+            Math.max(highest, in.number(offsets[field + VALUE_START], offsets[field + VALUE_END]));
       }
     }
     return highest;
@@ -114,7 +123,7 @@ public final class MessageFields {
   }
 
   private boolean valueStartsWith(int field, char first) {
-    return field != NOT_FOUND && in.byteAt(offsets[field + 2]) == first;
+    return field != NOT_FOUND && in.byteAt(offsets[field + VALUE_START]) == first;
   }
 
   /** A string, which may be truncated, or a number as it was written. */
@@ -123,7 +132,7 @@ public final class MessageFields {
     if (field == NOT_FOUND) {
       return Optional.empty();
     }
-    String text = in.text(offsets[field + 2], offsets[field + 3]);
+    String text = in.text(offsets[field + VALUE_START], offsets[field + VALUE_END]);
     if (!text.startsWith("\"")) {
       char first = text.charAt(0);
       return Character.isDigit(first) || first == '-' ? Optional.of(text) : Optional.empty();
@@ -142,7 +151,7 @@ public final class MessageFields {
   Optional<MessageFields> nested(String name) {
     int field = find(name);
     return valueStartsWith(field, '{')
-        ? Optional.of(of(in.slice(offsets[field + 2], offsets[field + 3])))
+        ? Optional.of(of(in.slice(offsets[field + VALUE_START], offsets[field + VALUE_END])))
         : Optional.empty();
   }
 
@@ -155,15 +164,15 @@ public final class MessageFields {
   MessageFields unwrapped() {
     MessageFields message = this;
     for (int depth = 0; depth < MAX_WRAPPERS; depth++) {
-      if (message.size != OFFSETS_PER_FIELD || !message.valueStartsWith(0, '{')) {
+      if (message.offsetCount != OFFSETS_PER_FIELD || !message.valueStartsWith(0, '{')) {
         return message;
       }
-      message = of(message.in.slice(message.offsets[2], message.offsets[3]));
+      message = of(message.in.slice(message.offsets[VALUE_START], message.offsets[VALUE_END]));
     }
     return message;
   }
 
-  /** The term of each entry up to any truncation, or {@link #UNKNOWN} for one without a term. */
+  /** The term of each log entry up to any truncation; {@link #UNKNOWN} if an entry has no term. */
   int[] entryTerms() {
     return entryTerms;
   }
@@ -179,8 +188,8 @@ public final class MessageFields {
   }
 
   private int find(String name) {
-    for (int field = 0; field < size; field += OFFSETS_PER_FIELD) {
-      if (in.isName(offsets[field], offsets[field + 1], name)) {
+    for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
+      if (in.isName(offsets[field], offsets[field + NAME_END], name)) {
         return field;
       }
     }
@@ -194,15 +203,17 @@ public final class MessageFields {
     }
     boolean hasEntries = false;
     in.consume('{');
-    while (!in.tryConsume('}') && size < MAX_FIELDS * OFFSETS_PER_FIELD) {
+    while (!in.tryConsume('}') && offsetCount < MAX_FIELDS * OFFSETS_PER_FIELD) {
       in.peek();
-      int from = in.position() + 1;
+      int nameFrom = in.position() + 1;
       in.skipString();
-      int to = in.position() - 1;
+      int nameTo = in.position() - 1;
       in.consume(':');
       if (in.peek() != '[') {
-        readValue(from, to);
-      } else if (!hasEntries || in.isName(from, to, "entries") || in.isName(from, to, "log")) {
+        readValue(nameFrom, nameTo);
+      } else if (!hasEntries
+          || in.isName(nameFrom, nameTo, "entries")
+          || in.isName(nameFrom, nameTo, "log")) {
         hasEntries = true;
         hasAllEntries = false;
         readEntries();
@@ -215,83 +226,84 @@ public final class MessageFields {
     hasAllEntries = true;
   }
 
-  private void readValue(int from, int to) {
-    int value = in.position();
+  private void readValue(int nameFrom, int nameTo) {
+    int valueFrom = in.position();
     byte first = in.peek();
     try {
       in.skipValue();
-      add(from, to, value, in.position());
+      add(nameFrom, nameTo, valueFrom, in.position());
     } catch (JsonScanner.EndException e) {
       if (first == '"' || first == '{') { // a truncated number would have the wrong value
-        truncatedField = size;
-        add(from, to, value, in.end());
+        truncatedField = offsetCount;
+        add(nameFrom, nameTo, valueFrom, in.end());
       }
       throw e;
     }
   }
 
-  private void add(int nameFrom, int nameTo, int from, int to) {
-    if (size == offsets.length) {
-      offsets = Arrays.copyOf(offsets, 2 * size);
+  private void add(int nameFrom, int nameTo, int valueFrom, int valueTo) {
+    if (offsetCount == offsets.length) {
+      offsets = Arrays.copyOf(offsets, 2 * offsetCount);
     }
-    offsets[size] = nameFrom;
-    offsets[size + 1] = nameTo;
-    offsets[size + 2] = from;
-    offsets[size + 3] = to;
-    size += OFFSETS_PER_FIELD;
+    offsets[offsetCount] = nameFrom;
+    offsets[offsetCount + NAME_END] = nameTo;
+    offsets[offsetCount + VALUE_START] = valueFrom;
+    offsets[offsetCount + VALUE_END] = valueTo;
+    offsetCount += OFFSETS_PER_FIELD;
   }
 
+  /** Reads the log entries: the array named entries or log, or else the first array. */
   private void readEntries() {
-    entryTerms = NONE;
-    commandHashes = NONE;
+    entryTerms = EMPTY;
+    commandHashes = EMPTY;
     int[] terms = new int[4];
-    int[] commands = new int[4];
+    int[] hashes = new int[4];
     int count = 0;
     in.consume('[');
     try {
       while (!in.tryConsume(']')) {
         if (count == terms.length) {
           terms = Arrays.copyOf(terms, 2 * count);
-          commands = Arrays.copyOf(commands, 2 * count);
+          hashes = Arrays.copyOf(hashes, 2 * count);
         }
         terms[count] = UNKNOWN;
-        readEntry(terms, commands, count);
+        readEntry(terms, hashes, count);
         count++;
         in.tryConsume(',');
       }
     } finally {
       entryTerms = Arrays.copyOf(terms, count);
-      commandHashes = Arrays.copyOf(commands, count);
+      commandHashes = Arrays.copyOf(hashes, count);
     }
   }
 
   /** The command is in the field named command, or in the only field besides term and index. */
-  private void readEntry(int[] terms, int[] commands, int entry) {
+  private void readEntry(int[] terms, int[] hashes, int entry) {
     if (!in.tryConsume('{')) {
       in.skipValue();
       return;
     }
     boolean hasCommand = false;
-    int others = 0;
-    int command = 0;
+    int otherFields = 0;
+    int commandHash = 0;
     while (!in.tryConsume('}')) {
       in.peek();
-      int from = in.position() + 1;
+      int nameFrom = in.position() + 1;
       in.skipString();
-      int to = in.position() - 1;
+      int nameTo = in.position() - 1;
       in.consume(':');
       in.peek();
-      int value = in.position();
+      int valueFrom = in.position();
       in.skipValue();
-      if (in.isName(from, to, "term")) {
-        terms[entry] = in.number(value, in.position());
-      } else if (!hasCommand && !in.isName(from, to, "index")) {
-        hasCommand = in.isName(from, to, "command");
-        others++;
-        command = in.hash(value, in.position());
+      if (in.isName(nameFrom, nameTo, "term")) {
+        terms[entry] = in.number(valueFrom, in.position());
+      } else if (!hasCommand && !in.isName(nameFrom, nameTo, "index")) {
+        hasCommand = in.isName(nameFrom, nameTo, "command");
+        otherFields++;
+        commandHash = in.hash(valueFrom, in.position());
       }
       in.tryConsume(',');
     }
-    commands[entry] = hasCommand || others == 1 ? command : 0;
+    hashes[entry] = hasCommand || otherFields == 1 ? commandHash : 0;
   }
 }

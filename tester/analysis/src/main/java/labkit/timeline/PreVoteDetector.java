@@ -5,8 +5,9 @@ import java.util.Map;
 
 /**
  * Tells real vote requests from pre-votes (Ongaro's thesis, §9.6) when the solution marks them with
- * a flag whose name the kit does not know. A server sends a pre-vote first, and then asks again for
- * the same term with different flags, which reveals the flags of a pre-vote.
+ * a flag (a boolean or enum field) whose name the kit does not know. A server sends a pre-vote
+ * first, and then asks again for the same term with different flags, which reveals the flags of a
+ * pre-vote.
  *
  * <p>Until that has happened, any request with flags might be a pre-vote.
  */
@@ -17,7 +18,7 @@ public final class PreVoteDetector {
   /** The flags of each server's first request in each term. */
   private final Map<Campaign, String> firstFlags = new HashMap<>();
 
-  /** Empty until known. */
+  /** The flags that mark a pre-vote; empty until they are known. */
   private String preVoteFlags = "";
 
   /** Whether a request is certainly a real RequestVote. Call this for each request, in order. */

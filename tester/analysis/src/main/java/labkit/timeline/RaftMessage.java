@@ -10,18 +10,18 @@ import labkit.events.MessageJson;
 import labkit.events.OneLine;
 
 /**
- * A request, parsed from the student's own message format. Methods and fields are recognized by the
- * paper's names, and a Raft method with another name is recognized by its fields. Terms and indexes
- * are {@link MessageFields#UNKNOWN} if the message lacks them.
+ * A request, parsed from the student's own message format. Methods and fields are recognized by
+ * their names in the Raft paper, and a Raft method with another name is recognized by its fields.
+ * Terms and indexes are {@link MessageFields#UNKNOWN} if the message lacks them.
  */
 public class RaftMessage {
 
   static final int MAX_JSON_LENGTH = 60;
   static final int MAX_VALUE_LENGTH = 40;
   private static final int MAX_NAME_LENGTH = 30;
-  private static final String RAFT = "raft";
+  private static final String RAFT_SERVICE = "raft";
 
-  /** Some solutions send a reply as a separate request. */
+  /** Matches the method's name if a solution sends its replies as separate requests. */
   private static final Pattern REPLY_NAME = Pattern.compile("reply|response|result");
 
   private static final Pattern ENUM_CONSTANT = Pattern.compile("[A-Z][A-Z_]*");
@@ -66,11 +66,17 @@ public class RaftMessage {
   /** False if the message was truncated before the end of its entries. */
   protected final boolean hasAllEntries;
 
-  /** A RequestVote's boolean and enum fields, which might mark it as a pre-vote. */
+  /**
+   * A RequestVote's boolean and enum fields as one string, except for recognized pre-vote flags.
+   * One of these fields may still mark a pre-vote under a name that the kit does not know.
+   */
   final String flags;
 
   private final String method;
-  private final MessageJson json;
+
+  /** The request's JSON, kept only for descriptions. */
+  private final MessageJson displayJson;
+
   private final int[] entryTerms;
   private final int[] commandHashes;
 
@@ -79,15 +85,15 @@ public class RaftMessage {
     this(kind, request, "", MessageJson.NONE);
   }
 
-  private RaftMessage(Kind kind, MessageJson request, String method, MessageJson json) {
+  private RaftMessage(Kind kind, MessageJson request, String method, MessageJson displayJson) {
     this.method = method;
-    this.json = json;
+    this.displayJson = displayJson;
     MessageFields fields = MessageFields.of(request);
     if (kind != Kind.CLIENT) {
       fields = fields.unwrapped();
     }
     this.kind = refineKind(fields, kind == Kind.OTHER ? kindByFields(fields) : kind);
-    flags = isVote() ? flags(fields) : "";
+    flags = isVote() ? unrecognizedFlagsIn(fields) : "";
     term = fields.number("term");
     prevLogIndex = fields.number("prevlogindex");
     prevLogTerm = fields.number("prevlogterm");
@@ -107,7 +113,7 @@ public class RaftMessage {
   /** The kind of request that a method such as {@code Raft.appendEntries} takes. */
   public static Kind kind(String method) {
     int dot = method.lastIndexOf('.');
-    String service = dot < 0 ? RAFT : method.substring(0, dot);
+    String service = dot < 0 ? RAFT_SERVICE : method.substring(0, dot);
     String name = MessageFields.normalize(method.substring(dot + 1));
     if (!REPLY_NAME.matcher(name).find()) {
       if (PRE_VOTE_NAME.matcher(name).find()) {
@@ -120,7 +126,7 @@ public class RaftMessage {
         return Kind.INSTALL_SNAPSHOT;
       }
     }
-    return MessageFields.normalize(service).equals(RAFT) ? Kind.OTHER : Kind.CLIENT;
+    return MessageFields.normalize(service).equals(RAFT_SERVICE) ? Kind.OTHER : Kind.CLIENT;
   }
 
   private static Kind kindByFields(MessageFields fields) {
@@ -145,7 +151,7 @@ public class RaftMessage {
     };
   }
 
-  private static String flags(MessageFields fields) {
+  private static String unrecognizedFlagsIn(MessageFields fields) {
     return fields
         .names()
         .filter(name -> !isPreVoteName(name))
@@ -194,12 +200,12 @@ public class RaftMessage {
     return kind == Kind.PRE_VOTE;
   }
 
-  /** Whether it is one of the paper's requests and contains its sender's term. */
+  /** Whether this is one of the paper's requests and contains its sender's term. */
   public final boolean hasTerm() {
     return term >= 0 && (isVote() || isFromLeader());
   }
 
-  /** Whether it is an AppendEntries without entries. */
+  /** Whether this is an AppendEntries without entries. */
   public final boolean isHeartbeat() {
     return isAppend() && hasAllEntries && entryTerms.length == 0;
   }
@@ -209,12 +215,12 @@ public class RaftMessage {
     return entryTerms.length;
   }
 
-  /** True if there are no entries. */
+  /** Whether the entries' terms could be read. Also true if there are no entries. */
   final boolean hasEntryTerms() {
     return entryTerms.length == 0 || entryTerms[0] >= 0;
   }
 
-  /** The last index of the entries, of the candidate's log, or of the snapshot. */
+  /** The index of the last entry in the request, in the candidate's log, or in the snapshot. */
   public int end() {
     if (!isAppend()) {
       return lastIndex;
@@ -266,7 +272,7 @@ public class RaftMessage {
   private String describe(int maxJsonLength) {
     if (kind == Kind.CLIENT || !(hasTerm() || (isPreVote() && term >= 0))) {
       Optional<String> call = kind == Kind.CLIENT ? describeClientCall() : Optional.empty();
-      return name() + " " + call.orElseGet(() -> json(json, maxJsonLength));
+      return name() + " " + call.orElseGet(() -> json(displayJson, maxJsonLength));
     }
     return switch (kind) {
       case REQUEST_VOTE, PRE_VOTE ->
@@ -280,7 +286,7 @@ public class RaftMessage {
 
   /** An AppendEntries with only its term and entries: {@code appendEntries t7 [12..14]}. */
   public final String describeEntries() {
-    return isAppend() && term >= 0 ? name() + " t" + term + range() : describe();
+    return isAppend() && term >= 0 ? name() + " t" + term + describeRange() : describe();
   }
 
   /** Like {@link #describe}, plus prevLogIndex and prevLogTerm: {@code prev 11 (t6)}. */
@@ -294,12 +300,12 @@ public class RaftMessage {
             + " t"
             + term
             + ifKnown(" prev ", prevLogIndex, ifKnown(" (t", prevLogTerm, ")"))
-            + range()
+            + describeRange()
             + ifKnown(" commit ", leaderCommit, "")
         : describe(maxJsonLength);
   }
 
-  private String range() {
+  private String describeRange() {
     if (isHeartbeat()) {
       return " heartbeat";
     }
@@ -317,7 +323,7 @@ public class RaftMessage {
   }
 
   private Optional<String> describeClientCall() {
-    MessageFields fields = MessageFields.of(json);
+    MessageFields fields = MessageFields.of(displayJson);
     return fields
         .text("key")
         .map(key ->

@@ -5,9 +5,11 @@ import labkit.events.MessageJson;
 import labkit.events.OneLine;
 
 /**
- * A reply, interpreted in light of its request. The term may be unknown.
+ * A reply, interpreted in light of its request. The term is {@link MessageFields#UNKNOWN} if it is
+ * missing.
  *
- * @param maxIndex an upper bound on any log index that it reports, whatever the field is called
+ * @param maxIndex the highest number in any field but a term, which bounds every log index in the
+ *     reply, whatever its field is called
  */
 public record RaftReply(
     RaftMessage.Kind kind, int term, Result result, int maxIndex, MessageJson json) {
@@ -15,7 +17,7 @@ public record RaftReply(
   public enum Result {
     /** The replier granted its vote or accepted what the leader sent. */
     YES,
-    /** The follower accepted only some of the entries, and says how many, as in etcd. */
+    /** The follower reports success, but a matchIndex before the request's last entry. */
     PARTLY,
     /** The server rejected the request, or told a client that it is not the leader. */
     NO,
@@ -59,7 +61,7 @@ public record RaftReply(
     return fields.isFalse(name) ? Result.NO : Result.UNKNOWN;
   }
 
-  /** Whether it has a readable voteGranted or success. */
+  /** Whether the reply's result could be read, for example from voteGranted or success. */
   public boolean hasResult() {
     return result != Result.UNKNOWN;
   }

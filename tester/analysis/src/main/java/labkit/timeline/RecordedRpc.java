@@ -10,8 +10,10 @@ import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One RPC, with its request, its reply and their events. If the request was delivered twice, only
- * the first delivery and reply count. Events that the log has dropped are missing.
+ * One RPC, with its request, its reply and their events. Unless a message is lost, the request is
+ * <em>sent</em> and <em>delivered</em>, the handler <em>answers</em>, and the reply
+ * <em>arrives</em> at the caller. If the request was delivered twice, only the first delivery and
+ * reply count. In a long run, the event log may have evicted some of the events.
  */
 public final class RecordedRpc {
 
@@ -19,7 +21,7 @@ public final class RecordedRpc {
   private final Event.Sent sent;
   private final RaftMessage request;
 
-  /** The receiver's events before this time were dropped. */
+  /** The receiver's events before this time were evicted from the event log. */
   private final long receiverKeptFromNanos;
 
   private @Nullable RecordedEvent delivered;
@@ -29,14 +31,13 @@ public final class RecordedRpc {
   private @Nullable RecordedEvent lost;
 
   RecordedRpc(RecordedEvent sentEntry, Event.Sent sent, long receiverKeptFromNanos) {
-
     this.sentEntry = sentEntry;
     this.sent = sent;
     this.request = RaftMessage.of(sent.method(), sent.request());
     this.receiverKeptFromNanos = receiverKeptFromNanos;
   }
 
-  /** The RPC that this event delivers, answers or ends; -1 for any other event. */
+  /** The number of the RPC that this event delivers, answers or ends; -1 for any other event. */
   public static long numberIn(Event event) {
     return switch (event) {
       case Event.Delivered delivered -> delivered.rpc();
@@ -151,20 +152,20 @@ public final class RecordedRpc {
 
   void add(RecordedEvent entry) {
     switch (entry.event()) {
-      case Event.Delivered _ -> delivered = first(delivered, entry);
+      case Event.Delivered _ -> delivered = keepFirst(delivered, entry);
       case Event.Answered(long _, int _, MessageJson payload) -> {
         if (answered == null) {
           answered = entry;
           reply = RaftReply.of(request, payload);
         }
       }
-      case Event.Arrived _ -> arrived = first(arrived, entry);
-      case Event.Lost _ -> lost = first(lost, entry);
+      case Event.Arrived _ -> arrived = keepFirst(arrived, entry);
+      case Event.Lost _ -> lost = keepFirst(lost, entry);
       default -> throw new IllegalArgumentException("not part of an RPC: " + entry);
     }
   }
 
-  private static RecordedEvent first(@Nullable RecordedEvent known, RecordedEvent entry) {
+  private static RecordedEvent keepFirst(@Nullable RecordedEvent known, RecordedEvent entry) {
     return known == null ? entry : known;
   }
 }

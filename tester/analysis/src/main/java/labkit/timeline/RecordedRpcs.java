@@ -11,14 +11,18 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 
-/** A run's RPCs, assembled from their events. An RPC whose request was dropped is omitted. */
+/**
+ * A run's RPCs, assembled from their events. An RPC is omitted if the event log has evicted the
+ * event that sent it.
+ */
 public final class RecordedRpcs {
 
   private final Map<Long, RecordedRpc> rpcs = new LinkedHashMap<>();
 
-  /** Requests that the network redelivered, rather than a server or client sending them. */
-  private final Map<Long, RecordedRpc> copies = new HashMap<>();
+  /** Late or duplicate requests that the network injected, each with its own RPC number. */
+  private final Map<Long, RecordedRpc> redelivered = new HashMap<>();
 
+  /** By server, the time before which its events were evicted. */
   private final Map<Integer, Long> keptFromNanos = new HashMap<>();
 
   private RecordedRpcs(List<EventLog.Gap> gaps) {
@@ -27,9 +31,9 @@ public final class RecordedRpcs {
 
   /** The events must be in chronological order. */
   static RecordedRpcs of(List<RecordedEvent> entries, List<EventLog.Gap> gaps) {
-    RecordedRpcs joined = new RecordedRpcs(gaps);
-    entries.forEach(joined::add);
-    return joined;
+    RecordedRpcs result = new RecordedRpcs(gaps);
+    entries.forEach(result::add);
+    return result;
   }
 
   /** In the order in which they were sent. */
@@ -39,13 +43,14 @@ public final class RecordedRpcs {
 
   /** The RPC or redelivered request with this number. */
   public Optional<RecordedRpc> get(long number) {
-    return Optional.ofNullable(rpcs.get(number)).or(() -> Optional.ofNullable(copies.get(number)));
+    return Optional.ofNullable(rpcs.get(number))
+        .or(() -> Optional.ofNullable(redelivered.get(number)));
   }
 
   private void add(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Sent sent -> rpcs.putIfAbsent(sent.rpc(), newRpc(entry, sent));
-      case Event.Redelivered(Event.Sent copy) -> copies.put(copy.rpc(), newRpc(entry, copy));
+      case Event.Redelivered(Event.Sent copy) -> redelivered.put(copy.rpc(), newRpc(entry, copy));
       default -> get(RecordedRpc.numberIn(entry.event())).ifPresent(rpc -> rpc.add(entry));
     }
   }

@@ -33,7 +33,7 @@ public final class RepeatedRejections {
     }
   }
 
-  private final Map<Link, Streak> open = new HashMap<>();
+  private final Map<Link, Streak> currentStreaks = new HashMap<>();
 
   /** By RPC number, each rejection's position in its streak. */
   private final Map<Long, Integer> positions = new HashMap<>();
@@ -48,7 +48,7 @@ public final class RepeatedRejections {
     return rejections;
   }
 
-  /** Counts from 1. Returns 0 if the RPC was not rejected. */
+  /** The rejection's position in its streak, from 1; 0 if the RPC is not part of a streak. */
   public int positionInStreak(RecordedRpc rpc) {
     return positions.getOrDefault(rpc.number(), 0);
   }
@@ -67,21 +67,22 @@ public final class RepeatedRejections {
       return;
     }
     Link link = new Link(from.get(), rpc.sent().to());
+    // A rejection for a stale term says nothing about nextIndex.
     if (!rpc.isRejected() || rpc.reply().get().term() != request.term) {
-      open.remove(link);
+      currentStreaks.remove(link);
       return;
     }
-    Streak streak = open.get(link);
-    if (streak == null || !isSame(streak.rpcs.getFirst().request(), request)) {
+    Streak streak = currentStreaks.get(link);
+    if (streak == null || !hasSameTermAndPrevIndex(streak.rpcs.getFirst().request(), request)) {
       streak = new Streak(link.from, link.to, new ArrayList<>());
       streaks.add(streak);
-      open.put(link, streak);
+      currentStreaks.put(link, streak);
     }
     streak.rpcs.add(rpc);
     positions.put(rpc.number(), streak.rpcs.size());
   }
 
-  private static boolean isSame(RaftMessage one, RaftMessage other) {
+  private static boolean hasSameTermAndPrevIndex(RaftMessage one, RaftMessage other) {
     return one.term == other.term && one.prevLogIndex == other.prevLogIndex;
   }
 }

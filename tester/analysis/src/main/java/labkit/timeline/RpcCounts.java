@@ -14,8 +14,9 @@ import labkit.events.Harm;
 public final class RpcCounts {
 
   private static final long SLOT_NANOS = 100_000_000;
-  private static final int MAX_PAIRS = 4;
+  private static final int MAX_LINKS = 4;
 
+  /** The number of RPCs in one slot. Slots are tenths of a second, numbered from the start. */
   private record Burst(long slot, long count) {}
 
   private final List<RecordedRpc> rpcs;
@@ -24,7 +25,7 @@ public final class RpcCounts {
     this.rpcs = rpcs;
   }
 
-  /** Counts the RPCs up to the failure; empty if the failure is not about the number of RPCs. */
+  /** Counts the RPCs up to the failure; empty unless the test failed for too much RPC traffic. */
   public static Optional<RpcCounts> of(Timeline timeline) {
     return timeline
         .failure()
@@ -38,16 +39,18 @@ public final class RpcCounts {
 
   /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
   public String line() {
-    return String.join("; ", kinds(rpcs)) + burst().map(burst -> "; " + describe(burst)).orElse("");
+    return String.join("; ", describeByKind(rpcs))
+        + busiestSlot().map(burst -> "; " + describe(burst)).orElse("");
   }
 
   /** A line for each kind of RPC, and one for the busiest tenth of a second. */
   public List<String> lines() {
-    List<String> lines = new ArrayList<>(kinds(rpcs));
-    burst()
+    List<String> lines = new ArrayList<>(describeByKind(rpcs));
+    busiestSlot()
         .ifPresent(burst -> {
-          List<RecordedRpc> inBurst = rpcs.stream().filter(rpc -> slot(rpc) == burst.slot).toList();
-          lines.add(describe(burst) + ": " + String.join("; ", kinds(inBurst)));
+          List<RecordedRpc> inBurst =
+              rpcs.stream().filter(rpc -> slotOf(rpc) == burst.slot).toList();
+          lines.add(describe(burst) + ": " + String.join("; ", describeByKind(inBurst)));
         });
     return lines;
   }
@@ -57,13 +60,13 @@ public final class RpcCounts {
         Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.count, burst.slot / 10.0);
   }
 
-  private static long slot(RecordedRpc rpc) {
+  private static long slotOf(RecordedRpc rpc) {
     return rpc.sentNanos() / SLOT_NANOS;
   }
 
-  private Optional<Burst> burst() {
+  private Optional<Burst> busiestSlot() {
     Map<Long, Long> counts =
-        rpcs.stream().collect(Collectors.groupingBy(RpcCounts::slot, Collectors.counting()));
+        rpcs.stream().collect(Collectors.groupingBy(RpcCounts::slotOf, Collectors.counting()));
     return counts.entrySet().stream()
         .max(
             Map.Entry.<Long, Long>comparingByValue()
@@ -71,11 +74,12 @@ public final class RpcCounts {
         .map(busiest -> new Burst(busiest.getKey(), busiest.getValue()));
   }
 
-  private static List<String> kinds(List<RecordedRpc> selected) {
-    Map<String, List<RecordedRpc>> kinds =
+  private static List<String> describeByKind(List<RecordedRpc> selected) {
+    Map<String, List<RecordedRpc>> rpcsByKind =
         selected.stream()
-            .collect(Collectors.groupingBy(RpcCounts::kind, TreeMap::new, Collectors.toList()));
-    return kinds.entrySet().stream()
+            .collect(
+                Collectors.groupingBy(RpcCounts::kindLabel, TreeMap::new, Collectors.toList()));
+    return rpcsByKind.entrySet().stream()
         .sorted(Comparator.comparingInt(kind -> -kind.getValue().size()))
         .map(kind ->
             String.format(
@@ -83,18 +87,18 @@ public final class RpcCounts {
                 "%s %,d: %s",
                 kind.getKey(),
                 kind.getValue().size(),
-                pairs(kind.getValue())))
+                describeBusiestLinks(kind.getValue())))
         .toList();
   }
 
-  private static String kind(RecordedRpc rpc) {
+  private static String kindLabel(RecordedRpc rpc) {
     return rpc.request().isHeartbeat()
         ? rpc.request().name() + " (heartbeats)"
         : rpc.request().name();
   }
 
-  private static String pairs(List<RecordedRpc> selected) {
-    Map<String, Long> pairs =
+  private static String describeBusiestLinks(List<RecordedRpc> selected) {
+    Map<String, Long> countsByLink =
         selected.stream()
             .collect(
                 Collectors.groupingBy(
@@ -102,11 +106,11 @@ public final class RpcCounts {
                     TreeMap::new,
                     Collectors.counting()));
     String busiest =
-        pairs.entrySet().stream()
+        countsByLink.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .limit(MAX_PAIRS)
-            .map(pair -> String.format(Locale.ROOT, "%s %,d", pair.getKey(), pair.getValue()))
+            .limit(MAX_LINKS)
+            .map(link -> String.format(Locale.ROOT, "%s %,d", link.getKey(), link.getValue()))
             .collect(Collectors.joining(", "));
-    return pairs.size() > MAX_PAIRS ? busiest + ", …" : busiest;
+    return countsByLink.size() > MAX_LINKS ? busiest + ", …" : busiest;
   }
 }

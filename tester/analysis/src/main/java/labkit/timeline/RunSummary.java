@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * @param lines what the runner prints about the failure; empty if there is none
  * @param replay the command that repeats the run
  * @param isSimulated whether the seed alone determines the run
- * @param scripts how to run a script on the same solution; null if the lab has no scripts
+ * @param scripts builds the commands that run a playground script on the same solution; null if the
+ *     lab has no scripts
  */
 public record RunSummary(
     Result result,

@@ -8,47 +8,48 @@ import java.util.Map;
 import labkit.events.Event;
 
 /**
- * Infers the last index of the snapshot on a server's disk, which a save does not reveal.
+ * Infers the last index of the snapshot on a server's disk, which a call to {@code Persister.save}
+ * does not reveal.
  *
- * <p>The index is certain if the test's own service took the snapshot, if it was saved during the
- * service's snapshot() call, or if it came from the leader. If Raft saves snapshots in the
+ * <p>The index is certain if the test's stand-in service took the snapshot, if it was saved during
+ * the service's snapshot() call, or if it came from the leader. If Raft saves snapshots in the
  * background, the index shows only when the server sends the snapshot or restarts from it.
  */
 public final class SavedSnapshot {
 
   private int index;
 
-  /** An upper bound, used while the index is unknown. */
+  /** An upper bound on {@link #index}, used while that is unknown. */
   private int maxIndex;
 
   private int stateBytes = UNKNOWN;
-  private int bytes = UNKNOWN;
+  private int snapshotBytes = UNKNOWN;
 
   /** The last index of each InstallSnapshot that the server has not answered yet. */
   private final List<Integer> pendingInstalls = new ArrayList<>();
 
-  /** The highest last index of any InstallSnapshot since its start. */
+  /** The highest last index of any InstallSnapshot since the server last started. */
   private int maxReceivedIndex = UNKNOWN;
 
-  /** Whether it may have saved a leader's snapshot that its service has not received yet. */
+  /** Whether the server may have saved a leader's snapshot that its service has yet to receive. */
   private boolean mayHaveLeaderSnapshot;
 
-  /** Whether it has ever saved a snapshot at some unknown time after it was taken. */
+  /** Whether the server has ever saved a snapshot at some unknown time after it was taken. */
   private boolean savesInBackground;
 
-  /** 0 without a snapshot; unknown if it is not certain. */
+  /** The snapshot's last index: 0 without a snapshot, or {@code UNKNOWN} if it is not certain. */
   public int index() {
     return index;
   }
 
-  /** An upper bound on the index; unknown if there is none. */
+  /** An upper bound on the index; {@code UNKNOWN} if there is none. */
   public int maxIndex() {
     return index == UNKNOWN ? maxIndex : index;
   }
 
   /** Whether the server has saved no snapshot, or an empty one. */
   public boolean isEmpty() {
-    return bytes <= 0;
+    return snapshotBytes <= 0;
   }
 
   int stateBytes() {
@@ -56,38 +57,39 @@ public final class SavedSnapshot {
   }
 
   int bytes() {
-    return bytes;
+    return snapshotBytes;
   }
 
   /**
    * Handles a save, with or without a new snapshot.
    *
    * @param applied the service's last applied index
-   * @param indexBySize the last index of each snapshot that the test's services took, by its size
+   * @param indexBySize the last index of each snapshot that the test's stand-in services took, by
+   *     its size in bytes, which is different for each index
    */
   public void onSaved(Event.Saved event, int applied, Map<Integer, Integer> indexBySize) {
     // A new snapshot may equal the previous one, in which case only the log shrinks.
-    boolean isShorter = event.stateBytes() < stateBytes;
-    boolean mayBeNew = event.isNewSnapshot() || isShorter;
+    boolean hasStateShrunk = event.stateBytes() < stateBytes;
+    boolean mayBeNew = event.isNewSnapshot() || hasStateShrunk;
     stateBytes = event.stateBytes();
-    bytes = event.snapshotBytes();
+    snapshotBytes = event.snapshotBytes();
     // A server does not install a snapshot of entries that it has already applied.
-    int pending =
+    int pendingIndex =
         pendingInstalls.stream()
             .filter(lastIndex -> lastIndex > applied)
             .reduce(UNKNOWN, Math::max);
     boolean mayBeFromLeader = mayBeNew && maxReceivedIndex > applied;
     mayHaveLeaderSnapshot |= mayBeFromLeader;
-    if (bytes == 0) {
+    if (snapshotBytes == 0) {
       index = 0;
-    } else if (indexBySize.containsKey(bytes)) {
-      index = indexBySize.get(bytes);
+    } else if (indexBySize.containsKey(snapshotBytes)) {
+      index = indexBySize.get(snapshotBytes);
     } else if (event.snapshotIndex() >= 0) {
-      setIndex(pending < 0 ? event.snapshotIndex() : UNKNOWN, applied);
+      setIndex(pendingIndex < 0 ? event.snapshotIndex() : UNKNOWN, applied);
     } else if (event.isNewSnapshot()) {
-      setIndex(savesInBackground ? UNKNOWN : pending, applied);
+      setIndex(savesInBackground ? UNKNOWN : pendingIndex, applied);
       savesInBackground |= !mayBeFromLeader;
-    } else if (index == 0 || mayBeFromLeader || (isShorter && savesInBackground)) {
+    } else if (index == 0 || mayBeFromLeader || (hasStateShrunk && savesInBackground)) {
       setIndex(UNKNOWN, applied);
     }
   }
@@ -119,14 +121,17 @@ public final class SavedSnapshot {
 
   /** Raft saves a snapshot before it passes it to the service. */
   public void onSnapshotApplied(int lastIndex) {
-    if (index == UNKNOWN || bytes == UNKNOWN || (mayHaveLeaderSnapshot && lastIndex > index)) {
+    if (index == UNKNOWN
+        || snapshotBytes == UNKNOWN
+        || (mayHaveLeaderSnapshot && lastIndex > index)) {
       index = lastIndex;
     }
     mayHaveLeaderSnapshot = false;
   }
 
+  /** The server sends its snapshot in an InstallSnapshot, which reveals the last index. */
   public void onSent(int lastIndex) {
-    if (index == UNKNOWN || bytes == UNKNOWN) {
+    if (index == UNKNOWN || snapshotBytes == UNKNOWN) {
       index = Math.max(index, lastIndex);
     }
   }

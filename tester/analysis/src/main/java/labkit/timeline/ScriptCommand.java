@@ -3,7 +3,7 @@ package labkit.timeline;
 import java.nio.file.Path;
 
 /**
- * Builds the commands that run a script on the solution under test.
+ * Builds the shell commands that run a playground script on the solution under test.
  *
  * @param program the command's first word, such as make
  * @param variables the variables that select the solution, with a trailing space; may be empty

@@ -2,9 +2,7 @@ package labkit.timeline;
 
 import java.util.Locale;
 
-/**
- * The paper's roles (Figure 4), plus {@link #DOWN}, and {@link #RUNNING} for a server without Raft.
- */
+/** The Raft roles, plus {@link #DOWN}, and {@link #RUNNING} for a live server without Raft. */
 public enum ServerRole {
   DOWN,
   RUNNING,

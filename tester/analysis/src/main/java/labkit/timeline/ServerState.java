@@ -8,10 +8,12 @@ import java.util.Optional;
  *
  * @param firstIndex the first index in its log; unknown if the snapshot's last index is unknown
  * @param lastIndex the last index in its log; {@code firstIndex - 1} if the log is empty
- * @param commit the highest index that it has applied, or announced as committed while leader
- * @param announcedCommit the highest leaderCommit that it accepted, capped at the entries it had
+ * @param commit a lower bound on its commitIndex: the highest index that it has applied, put in a
+ *     snapshot, or sent as leaderCommit
+ * @param announcedCommit the highest leaderCommit in an AppendEntries that it accepted, capped at
+ *     that request's last index
  * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
- * @param isCutOff whether it cannot reach a majority
+ * @param isCutOff whether a partition separates it from the majority
  * @param stateBytes the size of its last persisted state
  */
 public record ServerState(
@@ -28,6 +30,7 @@ public record ServerState(
     int stateBytes,
     int snapshotBytes) {
 
+  /** Whether a leader has reported a higher commit index than this server has acted on. */
   public boolean hasHigherAnnouncedCommit() {
     return announcedCommit > Math.max(0, commit);
   }
@@ -48,7 +51,7 @@ public record ServerState(
     return role == other.role && term == other.term;
   }
 
-  /** The last index in its snapshot; 0 if it has none, and unknown if it never revealed it. */
+  /** The last index in the server's snapshot: 0 if there is none, or negative if it is unknown. */
   public int snapshot() {
     return firstIndex < 0 ? MessageFields.UNKNOWN : firstIndex - 1;
   }

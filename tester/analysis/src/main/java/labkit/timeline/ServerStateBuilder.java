@@ -11,58 +11,59 @@ import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers one server's state, event by event, from its own requests and replies. A later term that
- * it receives counts only once its own messages show that term.
+ * Infers one server's state, event by event, from its own requests and replies. The server is
+ * assumed to adopt a higher term only once its own messages show that term.
  *
- * <p>The monitors' facts are certain. This is only the most likely state, but it is available even
- * if events were dropped.
+ * <p>Unlike the invariant monitors, which use only certain facts, this class makes a best guess for
+ * display. It also works if the event log has evicted some events.
  */
 final class ServerStateBuilder {
 
   private final int me;
   private final ServerRole initialRole;
 
-  /** If not, {@link #lastIndex} is only a lower bound, and is reported as unknown. */
-  private final boolean isLogVisible;
+  /** If false, {@link #lastIndex} is only a lower bound, and is reported as unknown. */
+  private final boolean isLogLengthKnown;
 
   /** See {@link SavedSnapshot#onSaved}. */
   private final Map<Integer, Integer> snapshotIndexBySize;
 
-  /** If not, either the server has not started or its start event was dropped. */
-  private boolean hasEvents;
+  /** False before the server's first event, and again if it was down when events were evicted. */
+  private boolean isRoleInitialized;
 
   private ServerRole role = ServerRole.DOWN;
   private int term = UNKNOWN;
   private int votedFor = UNKNOWN;
 
-  /** The last term in which it followed a leader, and the last in which it accepted entries. */
+  /** The last term in which the server followed a leader. */
   private int followedTerm = UNKNOWN;
 
-  private int entriesTerm = UNKNOWN;
+  /** The last term in which the server accepted entries. */
+  private int lastAppendTerm = UNKNOWN;
 
-  /** Replies to requests that arrived before this start are ignored. */
+  /** When the server last started. Its replies to requests from before then are ignored. */
   private long startedNanos;
 
-  private long lastSaveEvent = -1;
+  private long lastSaveEventNumber = -1;
 
   private SavedSnapshot snapshot = new SavedSnapshot();
 
-  /** True once events were dropped, since they may have included saves. */
+  /** True once events were evicted, since they may have included saves. */
   private boolean mayHaveSaved;
 
-  /** The first entry that it has acknowledged since its last save. */
-  private int firstUnsaved = Integer.MAX_VALUE;
+  /** The first entry that the server has acknowledged but not persisted, so a crash loses it. */
+  private int firstUnsavedIndex = Integer.MAX_VALUE;
 
   private final KnownLogTerms log = new KnownLogTerms();
   private int lastIndex = UNKNOWN;
 
-  /** The last command that it accepted as leader, which no message may have shown yet. */
-  private Event.@Nullable Accepted accepted;
+  /** The last command that {@code start()} accepted. It may not be in any message yet. */
+  private Event.@Nullable Accepted lastSubmitted;
 
-  private int commit = UNKNOWN;
+  private int knownCommit = UNKNOWN;
 
-  /** The server may have ignored this. */
-  private int announcedCommit = UNKNOWN;
+  /** The highest leaderCommit that the server has accepted, but not necessarily acted on. */
+  private int receivedLeaderCommit = UNKNOWN;
 
   private int applied = UNKNOWN;
 
@@ -78,9 +79,9 @@ final class ServerStateBuilder {
   ServerStateBuilder(
       int me,
       ServerRole initialRole,
-      boolean isLogVisible,
+      boolean isLogLengthKnown,
       Map<Integer, Integer> snapshotIndexBySize) {
-    this.isLogVisible = isLogVisible;
+    this.isLogLengthKnown = isLogLengthKnown;
     this.me = me;
     this.initialRole = initialRole;
     this.snapshotIndexBySize = snapshotIndexBySize;
@@ -93,9 +94,9 @@ final class ServerStateBuilder {
         term,
         votedFor,
         first,
-        isLogVisible ? lastIndex : UNKNOWN,
-        commit,
-        announcedCommit,
+        isLogLengthKnown ? lastIndex : UNKNOWN,
+        knownCommit,
+        receivedLeaderCommit,
         applied,
         isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
         isCutOff,
@@ -107,8 +108,8 @@ final class ServerStateBuilder {
   List<LogRun> log() {
     int first = Math.max(0, snapshot.maxIndex()) + 1;
     int end =
-        accepted != null && log.has(accepted.index(), accepted.term())
-            ? Math.max(lastIndex, accepted.index())
+        lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
+            ? Math.max(lastIndex, lastSubmitted.index())
             : lastIndex;
     return snapshot.maxIndex() < 0 ? List.of() : log.runs(first, end);
   }
@@ -116,12 +117,12 @@ final class ServerStateBuilder {
   /** Called after a gap in the events. If the server was down, it may have started since. */
   void onEventsDropped() {
     mayHaveSaved = true;
-    hasEvents &= role != ServerRole.DOWN;
+    isRoleInitialized &= role != ServerRole.DOWN;
   }
 
   void update(RecordedEvent entry, RecordedRpcs rpcs) {
-    if (!hasEvents) { // unless this event is the start, the start was dropped
-      hasEvents = true;
+    if (!isRoleInitialized) { // the start event itself may have been evicted
+      isRoleInitialized = true;
       role = initialRole;
     }
     switch (entry.event()) {
@@ -143,7 +144,7 @@ final class ServerStateBuilder {
       case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::onReplyArrived);
       case Event.Accepted event -> {
         log.put(event.index(), event.term());
-        accepted = event;
+        lastSubmitted = event;
       }
       case Event.StateObserved event when role != ServerRole.DOWN -> onObserved(event);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
@@ -169,8 +170,8 @@ final class ServerStateBuilder {
     role = initialRole;
     followedTerm = UNKNOWN;
     forgetUnsaved();
-    commit = snapshot.index();
-    announcedCommit = UNKNOWN;
+    knownCommit = snapshot.index();
+    receivedLeaderCommit = UNKNOWN;
     snapshot.onStarted();
     appliedBeforeCrash = Math.max(appliedBeforeCrash, applied);
     applied = snapshot.index();
@@ -182,14 +183,14 @@ final class ServerStateBuilder {
     if (snapshot.stateBytes() <= 0 && !mayHaveSaved) {
       term = UNKNOWN;
       votedFor = UNKNOWN;
-      entriesTerm = UNKNOWN;
+      lastAppendTerm = UNKNOWN;
       snapshot = new SavedSnapshot();
-      accepted = null;
+      lastSubmitted = null;
       lastIndex = Math.min(lastIndex, 0);
     } else {
-      lastIndex = Math.min(lastIndex, firstUnsaved - 1);
+      lastIndex = Math.min(lastIndex, firstUnsavedIndex - 1);
     }
-    firstUnsaved = Integer.MAX_VALUE;
+    firstUnsavedIndex = Integer.MAX_VALUE;
   }
 
   private void onSent(RaftMessage message) {
@@ -213,11 +214,11 @@ final class ServerStateBuilder {
       role = ServerRole.CANDIDATE;
       votedFor = me;
       lastIndex = message.lastIndex < 0 ? lastIndex : message.lastIndex;
-      accepted = message.lastIndex < 0 ? accepted : null;
+      lastSubmitted = message.lastIndex < 0 ? lastSubmitted : null;
     }
     if (message.isAppend()) {
       lastIndex = Math.max(lastIndex, message.end());
-      commit = Math.max(commit, message.leaderCommit);
+      knownCommit = Math.max(knownCommit, message.leaderCommit);
     } else if (message.isSnapshot()) {
       snapshot.onSent(message.lastIndex);
       markCommitted(message.lastIndex);
@@ -239,8 +240,8 @@ final class ServerStateBuilder {
     int firstNew = Math.max(lastIndex, request.prevLogIndex) + 1;
     learnFromReply(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
     if (lastIndex >= firstNew
-        && rpc.delivered().filter(it -> it.number() > lastSaveEvent).isPresent()) {
-      firstUnsaved = Math.min(firstUnsaved, firstNew);
+        && rpc.delivered().filter(it -> it.number() > lastSaveEventNumber).isPresent()) {
+      firstUnsavedIndex = Math.min(firstUnsavedIndex, firstNew);
     }
     if (reply.isYes()) {
       log.learnFrom(request);
@@ -253,7 +254,7 @@ final class ServerStateBuilder {
   private boolean mayHaveLostPrevEntry(RaftMessage request) {
     return log.has(request.prevLogIndex, request.prevLogTerm)
         && lastIndex >= request.prevLogIndex
-        && request.prevLogIndex > Math.max(0, commit);
+        && request.prevLogIndex > Math.max(0, knownCommit);
   }
 
   /** {@code from} is unknown if the request came from a client. */
@@ -299,8 +300,8 @@ final class ServerStateBuilder {
   }
 
   private void onSaved(Event.Saved event, long number) {
-    lastSaveEvent = number;
-    firstUnsaved = Integer.MAX_VALUE;
+    lastSaveEventNumber = number;
+    firstUnsavedIndex = Integer.MAX_VALUE;
     snapshot.onSaved(event, applied, snapshotIndexBySize);
     if (snapshot.index() > 0) {
       markCommitted(snapshot.index());
@@ -313,7 +314,7 @@ final class ServerStateBuilder {
     markCommitted(index);
   }
 
-  // A reply to a stale request comes from a later term, and reveals nothing else.
+  // A reply to a stale request carries a later term, and reveals nothing but that term.
   private static boolean isReplyInSameTerm(RaftMessage message, RaftReply reply) {
     return reply.term() < 0 ? reply.isYes() : reply.term() == message.term;
   }
@@ -329,21 +330,22 @@ final class ServerStateBuilder {
   // The log now equals the leader's up to the message's last entry. Later entries are dropped if
   // the leader is new; they stay if the message was only delayed (§5.3, Figure 2).
   private void onEntriesAccepted(RaftMessage message) {
-    int upTo = message.end();
-    if (upTo < 0) {
+    int requestLastIndex = message.end();
+    if (requestLastIndex < 0) {
       return;
     }
-    boolean isReplaced = !message.isHeartbeat() && message.term > entriesTerm;
-    lastIndex = isReplaced ? upTo : Math.max(lastIndex, upTo);
+    boolean isReplaced = !message.isHeartbeat() && message.term > lastAppendTerm;
+    lastIndex = isReplaced ? requestLastIndex : Math.max(lastIndex, requestLastIndex);
     if (!message.isHeartbeat()) {
-      entriesTerm = message.term;
-      accepted = isReplaced ? null : accepted;
+      lastAppendTerm = message.term;
+      lastSubmitted = isReplaced ? null : lastSubmitted;
     }
-    announcedCommit = Math.max(announcedCommit, Math.min(message.leaderCommit, upTo));
+    receivedLeaderCommit =
+        Math.max(receivedLeaderCommit, Math.min(message.leaderCommit, requestLastIndex));
   }
 
   private void markCommitted(int index) {
     lastIndex = Math.max(lastIndex, index);
-    commit = Math.max(commit, index);
+    knownCommit = Math.max(knownCommit, index);
   }
 }

@@ -18,25 +18,25 @@ public final class ServerStates {
   private final List<Integer> all;
 
   private final Set<Integer> groupsWithoutLog;
-  private final boolean areLogsVisible;
+  private final boolean areLogLengthsKnown;
   private final boolean areLogsReadable;
-  private final Map<Integer, ServerStateBuilder> servers = new HashMap<>();
+  private final Map<Integer, ServerStateBuilder> builders = new HashMap<>();
 
-  /** By server, the time before which its events were dropped. */
+  /** By server, the time before which its events were evicted from the event log. */
   private final Map<Integer, Long> keptFromNanos = new HashMap<>();
 
   private final Set<Integer> removedGroups = new HashSet<>();
 
-  /** The last index of each snapshot that the test's services took, by its size in bytes. */
+  /** By size in bytes, the last index of each snapshot that the test's stand-in services took. */
   private final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
   public ServerStates(Timeline timeline) {
     rpcs = timeline.rpcs();
     all = timeline.servers();
     groupsWithoutLog = timeline.groupsWithoutLog();
-    areLogsVisible = !UnrecognizedMessages.areLogsHidden(rpcs);
-    areLogsReadable = areLogsVisible && UnrecognizedMessages.areEntriesReadable(rpcs);
-    all.forEach(server -> servers.put(server, newServer(server)));
+    areLogLengthsKnown = !UnrecognizedMessages.areLogsHidden(rpcs);
+    areLogsReadable = areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(rpcs);
+    all.forEach(server -> builders.put(server, newBuilder(server)));
     timeline
         .recording()
         .log()
@@ -44,11 +44,11 @@ public final class ServerStates {
         .forEach(gap -> keptFromNanos.put(gap.bufferId(), gap.keptFromNanos()));
   }
 
-  private ServerStateBuilder newServer(int id) {
+  private ServerStateBuilder newBuilder(int id) {
     return new ServerStateBuilder(
         id,
         hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING,
-        areLogsVisible,
+        areLogLengthsKnown,
         snapshotIndexBySize);
   }
 
@@ -65,11 +65,11 @@ public final class ServerStates {
   }
 
   public ServerState of(int server) {
-    return server(server).state();
+    return builderOf(server).state();
   }
 
-  private ServerStateBuilder server(int id) {
-    return Objects.requireNonNull(servers.get(id), "a server that no event mentions");
+  private ServerStateBuilder builderOf(int id) {
+    return Objects.requireNonNull(builders.get(id), "a server that no event mentions");
   }
 
   private List<Integer> serversIn(int group) {
@@ -77,12 +77,13 @@ public final class ServerStates {
   }
 
   /**
-   * The entries of a server's log that follow its snapshot, as runs of equal terms. If the end of
-   * the snapshot is unknown, this includes only the entries that are certainly in the log. If a run
-   * is the same object as in an earlier result, so are all runs before it.
+   * The entries of a server's log that follow its snapshot, as segments of equal terms. If the end
+   * of the snapshot is unknown, this includes only the entries that are certainly in the log. If a
+   * segment is the same object as in an earlier result, so are all segments before it, which lets
+   * callers skip unchanged prefixes.
    */
   public List<LogRun> log(int server) {
-    return areLogsReadable ? server(server).log() : List.of();
+    return areLogsReadable ? builderOf(server).log() : List.of();
   }
 
   /** Whether the solution's RPCs reveal what is in its logs. */
@@ -92,7 +93,7 @@ public final class ServerStates {
 
   /** A leader's matchIndex, by follower. */
   public Map<Integer, Integer> matchIndex(int server) {
-    return Collections.unmodifiableMap(server(server).matchIndex);
+    return Collections.unmodifiableMap(builderOf(server).matchIndex);
   }
 
   /** Whether the server's group replicates a log. */
@@ -104,10 +105,10 @@ public final class ServerStates {
     entry.event().lane().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
-          partition(partition.sides(), serversIn(partition.group()));
+          updateCutOffServers(partition.sides(), serversIn(partition.group()));
       case Event.GroupAdded(int group, int _) -> {
         removedGroups.remove(group);
-        serversIn(group).forEach(server -> servers.put(server, newServer(server)));
+        serversIn(group).forEach(server -> builders.put(server, newBuilder(server)));
       }
       case Event.GroupRemoved(int group) -> removedGroups.add(group);
       default -> {}
@@ -117,18 +118,18 @@ public final class ServerStates {
   private void update(int server, RecordedEvent entry) {
     if (entry.nanos() >= keptFromNanos.getOrDefault(server, Long.MAX_VALUE)) {
       keptFromNanos.remove(server);
-      server(server).onEventsDropped();
+      builderOf(server).onEventsDropped();
     }
-    server(server).update(entry, rpcs);
+    builderOf(server).update(entry, rpcs);
   }
 
-  private void partition(List<List<Integer>> sides, List<Integer> group) {
-    group.forEach(server -> server(server).isCutOff = false);
+  private void updateCutOffServers(List<List<Integer>> sides, List<Integer> group) {
+    group.forEach(server -> builderOf(server).isCutOff = false);
     for (List<Integer> side : sides) {
       // A single side holds all running servers. If it is not a majority, the cause is crashes
       // rather than a partition.
       if (sides.size() > 1 && 2 * side.size() <= group.size()) {
-        side.forEach(server -> server(server).isCutOff = true);
+        side.forEach(server -> builderOf(server).isCutOff = true);
       }
     }
   }

@@ -45,12 +45,12 @@ public final class ServerTable {
       return List.of(
           name,
           role,
-          number("", state.term()),
-          number("S", state.votedFor()),
-          state.snapshot() == 0 ? "none" : number("to ", state.snapshot()),
-          log(state),
-          number("", state.commit()),
-          number("", state.applied()),
+          numberOrDash("", state.term()),
+          numberOrDash("S", state.votedFor()),
+          state.snapshot() == 0 ? "none" : numberOrDash("to ", state.snapshot()),
+          describeLog(state),
+          numberOrDash("", state.commit()),
+          numberOrDash("", state.applied()),
           remark(state));
     }
   }
@@ -63,12 +63,12 @@ public final class ServerTable {
     timeline.untilFailure().forEach(servers::update);
     List<Integer> shown = servers.remaining();
     return shown.stream().noneMatch(servers::hasLog)
-        ? plainTable(servers, shown)
-        : replicaTable(timeline, servers, shown);
+        ? tableWithoutLogs(servers, shown)
+        : tableWithLogs(timeline, servers, shown);
   }
 
   /** Servers without a log can only be up, down or isolated. */
-  private static List<String> plainTable(ServerStates servers, List<Integer> shown) {
+  private static List<String> tableWithoutLogs(ServerStates servers, List<Integer> shown) {
     List<String> lines = new ArrayList<>(List.of("server  role"));
     boolean isAnyFaulty = false;
     for (int server : shown) {
@@ -82,18 +82,18 @@ public final class ServerTable {
     return isAnyFaulty ? lines : List.of();
   }
 
-  private static List<String> replicaTable(
+  private static List<String> tableWithLogs(
       Timeline timeline, ServerStates servers, List<Integer> shown) {
     List<Row> rows = rows(servers, shown);
     List<List<String>> cells = new ArrayList<>(List.of(HEADINGS));
     rows.forEach(row -> cells.add(row.cells()));
     boolean areSnapshotsShown = rows.stream().anyMatch(row -> row.state.snapshot() != 0);
     String format =
-        column(cells, "server", SERVER_WIDTH)
-            + column(cells, "role", ROLE_WIDTH)
+        columnFormat(cells, "server", SERVER_WIDTH)
+            + columnFormat(cells, "role", ROLE_WIDTH)
             + "%4s  %-8s  "
-            + (areSnapshotsShown ? "%-8s  " : "%.0s")
-            + column(cells, "log", LOG_WIDTH)
+            + (areSnapshotsShown ? "%-8s  " : "%.0s") // %.0s skips the cell
+            + columnFormat(cells, "log", LOG_WIDTH)
             + "%6s  %7s  %s";
     List<String> lines = new ArrayList<>();
     cells.forEach(row -> lines.add(format.formatted(row.toArray()).stripTrailing()));
@@ -102,7 +102,7 @@ public final class ServerTable {
   }
 
   /** The format of a column that is as wide as its widest cell. */
-  private static String column(List<List<String>> cells, String heading, int minWidth) {
+  private static String columnFormat(List<List<String>> cells, String heading, int minWidth) {
     int at = HEADINGS.indexOf(heading);
     return "%-"
         + cells.stream().map(row -> row.get(at).length()).reduce(minWidth, Math::max)
@@ -157,7 +157,7 @@ public final class ServerTable {
     return String.join(", ", remarks);
   }
 
-  private static String log(ServerState state) {
+  private static String describeLog(ServerState state) {
     if (state.lastIndex() < 0) {
       return "-";
     }
@@ -169,7 +169,7 @@ public final class ServerTable {
         : "[%d..%d]".formatted(state.firstIndex(), state.lastIndex());
   }
 
-  private static String number(String prefix, int number) {
+  private static String numberOrDash(String prefix, int number) {
     return number < 0 ? "-" : prefix + number;
   }
 }

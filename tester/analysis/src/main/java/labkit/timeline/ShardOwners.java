@@ -14,7 +14,10 @@ import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.timeline.ShardStep.Kind;
 
-/** Infers which groups served each Lab 5 shard over time, from their replies to migration steps. */
+/**
+ * Infers which groups served each Lab 5 shard over time, from their replies to migration steps
+ * (freeze, install and delete).
+ */
 public final class ShardOwners {
 
   private static final int FIRST_GROUP = 1;
@@ -27,7 +30,7 @@ public final class ShardOwners {
    *
    * @param serving the groups that serve it; more than one is a bug
    * @param frozen if none serves it, the groups that have frozen it
-   * @param missing if it stays unserved for long, the step that it is waiting for; otherwise empty
+   * @param missing if it stays unserved for long, why no group has installed it; otherwise empty
    */
   public record Phase(long atMicros, List<Integer> serving, List<Integer> frozen, String missing) {}
 
@@ -51,7 +54,7 @@ public final class ShardOwners {
 
   private final SortedMap<Integer, Shard> shards = new TreeMap<>();
 
-  /** By shard and group, the step for the newest configuration. */
+  /** By shard and group, the last step that took effect. */
   private final Map<Integer, SortedMap<Integer, ShardStep>> latestSteps = new TreeMap<>();
 
   private ShardOwners() {}
@@ -66,22 +69,24 @@ public final class ShardOwners {
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       ShardStep.of(rpc.sent()).ifPresent(step -> owners.requests.add(new StepRequest(step, rpc)));
     }
-    Map<Long, StepRequest> answers = owners.confirmed();
+    Map<Long, StepRequest> confirmedByEvent = owners.confirmed();
     boolean areAllRecognized = UnrecognizedMessages.shardNote(timeline).isEmpty();
-    if (!areAllRecognized && answers.values().stream().noneMatch(StepRequest::isInstall)) {
+    if (!areAllRecognized && confirmedByEvent.values().stream().noneMatch(StepRequest::isInstall)) {
       return Collections.emptySortedMap(); // the solution moves shards with its own RPCs
     }
-    IntStream.range(0, answers.isEmpty() ? 0 : count).forEach(owners::shard);
-    answers.values().forEach(answer -> owners.shard(answer.step.shard()));
-    // If events were dropped, the owners before the first known step are unknown.
+    IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : count).forEach(owners::getOrCreateShard);
+    confirmedByEvent.values().forEach(request -> owners.getOrCreateShard(request.step.shard()));
+    // Evicted server events may hide the initial owners, unless monitors were attached to the log,
+    // since they retain all migration events.
     EventLog log = timeline.recording().log();
-    boolean isComplete = log.isWatched() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
+    boolean hasAllSteps =
+        log.isWatched() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
-        case Event.GroupAdded(int group, int _) -> owners.onGroupAdded(entry, group, isComplete);
+        case Event.GroupAdded(int group, int _) -> owners.onGroupAdded(entry, group, hasAllSteps);
         case Event.GroupRemoved(int group) -> owners.onGroupRemoved(entry, group);
-        case Event.Answered _ when answers.containsKey(entry.number()) ->
-            owners.onStepConfirmed(entry, answers.get(entry.number()));
+        case Event.Answered _ when confirmedByEvent.containsKey(entry.number()) ->
+            owners.onStepConfirmed(entry, confirmedByEvent.get(entry.number()));
         default -> {}
       }
     }
@@ -101,7 +106,7 @@ public final class ShardOwners {
 
   /** Finds the missing step for each long phase in which no group serves the shard. */
   private void addMissingSteps(int shard, long endMicros) {
-    List<Phase> phases = shard(shard).phases;
+    List<Phase> phases = getOrCreateShard(shard).phases;
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);
       long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : endMicros;
@@ -125,7 +130,7 @@ public final class ShardOwners {
         .orElse("no controller asks a group to install it");
   }
 
-  private Shard shard(int number) {
+  private Shard getOrCreateShard(int number) {
     return shards.computeIfAbsent(number, _ -> new Shard(new ArrayList<>(), new ArrayList<>()));
   }
 
@@ -134,10 +139,10 @@ public final class ShardOwners {
   }
 
   /** Group 1 starts with all shards, and other groups with none. */
-  private void onGroupAdded(RecordedEvent entry, int group, boolean isKnown) {
+  private void onGroupAdded(RecordedEvent entry, int group, boolean hasAllSteps) {
     for (int shard : shards.keySet()) {
       latestStepsOf(shard).remove(group);
-      if (group == FIRST_GROUP && isKnown) {
+      if (group == FIRST_GROUP && hasAllSteps) {
         latestStepsOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, 1));
       }
       recordPhase(entry, shard);
@@ -151,8 +156,8 @@ public final class ShardOwners {
     }
   }
 
-  private void onStepConfirmed(RecordedEvent entry, StepRequest answer) {
-    ShardStep step = answer.step;
+  private void onStepConfirmed(RecordedEvent entry, StepRequest request) {
+    ShardStep step = request.step;
     SortedMap<Integer, ShardStep> byGroup = latestStepsOf(step.shard());
     ShardStep before =
         byGroup.getOrDefault(
@@ -170,14 +175,14 @@ public final class ShardOwners {
                 step.group(),
                 step.num(),
                 isRepeat ? " again" : "",
-                answer.rpc.sent().from());
-    shard(step.shard()).steps.add(new ConfirmedStep(entry.micros(), what));
+                request.rpc.sent().from());
+    getOrCreateShard(step.shard()).steps.add(new ConfirmedStep(entry.micros(), what));
   }
 
   private void recordPhase(RecordedEvent entry, int shard) {
-    List<Phase> phases = shard(shard).phases;
-    List<Integer> serving = groupsAfter(shard, Kind.INSTALL);
-    List<Integer> frozen = serving.isEmpty() ? groupsAfter(shard, Kind.FREEZE) : List.of();
+    List<Phase> phases = getOrCreateShard(shard).phases;
+    List<Integer> serving = groupsWithLastStep(shard, Kind.INSTALL);
+    List<Integer> frozen = serving.isEmpty() ? groupsWithLastStep(shard, Kind.FREEZE) : List.of();
     boolean hasChanged =
         phases.isEmpty()
             ? !serving.isEmpty() || !frozen.isEmpty()
@@ -188,7 +193,7 @@ public final class ShardOwners {
   }
 
   /** The groups whose last step for a shard was of this kind. */
-  private List<Integer> groupsAfter(int shard, Kind kind) {
+  private List<Integer> groupsWithLastStep(int shard, Kind kind) {
     return latestStepsOf(shard).values().stream()
         .filter(step -> step.kind() == kind)
         .map(ShardStep::group)

@@ -28,13 +28,13 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     }
   }
 
-  /** The lab's handlers that do not move shards. */
-  private static final Set<String> OPERATIONS = Set.of("get", "put");
+  /** The lab's RPC methods that do not move shards. */
+  private static final Set<String> CLIENT_METHODS = Set.of("get", "put");
 
   /** Parses a request, or returns empty if it is not a migration step. */
   public static Optional<ShardStep> of(Event.Sent sent) {
     Optional<Kind> kind =
-        switch (handler(sent)) {
+        switch (methodName(sent)) {
           case "freezeShard" -> Optional.of(Kind.FREEZE);
           case "installShard" -> Optional.of(Kind.INSTALL);
           case "deleteShard" -> Optional.of(Kind.DELETE);
@@ -47,15 +47,21 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     });
   }
 
-  /** Whether this is one of the solution's own RPCs into a group, which might move any shards. */
+  /**
+   * Whether this is a request from outside a shard group to a method that the lab does not define.
+   * The solution might use such a request to move any shard.
+   */
   public static boolean isCustomRequest(Event.Sent sent) {
     int group = ServerId.groupOf(sent.to());
     boolean isFromOutside =
         sent.from().kind() == Caller.Kind.CLIENT || ServerId.groupOf(sent.from().number()) != group;
-    return group > 0 && isFromOutside && !OPERATIONS.contains(handler(sent)) && of(sent).isEmpty();
+    return group > 0
+        && isFromOutside
+        && !CLIENT_METHODS.contains(methodName(sent))
+        && of(sent).isEmpty();
   }
 
-  /** The shard that a standard or custom migration request names; unknown for other requests. */
+  /** The shard that a standard or custom migration request names; -1 for other requests. */
   public static int shardMovedBy(Event.Sent sent) {
     if (of(sent).isEmpty() && !isCustomRequest(sent)) {
       return MessageFields.UNKNOWN;
@@ -64,13 +70,13 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     return fields.has("key") ? MessageFields.UNKNOWN : fields.number("shard");
   }
 
-  private static String handler(Event.Sent sent) {
+  private static String methodName(Event.Sent sent) {
     return sent.method().substring(sent.method().indexOf('.') + 1);
   }
 
   /**
-   * Whether an install request contains this version of a key. Version 0 means that it lacks the
-   * key.
+   * Whether an install request contains this version of a key. Version 0 matches a request that
+   * lacks the key.
    *
    * @param value the required value; empty to accept any
    */

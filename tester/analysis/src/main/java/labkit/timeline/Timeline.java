@@ -20,8 +20,10 @@ import labkit.events.Violation;
 
 /**
  * A run's events in chronological order, grouped into RPCs and operations. Every report is built
- * from this.
+ * from this, including the HTML timeline.
  *
+ * @param entries the recorded events; these are entries of the event log, not of a Raft log
+ * @param operations the client operations by their number, in call order
  * @param servers the IDs of all servers, in order
  */
 public record Timeline(
@@ -34,7 +36,7 @@ public record Timeline(
   /** One screen is enough, and the first warnings matter most. */
   private static final int MAX_WARNINGS = 20;
 
-  private static final long MAX_PENDING_NANOS = 5_000_000_000L;
+  private static final long RECENT_CALL_NANOS = 5_000_000_000L;
 
   /** A client operation. {@code returned} is empty if it was still pending at the end. */
   public record ClientCall(RecordedEvent entry, Event.Called called, Optional<Return> returned) {
@@ -79,7 +81,7 @@ public record Timeline(
     return events(Event.NotLinearizable.class).findFirst();
   }
 
-  /** The first problems that are reported even if a test passes, such as deadlocks. */
+  /** The first few warnings, such as deadlocks, which are reported even if the test passes. */
   public List<Event.Warned> warnings() {
     return events(Event.Warned.class).limit(MAX_WARNINGS).toList();
   }
@@ -88,21 +90,22 @@ public record Timeline(
     return entries.stream().map(RecordedEvent::event).filter(type::isInstance).map(type::cast);
   }
 
-  /** The events up to the failure; what comes later belongs to the end of the test. */
+  /** The events up to the failure; later events belong to the test's cleanup. */
   public List<RecordedEvent> untilFailure() {
     int end = failure().map(failure -> entries.indexOf(failure) + 1).orElse(entries.size());
     return entries.subList(0, end);
   }
 
   /**
-   * The positions of the operations that began shortly before {@code endNanos} and never finished.
+   * The indexes, in call order, of the operations that were called shortly before {@code endNanos}
+   * and were still pending at the failure.
    */
   public List<Integer> pendingCalls(long endNanos, long failureNanos) {
     List<ClientCall> calls = List.copyOf(operations.values());
     return IntStream.range(0, calls.size())
         .filter(i -> calls.get(i).isPendingAt(failureNanos))
         .filter(i -> calls.get(i).entry().nanos() <= endNanos)
-        .filter(i -> calls.get(i).entry().nanos() >= endNanos - MAX_PENDING_NANOS)
+        .filter(i -> calls.get(i).entry().nanos() >= endNanos - RECENT_CALL_NANOS)
         .boxed()
         .toList();
   }
@@ -111,14 +114,14 @@ public record Timeline(
    * The groups that show no sign of a replicated log: they only serve clients, or have one server.
    */
   Set<Integer> groupsWithoutLog() {
-    Set<Integer> unreplicated = new HashSet<>();
+    Set<Integer> candidates = new HashSet<>();
     Set<Integer> replicas = new HashSet<>();
     for (RecordedEvent entry : entries) {
       switch (entry.event()) {
         case Event.Sent sent when RaftMessage.kind(sent.method()) != RaftMessage.Kind.CLIENT ->
             replicas.add(sent.to());
-        case Event.Sent sent -> unreplicated.add(sent.to());
-        case Event.Exited(int server) -> unreplicated.add(server);
+        case Event.Sent sent -> candidates.add(sent.to());
+        case Event.Exited(int server) -> candidates.add(server);
         case Event.StateObserved _,
             Event.Applied _,
             Event.Saved _,
@@ -128,7 +131,7 @@ public record Timeline(
         default -> {}
       }
     }
-    Set<Integer> groups = unreplicated.stream().map(ServerId::groupOf).collect(Collectors.toSet());
+    Set<Integer> groups = candidates.stream().map(ServerId::groupOf).collect(Collectors.toSet());
     servers.stream()
         .collect(Collectors.groupingBy(ServerId::groupOf, Collectors.counting()))
         .forEach((group, size) -> {
@@ -140,7 +143,7 @@ public record Timeline(
     return groups;
   }
 
-  /** The client that called an operation; empty if the call event was dropped. */
+  /** The client that called an operation; empty if the event log has evicted the call. */
   Optional<Integer> clientOf(int operation) {
     return Optional.ofNullable(operations.get(operation)).map(call -> call.called().client());
   }
@@ -176,27 +179,27 @@ public record Timeline(
 
   /** Each group has all servers up to the highest number that any event mentions. */
   private static List<Integer> servers(List<RecordedEvent> entries) {
-    Map<Integer, Integer> highest = new TreeMap<>();
+    Map<Integer, Integer> highestByGroup = new TreeMap<>();
     for (RecordedEvent entry : entries) {
-      entry.event().lane().ifPresent(server -> noteServer(server, highest));
+      entry.event().lane().ifPresent(server -> updateHighest(server, highestByGroup));
       switch (entry.event()) {
-        case Event.Sent sent -> noteServer(sent.to(), highest);
+        case Event.Sent sent -> updateHighest(sent.to(), highestByGroup);
         case Event.GroupAdded(int group, int servers) ->
-            noteServer(ServerId.of(group, servers - 1), highest);
+            updateHighest(ServerId.of(group, servers - 1), highestByGroup);
         case Event.PartitionChanged(List<List<Integer>> sides) ->
-            sides.forEach(side -> side.forEach(server -> noteServer(server, highest)));
+            sides.forEach(side -> side.forEach(server -> updateHighest(server, highestByGroup)));
         default -> {}
       }
     }
-    return highest.entrySet().stream()
+    return highestByGroup.entrySet().stream()
         .flatMap(group ->
             IntStream.rangeClosed(ServerId.of(group.getKey(), 0), group.getValue()).boxed())
         .toList();
   }
 
-  private static void noteServer(int server, Map<Integer, Integer> highest) {
+  private static void updateHighest(int server, Map<Integer, Integer> highestByGroup) {
     if (server >= 0) {
-      highest.merge(ServerId.groupOf(server), server, Math::max);
+      highestByGroup.merge(ServerId.groupOf(server), server, Math::max);
     }
   }
 }

@@ -14,10 +14,10 @@ import labkit.events.Event;
  */
 public final class UnrecognizedMessages {
 
-  /** Fewer could just be an occasional RPC that is not in the paper. */
+  /** Fewer unrecognized messages could just be an occasional RPC that is not in the paper. */
   private static final int MIN_MESSAGES = 10;
 
-  private static final int MAX_NAMED = 3;
+  private static final int MAX_LISTED_METHODS = 3;
 
   private UnrecognizedMessages() {}
 
@@ -48,11 +48,11 @@ public final class UnrecognizedMessages {
   /** Like {@link #of}, for the requests that move shards in Lab 5. */
   static Optional<String> shardNote(Timeline timeline) {
     String methods =
-        methods(
+        listMethods(
             timeline.rpcs().all().stream()
                 .map(RecordedRpc::sent)
                 .filter(ShardStep::isCustomRequest)
-                .filter(sent -> !MessageFields.of(sent.request()).has("key"))); // a Get or a Put
+                .filter(sent -> !MessageFields.of(sent.request()).has("key"))); // not a Get or Put
     return methods.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -73,7 +73,7 @@ public final class UnrecognizedMessages {
     boolean hasLeaderRpc =
         rpcs.stream().anyMatch(rpc -> rpc.request().isFromLeader() && rpc.request().hasTerm());
     if (unrecognized.size() >= MIN_MESSAGES && !hasLeaderRpc) {
-      String methods = methods(unrecognized.stream().map(RecordedRpc::sent));
+      String methods = listMethods(unrecognized.stream().map(RecordedRpc::sent));
       return Optional.of(
           ("the kit cannot interpret %s, so it skips most invariant checks; use the"
                   + " names from Figure 2: requestVote, appendEntries, term, prevLogIndex ...")
@@ -88,17 +88,16 @@ public final class UnrecognizedMessages {
                 + " in AppendEntries and its replies");
   }
 
-  private static String methods(Stream<Event.Sent> requests) {
+  private static String listMethods(Stream<Event.Sent> requests) {
     return requests
         .map(Event.Sent::method)
         .distinct()
-        .limit(MAX_NAMED)
+        .limit(MAX_LISTED_METHODS)
         .collect(Collectors.joining(", "));
   }
 
   /** Considers only messages with entries, because an early solution may have no log yet. */
   private static List<String> missingFields(List<RecordedRpc> rpcs) {
-
     List<RecordedRpc> appends =
         rpcs.stream()
             .filter(rpc -> rpc.request().isAppend() && rpc.request().hasTerm())

@@ -14,9 +14,10 @@ import java.util.regex.Pattern;
  * <ol>
  *   <li>a flag: {@code "wrongLeader":true} or {@code "isLeader":false};
  *   <li>the error field, if any: {@code "err":"ErrWrongLeader"}, {@code "status":"NOT_LEADER"};
- *   <li>a nested object with such a name: {@code {"WrongLeader":{}}}, as a sealed reply type
+ *   <li>a nested object named after the error: {@code {"WrongLeader":{}}}, as a sealed reply type
  *       produces;
- *   <li>any other string or nested object, except keys and values, which come from the client.
+ *   <li>any other string or nested object, except the fields named {@code key} and {@code value},
+ *       which hold the client's data.
  * </ol>
  *
  * <p>After any other reply, the operation may have been executed.
