@@ -32,7 +32,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     this.failureCause = failureCause;
   }
 
-  /** Creates a failed check with another thread's stack trace. */
+  /** Creates a failure with the given stack trace, such as another thread's. */
   public CheckFailedError(String message, StackTraceElement[] frames) {
     this(message);
     setStackTrace(frames);
@@ -49,10 +49,10 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     return failureCause;
   }
 
-  CheckFailedError withMessage(String other) {
-    CheckFailedError same = new CheckFailedError(other, isUnsafe, failureCause);
-    same.setStackTrace(getStackTrace());
-    return same;
+  CheckFailedError withMessage(String newMessage) {
+    CheckFailedError copy = new CheckFailedError(newMessage, isUnsafe, failureCause);
+    copy.setStackTrace(getStackTrace());
+    return copy;
   }
 
   /**
@@ -77,17 +77,17 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    *
    * @param call describes the call, as a {@link String#format} string
    */
-  public static <T> T answered(@Nullable T answer, String call, @Nullable Object... args) {
-    if (answer == null) {
+  public static <T> T answered(@Nullable T result, String call, @Nullable Object... args) {
+    if (result == null) {
       throw fatal("%s returned null", String.format(call, args));
     }
-    return answer;
+    return result;
   }
 
   /**
-   * Fails the calling thread's test with a message built by {@link String#format}. The failure is
-   * recorded before this method throws, because a student's Future or catch block might swallow the
-   * exception.
+   * Fails the calling thread's test, and always throws; the return type only lets callers write
+   * {@code throw}. The failure is recorded first, because a student's Future or catch block might
+   * swallow the exception. The message is built by {@link String#format}.
    */
   public static CheckFailedError fatal(String format, @Nullable Object... args) {
     throw recordFailure(new CheckFailedError(String.format(format, args)));
@@ -102,9 +102,9 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    * Like {@link #fatal}, for an exceeded limit on time, messages or space. Reports offer slowness
    * or waste as the cause only for this kind of failure.
    */
-  public static CheckFailedError tooMuch(Harm limited, String format, @Nullable Object... args) {
-    TestRun.current().events().setFailureHarm(limited);
-    Cause cause = limited == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
+  public static CheckFailedError tooMuch(Harm resource, String format, @Nullable Object... args) {
+    TestRun.current().events().setFailureHarm(resource);
+    Cause cause = resource == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
     throw recordFailure(new CheckFailedError(String.format(format, args), false, cause));
   }
 

@@ -13,17 +13,17 @@ public final class ClerkConnections {
   private final ClientConnections connections;
   private final EventLog events;
   private final List<String> servers;
-  private final List<ClientEnd> ends;
+  private final List<ClientEnd> endpoints;
 
   ClerkConnections(ClientConnections connections, EventLog events, List<String> servers) {
     this.connections = connections;
     this.events = events;
     this.servers = servers;
-    ends = servers.stream().map(connections::named).toList();
+    endpoints = servers.stream().map(connections::named).toList();
   }
 
   public List<ClientEnd> ends() {
-    return ends;
+    return endpoints;
   }
 
   public void confineTo(Collection<Integer> reachable) {

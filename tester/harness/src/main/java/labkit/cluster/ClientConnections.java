@@ -22,13 +22,13 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** A delayed reply has already left its server, so it survives a crash. */
+  /** A reply that is held for any time has already left its server, so it survives a crash. */
   private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;
   private final NetworkRecorder recorder;
   private final TestRun run;
-  private final int client;
+  private final int client; // its number in the history
 
   private record Connection(String name, ClientEnd end) {}
 
@@ -45,7 +45,6 @@ public final class ClientConnections implements Servers {
     this.client = client;
   }
 
-  /** The client's number in the history. */
   public int client() {
     return client;
   }

@@ -47,7 +47,6 @@ public final class ClientHistory {
     this(cluster, Headline.HISTORY);
   }
 
-  /** Creates an empty history whose explanations lead with the given headline. */
   public ClientHistory(Cluster cluster, Headline headline) {
     this.cluster = cluster;
     this.headline = headline;
@@ -55,12 +54,12 @@ public final class ClientHistory {
     cluster.run().explainFailures(this::explain);
   }
 
-  /** Switches to {@link Headline#CHECK}, for checks that each expect one specific result. */
+  /** Declares that the test expects specific results from now on. See {@link Headline#CHECK}. */
   public void asksForAnswers() {
     headline = Headline.CHECK;
   }
 
-  /** The recorder for clients that use a clerk, whose calls always return a result eventually. */
+  /** For clients with a clerk, which retries until it has a result. Others use {@link #call}. */
   public KvHistoryRecorder recorder() {
     return recorder;
   }
@@ -72,15 +71,15 @@ public final class ClientHistory {
    * @param client the client's number; a client runs one operation at a time
    * @param operation describes the call for the checker
    * @param call calls the service, and returns empty if there is no reply
-   * @param answer translates the reply for the checker
+   * @param toOutput translates the reply for the checker
    * @throws NoAnswerException if there is no reply; {@link Cluster#startClients} handles this
    */
   public <R> R call(
-      int client, KvInput operation, Supplier<Optional<R>> call, Function<R, KvOutput> answer) {
+      int client, KvInput operation, Supplier<Optional<R>> call, Function<R, KvOutput> toOutput) {
     KvHistoryRecorder.Call recorded = recorder.call(client, operation);
     cluster.countOperation();
     R reply = call.get().orElseThrow(() -> new NoAnswerException(client, operation));
-    recorded.returned(answer.apply(reply));
+    recorded.returned(toOutput.apply(reply));
     return reply;
   }
 
@@ -92,14 +91,14 @@ public final class ClientHistory {
   /** Fails the test if the history so far is not linearizable. */
   public void checkLinearizable() {
     OverlappingCalls.warning(recorder.operations()).ifPresent(cluster.run()::warn);
-    switch (result()) {
+    switch (runChecker()) {
       case CheckResult.Legal _ -> cluster.run().passed("the history is linearizable");
       case CheckResult.Illegal _ ->
-          CheckFailedError.unsafe(NOT_LINEARIZABLE); // explain() adds the reason
+          throw CheckFailedError.unsafe(NOT_LINEARIZABLE); // explain() adds the reason
     }
   }
 
-  private CheckResult result() {
+  private CheckResult runChecker() {
     Set<RunCondition> conditions = EnumSet.noneOf(RunCondition.class);
     for (ServerGroup servers : cluster.groups()) {
       if (servers.haveCrashed()) {
@@ -119,28 +118,28 @@ public final class ClientHistory {
   }
 
   /** Adds any linearizability violation to the message of a failed check. */
-  private String explain(String failed) {
-    if (!(result() instanceof CheckResult.Illegal illegal)) {
-      return failed;
+  private String explain(String checkMessage) {
+    if (!(runChecker() instanceof CheckResult.Illegal illegal)) {
+      return checkMessage;
     }
     recorder.recordViolation(illegal);
     cluster.run().events().setFailureHarm(Harm.DATA); // regardless of which check failed
-    boolean leadsWithCheck = headline == Headline.CHECK && !failed.equals(NOT_LINEARIZABLE);
+    boolean leadsWithCheck = headline == Headline.CHECK && !checkMessage.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {
-      lines.add(failed);
+      lines.add(checkMessage);
     }
     lines.add(NOT_LINEARIZABLE + ": " + illegal.form());
     lines.addAll(illegal.explanation());
-    if (!leadsWithCheck && !failed.equals(NOT_LINEARIZABLE)) {
-      lines.add("the check that failed: " + failed);
+    if (!leadsWithCheck && !checkMessage.equals(NOT_LINEARIZABLE)) {
+      lines.add("the check that failed: " + checkMessage);
     }
-    lines.add(write());
+    lines.add(saveHistory());
     return String.join("\n", lines);
   }
 
-  /** Writes the history to a file, and returns the command that checks it. */
-  private String write() {
+  /** Saves the history if this run keeps traces, and returns a line that says how to get it. */
+  private String saveHistory() {
     TestRun run = cluster.run();
     if (run.settings().traces() != Traces.KEPT) {
       return "the full history: run the replay command to save it"; // a sweep would fill the disk

@@ -54,13 +54,13 @@ public final class Cluster {
   private final NetworkRecorder recorder =
       new NetworkRecorder(run.events(), run.time.openRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
-  private final OperationRecorder runningOperations = new OperationRecorder(run.events(), 0);
+  private final OperationRecorder operationRecorder = new OperationRecorder(run.events(), 0);
   private final ServerGroup servers;
-  private final AtomicLong operations = new AtomicLong();
-  private final AtomicInteger clients = new AtomicInteger();
+  private final AtomicLong operationCount = new AtomicLong();
+  private final AtomicInteger nextClientNumber = new AtomicInteger();
 
   // Guarded by this.
-  private final Map<Integer, ServerGroup> groups = new HashMap<>();
+  private final Map<Integer, ServerGroup> groupsByNumber = new HashMap<>();
   private final List<ServerGroup> allGroups = new ArrayList<>();
   private final List<ClientConnections> connections = new ArrayList<>();
   private Optional<String> serverAboutToCrash = Optional.empty();
@@ -130,14 +130,14 @@ public final class Cluster {
           "a group number must be between 0 and %,d, not %d"
               .formatted(ServerId.LAST_GROUP, number));
     }
-    if (groups.containsKey(number)) {
+    if (groupsByNumber.containsKey(number)) {
       throw new IllegalStateException("group %d already exists".formatted(number));
     }
     ServerGroup group = new ServerGroup(run, network, recorder, number, size, factory);
     if (number > 0) {
       run.events().add(new Event.GroupAdded(number, size));
     }
-    groups.put(number, group);
+    groupsByNumber.put(number, group);
     allGroups.add(group);
     return group;
   }
@@ -149,7 +149,7 @@ public final class Cluster {
    */
   public synchronized ServerGroup group(int group) {
     run.checkMayAct();
-    ServerGroup found = groups.get(group);
+    ServerGroup found = groupsByNumber.get(group);
     if (found == null) {
       throw new IllegalStateException("there is no group " + group);
     }
@@ -169,7 +169,7 @@ public final class Cluster {
     ServerGroup leaving = group(group);
     leaving.crashPermanently();
     synchronized (this) {
-      if (groups.remove(group, leaving)) {
+      if (groupsByNumber.remove(group, leaving)) {
         run.events().add(new Event.GroupRemoved(group));
       }
     }
@@ -182,11 +182,7 @@ public final class Cluster {
 
   // ---- Clients
 
-  /**
-   * Creates a new client's connections, which can reach any group's servers by name.
-   *
-   * @param client the client's number
-   */
+  /** Creates the numbered client's connections, which can reach any group's servers by name. */
   public synchronized ClientConnections makeConnections(int client) {
     ClientConnections created = new ClientConnections(network, recorder, run, client);
     connections.add(created);
@@ -194,16 +190,11 @@ public final class Cluster {
     return created;
   }
 
-  /** Creates connections for the test's own use. */
   public ClientConnections makeConnections() {
-    return makeConnections(Caller.TESTER);
+    return makeConnections(Caller.TESTER); // for the test's own use
   }
 
-  /**
-   * Creates a new clerk's RPC endpoints, one for each server in group 0.
-   *
-   * @param client the number of the client that uses the clerk
-   */
+  /** Creates RPC endpoints for the numbered client's clerk, one for each server in group 0. */
   public ClerkConnections makeClerkEnds(int client) {
     List<String> names = servers.all().stream().map(servers::serverName).toList();
     return new ClerkConnections(makeConnections(client), run.events(), names);
@@ -249,7 +240,7 @@ public final class Cluster {
    * @return a future that completes when these clients have stopped
    */
   public Future<?> startClients(int count, Client client) {
-    int first = clients.getAndAdd(count);
+    int first = nextClientNumber.getAndAdd(count);
     return CompletableFuture.allOf(
         IntStream.range(first, first + count)
             .mapToObj(number -> run.fork("client-" + number, () -> runClient(client, number)))
@@ -265,18 +256,19 @@ public final class Cluster {
     return null;
   }
 
-  /** Records operations for the timeline, including those of unnumbered clients. */
+  /** Records operations for the timeline, a run's HTML visualization. */
   public OperationRecorder operations() {
-    return runningOperations;
+    return operationRecorder;
   }
 
+  /** Starts a part of the test, and prints its title. */
   public void begin(String title) {
     TestOutput.print(
         "%s (%s network)...".formatted(title, network.isReliable() ? "reliable" : "unreliable"));
     run.step(title);
     beginNanos = System.nanoTime();
     rpcsAtBegin = network.totalRpcs();
-    operationsAtBegin = operations.get();
+    operationsAtBegin = operationCount.get();
   }
 
   /** Ends the current part of the test, and prints that it passed. */
@@ -289,7 +281,7 @@ public final class Cluster {
     }
     run.passed("passed");
     WorkDone work =
-        new WorkDone(network.totalRpcs() - rpcsAtBegin, operations.get() - operationsAtBegin);
+        new WorkDone(network.totalRpcs() - rpcsAtBegin, operationCount.get() - operationsAtBegin);
     run.events().add(work);
     TestOutput.print(
         String.format(
@@ -315,26 +307,27 @@ public final class Cluster {
     TestOutput.print(now + " " + text);
   }
 
-  /** Whether the run is simulated, in which case requests are expensive in real time. */
+  /** Whether the run is simulated. If so, each request costs much more wall-clock time. */
   public boolean isSimulated() {
     return Simulation.isRunning();
   }
 
-  /** Whether faults beyond the test's own are injected. This is never so in the course's runs. */
+  /** Whether the simulator adds faults to the test's own, as it does with FAULTS=. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areRequested();
   }
 
-  /** Whether faults beyond the test's own may stall a server and make it fall behind. */
+  /** Whether added faults or an unfair schedule may stall a server and make it fall behind. */
   public boolean holdsServersUp() {
     return hasExtraFaults() || (Simulation.isRunning() && Simulation.isScheduleUnfair());
   }
 
+  /** Adds one to the #Ops figure that {@link #end} prints. */
   public void countOperation() {
-    operations.incrementAndGet();
+    operationCount.incrementAndGet();
   }
 
-  /** Fails the test and aborts all calls, because there are too many to wait for. */
+  /** A server has flooded the network: fails the test and aborts the calls instead of waiting. */
   private void onFlood(String message) {
     run.fatal("%s", message);
     network.cleanup();

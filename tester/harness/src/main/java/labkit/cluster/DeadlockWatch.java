@@ -23,7 +23,7 @@ final class DeadlockWatch implements AutoCloseable {
   /** A chain counts as a deadlock after this many periods without an event. */
   private static final int QUIET_PERIODS = 2;
 
-  private static final int CYCLE_SAMPLES = 10;
+  private static final int SAMPLES_TO_CONFIRM_CYCLE = 10;
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private final TestRun run;
@@ -42,16 +42,18 @@ final class DeadlockWatch implements AutoCloseable {
   /** Ends when interrupted, or when the test has its verdict. */
   private void watch() {
     long progress = run.events().progressCount();
-    int quiet = 0;
+    int quietPeriods = 0;
     List<RealTimeDeadlock> suspected = List.of();
     try {
       while (!run.isDecided()) {
         Thread.sleep(PERIOD);
-        quiet = run.events().progressCount() == progress ? quiet + 1 : 0;
+        quietPeriods = run.events().progressCount() == progress ? quietPeriods + 1 : 0;
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
         Optional<RealTimeDeadlock> persistent = RealTimeDeadlock.firstPersistent(suspected, found);
-        if (persistent.isPresent() && isProven(persistent.get(), quiet) && !run.isDecided()) {
+        if (persistent.isPresent()
+            && isConfirmed(persistent.get(), quietPeriods)
+            && !run.isDecided()) {
           run.fail(new DeadlockError(message(persistent.get())));
         }
         suspected = found;
@@ -61,11 +63,12 @@ final class DeadlockWatch implements AutoCloseable {
     }
   }
 
-  private boolean isProven(RealTimeDeadlock deadlock, int quiet) throws InterruptedException {
+  private boolean isConfirmed(RealTimeDeadlock deadlock, int quietPeriods)
+      throws InterruptedException {
     if (deadlock.kind() == Kind.CHAIN) {
-      return quiet >= QUIET_PERIODS;
+      return quietPeriods >= QUIET_PERIODS;
     }
-    for (int i = 0; i < CYCLE_SAMPLES; i++) {
+    for (int i = 0; i < SAMPLES_TO_CONFIRM_CYCLE; i++) {
       Thread.sleep(SAMPLE_INTERVAL);
       if (RealTimeDeadlock.firstPersistent(List.of(deadlock), find(run)).isEmpty()) {
         return false;

@@ -11,11 +11,11 @@ public final class Expect {
   /**
    * Fails the test unless a condition holds.
    *
-   * @param otherwise the failure message, as a {@link String#format} string
+   * @param message the failure message, as a {@link String#format} string
    */
-  public static void expect(boolean holds, String otherwise, @Nullable Object... args) {
+  public static void expect(boolean holds, String message, @Nullable Object... args) {
     if (!holds) {
-      throw new AssertionError(String.format(otherwise, args));
+      throw new AssertionError(String.format(message, args));
     }
   }
 
@@ -24,10 +24,10 @@ public final class Expect {
    * only for this kind of failure.
    */
   public static void expect(
-      Harm limited, boolean holds, String otherwise, @Nullable Object... args) {
+      Harm resource, boolean holds, String message, @Nullable Object... args) {
     if (!holds) {
-      TestRun.current().events().setFailureHarm(limited);
+      TestRun.current().events().setFailureHarm(resource);
     }
-    expect(holds, otherwise, args);
+    expect(holds, message, args);
   }
 }

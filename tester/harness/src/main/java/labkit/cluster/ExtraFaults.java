@@ -7,7 +7,7 @@ import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
 import labrpc.Network;
 
-/** Injects the optional network faults that FAULTS enables. The simulator injects server faults. */
+/** Injects the network faults that FAULTS= asks for. The simulator injects the server faults. */
 final class ExtraFaults {
 
   private static final int MAX_CUT_INTERVAL_MS = 3_000;
@@ -41,10 +41,10 @@ final class ExtraFaults {
       }
       int from = random.nextInt(servers.size());
       int to = (from + 1 + random.nextInt(servers.size() - 1)) % servers.size();
-      int ms = Simulation.choose(ChoiceKind.ONE_WAY, 0, source -> source.nextInt(1, MAX_CUT_MS));
-      if (ms > 0) {
+      int cutMs = Simulation.choose(ChoiceKind.ONE_WAY, 0, source -> source.nextInt(1, MAX_CUT_MS));
+      if (cutMs > 0) { // 0, the default choice, means no cut
         servers.cutOneWay(from, to, true);
-        Thread.sleep(ms);
+        Thread.sleep(cutMs);
         servers.cutOneWay(from, to, false);
       }
     }

@@ -45,13 +45,13 @@ final class HiddenExceptions {
   }
 
   /** Groups exceptions by class and source location, ignoring their messages and threads. */
-  private record Kind(Class<?> thrown, String place) {}
+  private record GroupingKey(Class<?> thrown, String location) {}
 
-  private record Note(String first, int count) {
+  private record Note(String firstText, int count) {
 
     String line() {
       return "note: "
-          + first
+          + firstText
           + switch (count) {
             case 1 -> "";
             case 2 -> " (and one more time)";
@@ -61,38 +61,38 @@ final class HiddenExceptions {
   }
 
   // Guarded by this.
-  private final Map<Kind, Note> kinds = new LinkedHashMap<>();
-  private final Set<String> rpcs = new LinkedHashSet<>();
+  private final Map<GroupingKey, Note> taskFailures = new LinkedHashMap<>();
+  private final Set<String> invalidRpcs = new LinkedHashSet<>();
 
-  /** RPCs from interrupted threads, which are a bug only if the caller is unaware of it. */
-  private final Set<String> interrupted = new LinkedHashSet<>();
+  /** Unsent RPCs of interrupted threads. These are often harmless, as at shutdown. */
+  private final Set<String> interruptedRpcs = new LinkedHashSet<>();
 
   void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.sanitize(thrown));
-    String place = CodePosition.throwSite(cause);
-    if (!owner.isGone() && !isExpected(cause) && !place.isEmpty()) {
+    String location = CodePosition.throwSite(cause);
+    if (!owner.isGone() && !isExpected(cause) && !location.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();
       String what = cause.toString().lines().findFirst().orElse("");
-      String text = "%s at %s in %s was %s".formatted(what, place, thread, task.fate);
-      add(new Kind(cause.getClass(), place), text);
+      String text = "%s at %s in %s was %s".formatted(what, location, thread, task.fate);
+      add(new GroupingKey(cause.getClass(), location), text);
       if (task == Task.REPEATED && owner instanceof ServerInstance instance) {
-        String exception = cause.getClass().getSimpleName() + " at " + place;
+        String exception = cause.getClass().getSimpleName() + " at " + location;
         instance.testRun().events().add(new Event.PeriodicTaskFailed(instance.server(), exception));
       }
     }
   }
 
-  private synchronized void add(Kind kind, String text) {
-    kinds.merge(kind, new Note(text, 1), (old, _) -> new Note(old.first, old.count + 1));
+  private synchronized void add(GroupingKey key, String text) {
+    taskFailures.merge(key, new Note(text, 1), (old, _) -> new Note(old.firstText, old.count + 1));
   }
 
   synchronized void onRpcNotSent(String method, Exception why) {
-    Set<String> all = why instanceof InterruptedException ? interrupted : rpcs;
-    if (all.size() < MAX_NOTES) {
-      String place = CodePosition.throwSite(why);
-      all.add(
+    Set<String> unsent = why instanceof InterruptedException ? interruptedRpcs : invalidRpcs;
+    if (unsent.size() < MAX_NOTES) {
+      String location = CodePosition.throwSite(why);
+      unsent.add(
           "the RPC %s%s was not executed: %s"
-              .formatted(method, place.isEmpty() ? "" : " at " + place, why.getMessage()));
+              .formatted(method, location.isEmpty() ? "" : " at " + location, why.getMessage()));
     }
   }
 
@@ -103,15 +103,15 @@ final class HiddenExceptions {
    */
   synchronized List<String> notes(@Nullable Throwable failure) {
     List<String> notes = new ArrayList<>();
-    List<String> calls = new ArrayList<>(rpcs);
+    List<String> calls = new ArrayList<>(invalidRpcs);
     if (failure != null) {
-      kinds.values().stream().limit(MAX_NOTES).map(Note::line).forEach(notes::add);
-      calls.addAll(interrupted);
+      taskFailures.values().stream().limit(MAX_NOTES).map(Note::line).forEach(notes::add);
+      calls.addAll(interruptedRpcs);
     }
     if (Simulation.isRunning()) {
       calls.addAll(Simulation.refusals());
     }
-    String reported = failure + " " + notes;
+    String reported = failure + " " + notes; // skip calls whose reason already appears in this
     calls.stream()
         .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
         .limit(MAX_NOTES)

@@ -57,12 +57,12 @@ public final class KvHistoryRecorder {
     public void returned(KvOutput output) {
       call.returned(output);
       if (events.isOn()) {
-        events.add(new Event.Returned(call.id(), answer(output), output.describe()));
+        events.add(new Event.Returned(call.id(), outcomeOf(output), output.describe()));
       }
     }
   }
 
-  private static Event.Answer answer(KvOutput output) {
+  private static Event.Answer outcomeOf(KvOutput output) {
     return switch (output) {
       case KvOutput.Found _, KvOutput.Stored _ -> Event.Answer.DONE;
       case KvOutput.NoKey _, KvOutput.WrongVersion _ -> Event.Answer.REFUSED;

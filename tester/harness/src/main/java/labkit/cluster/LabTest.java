@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 @ExtendWith(LabTest.Extension.class)
 public @interface LabTest {
 
-  /** Test classes that always run after this one. Each is followed by its own {@code with} list. */
+  /** Test classes that run after this one, each followed by those that it lists in turn. */
   Class<?>[] with() default {};
 
   /** Which faults the simulator may inject into these tests. */
@@ -29,7 +29,7 @@ public @interface LabTest {
   enum FaultProfile {
     /** Only the faults that the course's tests are designed for. */
     COURSE,
-    /** Slower messages, plus a seed-dependent selection of the faults that FAULTS can enable. */
+    /** Slower messages, plus a seed-dependent selection of the faults that FAULTS= can enable. */
     TORTURE
   }
 

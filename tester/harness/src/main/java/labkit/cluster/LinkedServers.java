@@ -36,13 +36,13 @@ public abstract class LinkedServers {
   // The fields below are guarded by this.
 
   /** Each server's endpoint names, one per peer including itself. Empty while it is down. */
-  private final List<List<String>> ends;
+  private final List<List<String>> endpointNames;
 
   /** Whether the link from one server to another is enabled. */
   private final boolean[][] enabled;
 
   private final SortedSet<Integer> connected = new TreeSet<>();
-  private List<List<Integer>> sides = List.of();
+  private List<List<Integer>> lastSides = List.of(); // the connected components
   private boolean haveBeenCut;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
@@ -55,7 +55,7 @@ public abstract class LinkedServers {
     this.recorder = recorder;
     this.group = group;
     this.size = size;
-    ends = new ArrayList<>(Collections.nCopies(size, List.of()));
+    endpointNames = new ArrayList<>(Collections.nCopies(size, List.of()));
     enabled = new boolean[size][size];
     all().forEach(server -> recorder.addServer(serverName(server), id(server)));
   }
@@ -87,7 +87,7 @@ public abstract class LinkedServers {
     return group;
   }
 
-  /** The ID that identifies a server in events. See {@link ServerId}. */
+  /** Converts a number within the group to the ID that events use. See {@link ServerId}. */
   public int id(int server) {
     return ServerId.of(group, server);
   }
@@ -98,7 +98,7 @@ public abstract class LinkedServers {
   }
 
   private boolean hasLinks(int server) {
-    return !ends.get(server).isEmpty();
+    return !endpointNames.get(server).isEmpty();
   }
 
   final List<Integer> running() {
@@ -116,7 +116,7 @@ public abstract class LinkedServers {
       created.add(network.makeEnd(name));
       network.connect(name, serverName(to));
     }
-    ends.set(server, names);
+    endpointNames.set(server, names);
     return created;
   }
 
@@ -124,8 +124,8 @@ public abstract class LinkedServers {
   final void removeLinks(int server) {
     cutOff(server);
     network.deleteServer(serverName(server));
-    ends.get(server).forEach(network::deleteEnd);
-    ends.set(server, List.of());
+    endpointNames.get(server).forEach(network::deleteEnd);
+    endpointNames.set(server, List.of());
   }
 
   // ---- Partitions
@@ -170,7 +170,7 @@ public abstract class LinkedServers {
     recordSides();
   }
 
-  /** Cuts every link except those between one server and the others, so only it can be elected. */
+  /** Forms a star: cuts all links except those to the center, so only it can be elected. */
   public synchronized void star(int center, Collection<Integer> others) {
     all().forEach(server -> enable(server, all(), false));
     enable(center, others, true);
@@ -215,7 +215,7 @@ public abstract class LinkedServers {
   }
 
   private void enableOneWay(int from, int to, boolean isEnabled) {
-    network.enable(ends.get(from).get(to), isEnabled);
+    network.enable(endpointNames.get(from).get(to), isEnabled);
     enabled[from][to] = isEnabled;
   }
 
@@ -232,10 +232,10 @@ public abstract class LinkedServers {
       now.add(removeComponent(remaining));
     }
     haveBeenCut |= now.size() > 1;
-    if (!now.equals(sides) && (now.size() > 1 || sides.size() > 1)) {
+    if (!now.equals(lastSides) && (now.size() > 1 || lastSides.size() > 1)) {
       run.events().add(new Event.PartitionChanged(now));
     }
-    sides = now;
+    lastSides = now;
   }
 
   /** Removes the first server's connected component from the list, and returns its IDs. */
@@ -258,10 +258,10 @@ public abstract class LinkedServers {
   public synchronized void cutOneWay(int from, int to, boolean isCut) {
     // Either server may be down by the time the cut is healed.
     if (hasLinks(from)) {
-      network.loseRequests(ends.get(from).get(to), isCut);
+      network.loseRequests(endpointNames.get(from).get(to), isCut);
     }
     if (hasLinks(to)) {
-      network.loseReplies(ends.get(to).get(from), isCut);
+      network.loseReplies(endpointNames.get(to).get(from), isCut);
     }
     run.step(
         "messages from S%d %s S%d"
@@ -271,11 +271,11 @@ public abstract class LinkedServers {
   /** Delays the replies to one server's future requests to another. */
   public synchronized void holdReplies(int from, int to, Duration howLong) {
     if (hasLinks(from)) {
-      network.holdReplies(ends.get(from).get(to), howLong);
+      network.holdReplies(endpointNames.get(from).get(to), howLong);
     }
   }
 
-  /** Starts saving requests to servers, for use by {@link #bringOldRequest}. */
+  /** Starts saving requests to servers, so that {@link #bringOldRequest} can redeliver them. */
   public void keepOldRequests() {
     recorder.oldRequests().keep();
   }

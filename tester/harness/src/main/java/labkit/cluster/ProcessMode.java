@@ -10,13 +10,12 @@ import java.time.Duration;
  */
 public record ProcessMode(Which which, int debugPort, int debugged) {
 
-  /** Everything in one JVM. */
   public static final ProcessMode NONE = new ProcessMode(Which.NONE, 0, -1);
 
   private static final Duration DEBUG_TIMEOUT = Duration.ofHours(8);
 
   public enum Which {
-    NONE,
+    NONE, // everything shares one JVM
     /** Each server instance has its own process, and a test's clerks share one. */
     SERVERS,
     /** Each server instance and each clerk has its own process. */

@@ -40,9 +40,10 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  <T> Optional<T> ask(Supplier<T> question) {
-    Optional<T> answer = ServerGroup.askTheDead(() -> callAsOwner(question));
-    return isCrashed ? Optional.empty() : answer;
+  <T> Optional<T> ask(Supplier<T> call) {
+    // askTheDead() also works on a live server: it returns empty only if the process has exited.
+    Optional<T> result = ServerGroup.askTheDead(() -> callAsOwner(call));
+    return isCrashed ? Optional.empty() : result;
   }
 
   @Override

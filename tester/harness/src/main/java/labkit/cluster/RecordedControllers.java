@@ -6,19 +6,19 @@ import shardkv.ShardConfig;
 import shardkv.ShardController;
 
 /**
- * Records the calls of a test's controllers, so that reports can show which one is blocked.
+ * Records the calls of a test's shard controllers, so that reports can show which is blocked.
  *
  * <p>Threading: thread-safe.
  */
 public final class RecordedControllers {
 
-  /** Avoids the clerks' operation numbers, which start at 0. */
-  private static final int FIRST_OPERATION = 2_000_000;
+  /** Avoids the IDs of the clerks' operations, which start at 0. */
+  private static final int FIRST_OPERATION_ID = 2_000_000;
 
   private final OperationRecorder operations;
 
   public RecordedControllers(TestRun run) {
-    operations = new OperationRecorder(run.events(), FIRST_OPERATION);
+    operations = new OperationRecorder(run.events(), FIRST_OPERATION_ID);
   }
 
   /** Wraps a controller so that its calls are recorded as the given client's. */
@@ -44,6 +44,7 @@ public final class RecordedControllers {
     @Override
     public ShardConfig query() {
       OperationRecorder.Running running = operations.call(client, "query()");
+      // answered() fails the test if the result is null.
       ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
       running.done("configuration " + found.num());
       return found;

@@ -18,7 +18,7 @@ import labkit.script.ScriptFile;
  *
  * @param seed the seed for all of the kit's random choices
  * @param topics the solution's log topics to print; {@code all} selects every topic
- * @param traces which records the run keeps
+ * @param traces whether the run keeps its events, for a timeline
  * @param processes what runs in separate processes
  * @param limit the test's time limit, in virtual time if the run is simulated
  * @param attack targeted fault injection that takes over from the test partway; usually empty
@@ -34,7 +34,7 @@ public record RunSettings(
     Optional<ScriptFile> script) {
 
   public static final Duration LIMIT = Duration.ofSeconds(120);
-  private static final Duration ATTACK_TIME = Duration.ofSeconds(60);
+  private static final Duration EXTRA_TIME_FOR_ATTACK = Duration.ofSeconds(60);
   private static final int SEED_BOUND = 1_000_000_000;
 
   // The names of JUnit's configuration parameters.
@@ -61,8 +61,8 @@ public record RunSettings(
     this(seed, topics, traces, ProcessMode.NONE);
   }
 
-  public RunSettings with(Traces others) {
-    return new RunSettings(seed, topics, others, processes, limit, attack, script);
+  public RunSettings with(Traces newTraces) {
+    return new RunSettings(seed, topics, newTraces, processes, limit, attack, script);
   }
 
   /** Returns a copy with the test class's time limit, if that is longer than the default. */
@@ -77,8 +77,8 @@ public record RunSettings(
         : this;
   }
 
-  public RunSettings with(long otherSeed) {
-    return new RunSettings(otherSeed, topics, traces, processes, limit, attack, script);
+  public RunSettings with(long newSeed) {
+    return new RunSettings(newSeed, topics, traces, processes, limit, attack, script);
   }
 
   public RunSettings with(Optional<ScriptFile> newScript) {
@@ -87,7 +87,7 @@ public record RunSettings(
 
   /** Returns a copy that adds targeted fault injection, and extra time for it. */
   public RunSettings with(AttackPlan newAttack) {
-    Duration longer = limit.plus(ATTACK_TIME);
+    Duration longer = limit.plus(EXTRA_TIME_FOR_ATTACK);
     return new RunSettings(seed, topics, traces, processes, longer, Optional.of(newAttack), script);
   }
 

@@ -21,7 +21,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     }
   }
 
-  /** A student's toString() may hang, so try it here before the test's thread calls it. */
+  /** A student's exception may hang in toString(). It should hang this thread, not the test's. */
   private static void probeToString(Throwable failure) {
     try {
       String _ = failure.toString();
@@ -36,11 +36,11 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
   }
 
   /** Unwraps a call's exception, so that its stack trace shows the student's frames. */
-  static RuntimeException unwrapped(Exception wrapping) {
-    return switch (wrapping.getCause()) {
+  static RuntimeException unwrapped(Exception wrapper) {
+    return switch (wrapper.getCause()) {
       case RuntimeException e -> e;
       case Error e -> throw e;
-      case null, default -> new IllegalStateException(wrapping);
+      case null, default -> new IllegalStateException(wrapper);
     };
   }
 }

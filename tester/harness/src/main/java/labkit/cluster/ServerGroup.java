@@ -43,7 +43,7 @@ public final class ServerGroup extends LinkedServers {
   // The fields below are guarded by this.
   private final @Nullable ServerInstance[] instances;
   private final Persister[] disks;
-  private final int[] applied;
+  private final int[] appliedBeforeStop;
   private boolean haveCrashed;
   private boolean isClosed;
   private boolean hasPrintedProcessNote;
@@ -60,29 +60,29 @@ public final class ServerGroup extends LinkedServers {
     instances = new ServerInstance[size];
     disks = new Persister[size];
     Arrays.setAll(disks, _ -> new Persister());
-    applied = new int[size];
+    appliedBeforeStop = new int[size];
   }
 
   /**
    * Calls into a server's code on the test's behalf. Look up the server's objects inside {@code
-   * question}, because objects from an earlier incarnation may have crashed while holding a lock.
+   * call}, because objects from an earlier incarnation may have crashed while holding a lock.
    *
    * @return the result, or empty if the server is not running, is paused, or crashes during the
    *     call
    */
-  public <T> Optional<T> ask(int server, Supplier<T> question) {
+  public <T> Optional<T> ask(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
-    return instance == null ? Optional.empty() : instance.ask(question);
+    return instance == null ? Optional.empty() : instance.ask(call);
   }
 
   /**
-   * Calls into the code of a server that has been killed.
+   * Calls into a server's code on the current thread, even if the server has been killed.
    *
    * @return the result, or empty if the server ran in its own process, which has exited
    */
-  public static <T> Optional<T> askTheDead(Supplier<T> question) {
+  public static <T> Optional<T> askTheDead(Supplier<T> call) {
     try {
-      return Optional.of(question.get());
+      return Optional.of(call.get());
     } catch (ProcessGoneException _) {
       return Optional.empty();
     }
@@ -177,7 +177,8 @@ public final class ServerGroup extends LinkedServers {
     }
     network.addServer(instance.toString(), instance.services);
     connect(ServerId.numberOf(instance.server()), others);
-    instance.runProgram(() -> run.forkFromServer("end of " + instance, () -> end(instance, true)));
+    instance.runProgram(
+        () -> run.forkFromServer("end of " + instance, () -> onProgramEnded(instance, true)));
   }
 
   // ---- Programs
@@ -204,21 +205,21 @@ public final class ServerGroup extends LinkedServers {
     if (!(ThreadOwner.current() instanceof ServerInstance instance)) {
       throw new IllegalStateException("exit() must be called by a server's code, not by the test");
     }
-    run.forkFromServer("exit of " + instance, () -> end(instance, false));
+    run.forkFromServer("exit of " + instance, () -> onProgramEnded(instance, false));
     try {
-      Thread.sleep(Duration.ofDays(1));
+      Thread.sleep(Duration.ofDays(1)); // until the crash stops or interrupts this thread
     } catch (InterruptedException _) {
       // In real time, this thread survives the crash.
     }
     throw new ProcessGoneException();
   }
 
-  private synchronized void end(ServerInstance instance, boolean hasReturned) {
+  private synchronized void onProgramEnded(ServerInstance instance, boolean hasReturned) {
     int server = ServerId.numberOf(instance.server());
     if (instances[server] == instance) {
-      Event how =
+      Event event =
           hasReturned ? new Event.Exited(instance.server()) : new Event.Crashed(instance.server());
-      stop(server, StopMode.CRASH, how).ifPresent(run::fail);
+      stop(server, StopMode.CRASH, event).ifPresent(run::fail);
       programEnds.add(new ProgramEnd(server, hasReturned));
     }
   }
@@ -271,7 +272,7 @@ public final class ServerGroup extends LinkedServers {
     }
     removeLinks(server);
     disks[server] = instance.detach(mode);
-    applied[server] = applied(server);
+    appliedBeforeStop[server] = applied(server);
     instances[server] = null;
     haveCrashed = true;
     run.events().add(event);
@@ -284,9 +285,9 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */
-  public synchronized void hasten(int server, Duration howMuch) {
+  public synchronized void hasten(int server, Duration amount) {
     if (instances[server] instanceof SimulatedInstance instance) {
-      instance.host.advanceClock(howMuch);
+      instance.host.advanceClock(amount);
     }
   }
 
@@ -307,7 +308,9 @@ public final class ServerGroup extends LinkedServers {
   /** The last index that a server's service has applied, including before a crash; 0 if none. */
   public synchronized int applied(int server) {
     ServerInstance instance = instances[server];
-    return instance == null ? applied[server] : Math.max(applied[server], instance.service.index());
+    return instance == null
+        ? appliedBeforeStop[server]
+        : Math.max(appliedBeforeStop[server], instance.service.index());
   }
 
   // ---- Disks

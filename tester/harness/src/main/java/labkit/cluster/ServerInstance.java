@@ -36,7 +36,7 @@ abstract sealed class ServerInstance extends ThreadOwner
 
   static final String HANDLER_THREAD_PREFIX = "handler";
 
-  /** The contracts require both starting and kill() to return promptly. */
+  /** The labs require both starting and kill() to return promptly. */
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
@@ -100,7 +100,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     kill = replica.kill();
     program = replica.program();
     if (this instanceof SimulatedInstance simulated) {
-      simulated.host.publish();
+      simulated.host.publish(); // for the race detector: construction precedes all later work
     }
     if (gone) { // the test ended while the server was starting
       kill.run();
@@ -153,10 +153,10 @@ abstract sealed class ServerInstance extends ThreadOwner
     Thread thread = newThread(Thread.ofPlatform().daemon(), threadName, call);
     thread.start();
     long begin = System.nanoTime();
-    Duration next = limit;
+    Duration timeout = limit;
     while (true) {
       try {
-        call.result().get(next.toNanos(), TimeUnit.NANOSECONDS);
+        call.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         return;
       } catch (TimeoutException _) {
         ProcessControl process = process();
@@ -166,7 +166,7 @@ abstract sealed class ServerInstance extends ThreadOwner
                   .formatted(what, limit.toSeconds(), run.otherProcesses().locationsOf(name)),
               thread.getStackTrace());
         }
-        next = RECHECK_INTERVAL;
+        timeout = RECHECK_INTERVAL;
       }
     }
   }
@@ -176,7 +176,7 @@ abstract sealed class ServerInstance extends ThreadOwner
    *
    * @return the result, or empty if the server is paused or crashes during the call
    */
-  abstract <T> Optional<T> ask(Supplier<T> question);
+  abstract <T> Optional<T> ask(Supplier<T> call);
 
   /** The instance's own process, or null if it runs in this one. */
   @Nullable ProcessControl process() {
@@ -199,10 +199,10 @@ abstract sealed class ServerInstance extends ThreadOwner
   /** Stops the student's code, and returns a failure if kill() hung or threw. */
   abstract Optional<CheckFailedError> stop(StopMode mode);
 
-  /** Asks the threads to stop, first with {@code killer} and then with interrupts. */
-  final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> killer) {
+  /** Asks the threads to stop, first with {@code invokeKill} and then with interrupts. */
+  final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> invokeKill) {
     run.crashPoints().onServerStopped(server);
-    Optional<CheckFailedError> killFailure = killer.get();
+    Optional<CheckFailedError> killFailure = invokeKill.get();
     ServerThreads.interrupt(this);
     return killFailure;
   }

@@ -19,9 +19,9 @@ import trace.Probe;
  */
 final class ServerProbe extends Probe {
 
-  private static final String ALL = "all";
+  private static final String ALL_TOPICS = "all";
 
-  /** How much of a persisted state the monitors see, which is enough for the term and vote. */
+  /** How much of a persisted state the invariant monitors see: enough for the term and vote. */
   private static final int STATE_PREFIX_BYTES = 80;
 
   private final EventLog events;
@@ -55,7 +55,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public boolean wants(String topic) {
-    return topics.contains(ALL) || topics.contains(topic);
+    return topics.contains(ALL_TOPICS) || topics.contains(topic);
   }
 
   @Override
@@ -86,7 +86,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public void handsUp() {
-    sendPosition = events.currentPosition();
+    sendPosition = events.currentPosition(); // Raft is sending an ApplyMsg to its service
   }
 
   @Override
@@ -105,7 +105,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public void saved(int newBytes, int snapshotBytes, boolean isNewSnapshot, byte[] written) {
-    boolean isShorter = newBytes < stateBytes;
+    boolean hasStateShrunk = newBytes < stateBytes;
     stateBytes = newBytes;
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
@@ -113,8 +113,8 @@ final class ServerProbe extends Probe {
           events.isWatched()
               ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
-      // A new snapshot may equal the previous one or be empty, in which case only the log shrinks.
-      boolean mayBeNew = isNewSnapshot || isShorter;
+      // A shrinking log reveals a new snapshot that is empty or equal to the previous one.
+      boolean mayBeNew = isNewSnapshot || hasStateShrunk;
       add(
           new Event.Saved(
               server(),

@@ -93,30 +93,30 @@ final class ServerThreads {
     List<OwnedThread> testThreads = all.stream().filter(it -> it.owner() == run).toList();
     List<OwnedThread> serverThreads = all.stream().filter(it -> it.owner() != run).toList();
 
-    Map<Set<String>, List<OwnerThreads>> byPlaces =
+    Map<Set<String>, List<OwnerThreads>> byLocations =
         byOwner(serverThreads)
             .collect(
                 Collectors.groupingBy(
                     OwnerThreads::locations, LinkedHashMap::new, Collectors.toList()));
-    List<List<OwnerThreads>> alike = new ArrayList<>(byPlaces.values());
-    if (alike.size() > MAX_SERVERS_SHOWN) {
-      alike.sort(Comparator.comparing(servers -> !servers.getFirst().handlesRequests()));
+    List<List<OwnerThreads>> similarServers = new ArrayList<>(byLocations.values());
+    if (similarServers.size() > MAX_SERVERS_SHOWN) {
+      similarServers.sort(Comparator.comparing(servers -> !servers.getFirst().handlesRequests()));
     }
     List<String> lines = new ArrayList<>();
     byOwner(testThreads).forEach(test -> lines.add(test.line(0)));
-    alike.stream()
+    similarServers.stream()
         .limit(MAX_SERVERS_SHOWN)
         .forEach(servers -> lines.add(servers.getFirst().line(servers.size() - 1)));
-    int others = alike.stream().skip(MAX_SERVERS_SHOWN).mapToInt(List::size).sum();
+    int others = similarServers.stream().skip(MAX_SERVERS_SHOWN).mapToInt(List::size).sum();
     if (others > 0) {
       lines.add("... and " + Counted.of(others, "other server", "other servers"));
     }
-    endedReceivers(serverThreads).ifPresent(lines::add);
+    describeExitedReceivers(serverThreads).ifPresent(lines::add);
     return lines;
   }
 
-  /** Lists applier threads that have exited while their servers are still running. */
-  private static Optional<String> endedReceivers(List<OwnedThread> running) {
+  /** Lists service threads that received from Raft, but have exited while their server runs. */
+  private static Optional<String> describeExitedReceivers(List<OwnedThread> running) {
     String ended =
         running.stream()
             .map(OwnedThread::owner)
@@ -148,7 +148,7 @@ final class ServerThreads {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.hasStarted(found.thread())) // even inside a server's code
         .map(OwnedThread::atLocation)
-        .filter(place -> !place.isEmpty())
+        .filter(location -> !location.isEmpty())
         .distinct()
         .sorted()
         .limit(MAX_LINES)

@@ -62,7 +62,7 @@ public final class ServersFolder implements SharedFolder {
   @Override
   public String read(String name) {
     checkName(name);
-    ThreadOwner reader = caller();
+    ThreadOwner reader = liveCaller();
     ThreadOwner writer = partialWriters.get(name);
     if (writer != null && reader != run && reader != writer) {
       recordViolation("S%d reads %s, which S%d has only partially written", reader, name, writer);
@@ -73,7 +73,7 @@ public final class ServersFolder implements SharedFolder {
   @Override
   public void write(String name, String contents) {
     checkName(name);
-    ThreadOwner writer = caller();
+    ThreadOwner writer = liveCaller();
     if (writer == run) {
       try (FileStore.Output file = files.create(name)) {
         file.append(contents);
@@ -91,7 +91,7 @@ public final class ServersFolder implements SharedFolder {
       int written = 0;
       for (int piece = 1; piece <= PIECES; piece++) {
         LockSupport.parkNanos(PIECE_NANOS);
-        ThreadOwner _ = caller();
+        ThreadOwner _ = liveCaller(); // throws if the writer has crashed in the meantime
         int end = endOfPiece(contents, piece);
         file.append(contents.substring(written, end));
         written = end;
@@ -101,7 +101,7 @@ public final class ServersFolder implements SharedFolder {
     partialWriters.remove(name, writer);
   }
 
-  /** A name made from the process id looks unique, but servers share one unless PROCESS=1. */
+  /** A file name made from the PID looks unique, but servers share a PID unless PROCESS=1. */
   private static String processIdHint(String name) {
     if (Simulation.isRunning()) {
       return "";
@@ -117,7 +117,7 @@ public final class ServersFolder implements SharedFolder {
         format.formatted(server.server(), file, other.server()), server.server(), other.server());
   }
 
-  /** Never splits a surrogate pair. */
+  /** The offset at which a piece ends. It never splits a surrogate pair. */
   private static int endOfPiece(String contents, int piece) {
     int end = (int) ((long) contents.length() * piece / PIECES);
     return end < contents.length() && Character.isLowSurrogate(contents.charAt(end))
@@ -129,7 +129,7 @@ public final class ServersFolder implements SharedFolder {
   public void rename(String from, String to) {
     checkName(from);
     checkName(to);
-    ThreadOwner caller = caller();
+    ThreadOwner caller = liveCaller();
     files.rename(from, to);
     ThreadOwner writer = partialWriters.remove(from);
     if (writer == null) {
@@ -164,7 +164,7 @@ public final class ServersFolder implements SharedFolder {
   }
 
   /** Rejects calls from a crashed server, whose threads may still be running in real time. */
-  private static ThreadOwner caller() {
+  private static ThreadOwner liveCaller() {
     ThreadOwner caller = ThreadOwner.current();
     if (caller.isGone()) {
       throw new ProcessGoneException();

@@ -60,7 +60,7 @@ final class ServiceProgress {
             frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));
   }
 
-  // Avoids computeIfAbsent, which may lock even though most classes are already cached.
+  // Avoids computeIfAbsent, which may take a lock even if the class is already cached.
   private static boolean isRaft(String className) {
     Boolean known = IS_RAFT_BY_CLASS_NAME.get(className);
     if (known == null) {

@@ -15,13 +15,13 @@ import raft.Persister;
 /** A server instance on a simulated host, where a crash can stop its code at any instruction. */
 final class SimulatedInstance extends ServerInstance {
 
-  private static final Duration AFTER_KILL = Duration.ofMillis(150);
-  private static final Duration AFTER_INTERRUPT = Duration.ofMillis(50);
+  private static final Duration WAIT_AFTER_KILL = Duration.ofMillis(150);
+  private static final Duration WAIT_AFTER_INTERRUPT = Duration.ofMillis(50);
 
   final SimulatedHost host;
 
   /** The test's calls that have not returned yet. */
-  private final Queue<ServerCall<?>> calls = new ConcurrentLinkedQueue<>();
+  private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isPaused;
   private volatile boolean hasLostPower;
@@ -49,12 +49,12 @@ final class SimulatedInstance extends ServerInstance {
 
   /** Runs the call on one of this server's threads, so that a crash stops it too. */
   @Override
-  <T> Optional<T> ask(Supplier<T> question) {
+  <T> Optional<T> ask(Supplier<T> code) {
     if (isPaused) {
       return Optional.empty();
     }
-    ServerCall<T> call = new ServerCall<>(question);
-    calls.add(call);
+    ServerCall<T> call = new ServerCall<>(code);
+    pendingCalls.add(call);
     if (hasLostPower) { // it crashed just before the call was added
       call.cancel();
     }
@@ -64,7 +64,7 @@ final class SimulatedInstance extends ServerInstance {
     } catch (CompletionException e) {
       throw ServerCall.unwrapped(e);
     } finally {
-      calls.remove(call);
+      pendingCalls.remove(call);
     }
   }
 
@@ -74,7 +74,7 @@ final class SimulatedInstance extends ServerInstance {
       case CRASH -> {
         hasLostPower = true;
         host.crash();
-        calls.forEach(ServerCall::cancel);
+        pendingCalls.forEach(ServerCall::cancel);
         yield Optional.empty();
       }
       case SHUT_DOWN -> stopThreads(this::callKill);
@@ -85,9 +85,9 @@ final class SimulatedInstance extends ServerInstance {
   private Optional<CheckFailedError> stopGracefully() {
     Optional<CheckFailedError> killFailure = callKill();
     try {
-      Thread.sleep(AFTER_KILL); // give its threads time to exit
+      Thread.sleep(WAIT_AFTER_KILL); // give its threads time to exit
       ServerThreads.interrupt(this);
-      Thread.sleep(AFTER_INTERRUPT);
+      Thread.sleep(WAIT_AFTER_INTERRUPT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

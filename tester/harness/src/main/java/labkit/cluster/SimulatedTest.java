@@ -16,8 +16,8 @@ public final class SimulatedTest {
   private SimulatedTest() {}
 
   /**
-   * Runs a test method, as {@link LabTest} does. A user's script has no method of its own, so it
-   * runs through the class's generic script method.
+   * Runs a test method, as {@link LabTest} does. A user's scenario script has no method of its own,
+   * so the class's TestScript method runs it.
    *
    * @throws Throwable the first failure
    */

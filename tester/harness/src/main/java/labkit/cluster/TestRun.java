@@ -43,7 +43,7 @@ public final class TestRun extends ThreadOwner {
   public static final String OUT_OF_TIME = "test took longer than ";
 
   /** How long the body may take to end after the test has failed. */
-  private static final Duration END_LIMIT = Duration.ofMillis(500);
+  private static final Duration BODY_EXIT_TIMEOUT = Duration.ofMillis(500);
 
   final TestTime time = new TestTime(this);
   final HiddenExceptions hidden = new HiddenExceptions();
@@ -97,11 +97,12 @@ public final class TestRun extends ThreadOwner {
     }
   }
 
-  /** Makes this the test that receives servers' reports and is blamed for ownerless threads. */
+  /** Makes this the test that receives servers' reports and answers for threads with no owner. */
   private void begin() {
     latestTest = this;
     TestOutput.begin();
     UncaughtExceptions.install();
+    // Gives each server instance its own set of registered codec types.
     PerServer.keepIn(
         () -> OWNER.get() instanceof ServerInstance instance ? instance.registered : null);
     Probe.install(new ServerProbe(events, settings.topics()));
@@ -152,18 +153,19 @@ public final class TestRun extends ThreadOwner {
     control.take();
   }
 
-  /** Passes the test, because the targeted fault injection ended without doing any harm. */
+  /** Passes the test, because targeted fault injection (the attack) broke no safety property. */
   public void passAfterAttack() {
     verdict.pass();
   }
 
-  /** Stops a test thread that touches the cluster after targeted fault injection took over. */
+  /** Throws on an original test thread once targeted fault injection has taken over. */
   void checkMayAct() {
     if (control.isTaken() && OWNER.get() == this && !isDecided()) {
       control.check();
     }
   }
 
+  /** Adds a line about what the test is doing to its events. */
   public void step(String what) {
     events.add(new Event.Step(what, Event.StepResult.NONE));
   }
@@ -173,7 +175,7 @@ public final class TestRun extends ThreadOwner {
     events.add(new Event.Step(what, Event.StepResult.OK));
   }
 
-  /** Prints a warning without affecting the verdict. A sweep counts the warnings. */
+  /** Prints a warning without affecting the verdict. Multi-seed runs count the warnings. */
   public void warn(String what) {
     events.warn(what);
     TestOutput.print("warning: " + what);
@@ -192,7 +194,6 @@ public final class TestRun extends ThreadOwner {
     return settings.seed();
   }
 
-  /** The name of the test. */
   public String name() {
     return name;
   }
@@ -296,7 +297,6 @@ public final class TestRun extends ThreadOwner {
 
   // ---- Called by TestTime
 
-  /** Starts the thread on which the test's body runs. */
   Thread startBody(Thread.Builder builder, Body body) {
     return start(
         builder,
@@ -331,10 +331,10 @@ public final class TestRun extends ThreadOwner {
     over = true;
   }
 
-  void stop(Thread main) throws InterruptedException {
+  void stop(Thread bodyThread) throws InterruptedException {
     markOver();
     threads.forEach(Thread::interrupt);
-    main.join(END_LIMIT);
+    bodyThread.join(BODY_EXIT_TIMEOUT);
     callAsOwner(() -> {
       atEnd.forEach(Runnable::run);
       return this;

@@ -58,8 +58,8 @@ final class TestTime {
   }
 
   /**
-   * Marks all further output as explaining a failure. In a simulation, that output is printed only
-   * if no simpler run shows the same failure.
+   * Marks all further output as explaining a failure. In a simulation, that output is dropped if a
+   * rerun with fewer faults shows the same failure.
    */
   void beginFailureOutput() {
     if (isVirtual) {
@@ -75,7 +75,7 @@ final class TestTime {
     return found;
   }
 
-  /** The simulator's warnings, which apply whatever the verdict is. */
+  /** The simulator's warnings about deadlocks, busy loops and races, whatever the verdict is. */
   List<Event.Warned> warnings() {
     return isVirtual
         ? Stream.concat(Simulation.findings().stream(), DataRaces.warnings().stream()).toList()
@@ -99,15 +99,15 @@ final class TestTime {
     try (StallWatch stalls = new StallWatch();
         DeadlockWatch _ = new DeadlockWatch(test)) {
       // Use a platform thread, so that spinning virtual threads cannot starve it.
-      Thread main = test.startBody(Thread.ofPlatform().daemon(), body);
-      Throwable failure = awaitVerdict(main);
+      Thread bodyThread = test.startBody(Thread.ofPlatform().daemon(), body);
+      Throwable failure = awaitVerdict(bodyThread);
       if (failure != null) {
         DeadlockWatch.findAfterFailure(test).stream()
             .flatMap(found -> found.lines().stream())
             .forEach(TestOutput::print);
         test.otherProcesses().notes().forEach(TestOutput::print);
       }
-      test.stop(main);
+      test.stop(bodyThread);
       ServerThreads.warnOfSurvivors(test);
       printNotes(failure);
       if (failure != null) {
@@ -120,14 +120,14 @@ final class TestTime {
   /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Body body) throws Throwable {
     test.step("schedule: " + Simulation.describeSchedule());
-    Thread main = test.startBody(Thread.ofVirtual(), body);
-    Throwable failure = awaitVerdict(main);
+    Thread bodyThread = test.startBody(Thread.ofVirtual(), body);
+    Throwable failure = awaitVerdict(bodyThread);
     if (failure != null) {
       beginFailureOutput();
     }
     print("", Simulation.findings());
     if (failure == null) {
-      failure = stopSimulated(main);
+      failure = stopSimulated(bodyThread);
     } else if (!(failure instanceof DataRaces)) {
       DataRaces.found().ifPresent(failure::addSuppressed);
     }
@@ -141,10 +141,10 @@ final class TestTime {
   }
 
   /** Cleans up after a passing test. This calls kill(), which may reveal more bugs. */
-  private @Nullable Throwable stopSimulated(Thread main) throws InterruptedException {
-    Simulation.stopClock();
+  private @Nullable Throwable stopSimulated(Thread bodyThread) throws InterruptedException {
+    Simulation.stopClock(); // cleanup does not count toward the test's duration
     boolean wasDeadlocked = !deadlocks().isEmpty();
-    test.stop(main);
+    test.stop(bodyThread);
     if (!wasDeadlocked) {
       print("after kill(): ", deadlocks());
       ServerThreads.warnOfSurvivors(test);
@@ -153,24 +153,24 @@ final class TestTime {
   }
 
   /** Waits for the verdict, and returns the failure or null. */
-  private @Nullable Throwable awaitVerdict(Thread main) {
-    return test.verdict.await(test.settings().limit(), () -> timeoutFailure(main));
+  private @Nullable Throwable awaitVerdict(Thread bodyThread) {
+    return test.verdict.await(test.settings().limit(), () -> timeoutFailure(bodyThread));
   }
 
   /** Reports what the test was waiting for, followed by where all its threads are. */
-  private Throwable timeoutFailure(Thread main) {
-    StackTraceElement[] frames = main.getStackTrace();
+  private Throwable timeoutFailure(Thread bodyThread) {
+    StackTraceElement[] frames = bodyThread.getStackTrace();
     beginFailureOutput();
     Optional<String> deadlock = deadlock();
-    Optional<String> waits = deadlock.or(test.events()::describeBlockedClient);
-    if (waits.isEmpty()) {
+    Optional<String> blockedOn = deadlock.or(test.events()::describeBlockedClient);
+    if (blockedOn.isEmpty()) {
       test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so the solution may just be slow
     }
-    String places = test.places();
+    String locations = test.places();
     String why =
-        waits
+        blockedOn
             .or(() -> test.scriptLine.map("the limit stopped the script at %s"::formatted))
-            .orElse(places.isEmpty() ? "" : "its threads are" + places);
+            .orElse(locations.isEmpty() ? "" : "its threads are" + locations);
     List<String> lines = new ArrayList<>();
     lines.add(
         (TestRun.OUT_OF_TIME + "%d seconds%s")
@@ -182,7 +182,7 @@ final class TestTime {
     return CheckFailedError.outOfTime(String.join("\n", lines), frames);
   }
 
-  /** Prints which exceptions the solution may have hidden; a sweep counts these lines. */
+  /** Prints which exceptions the solution may have hidden; multi-seed runs count these lines. */
   private void printNotes(@Nullable Throwable failure) {
     for (String note : test.hidden.notes(failure)) {
       test.events().warn(note);

@@ -24,7 +24,7 @@ final class TestVerdict {
 
   private final EventLog events;
   private final TestTime time;
-  private final CompletableFuture<@Nullable Void> announced = new CompletableFuture<>();
+  private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private volatile UnaryOperator<String> explanation = UnaryOperator.identity();
   private volatile String prefix = "";
@@ -50,18 +50,18 @@ final class TestVerdict {
   void pass() {
     if (decided.compareAndSet(false, true)) {
       events.turnOff();
-      announced.complete(null);
+      outcome.complete(null);
     }
   }
 
   void fail(Throwable failure) {
-    decide(failure).ifPresent(announced::completeExceptionally);
+    decide(failure).ifPresent(outcome::completeExceptionally);
   }
 
   /** Waits for the verdict, and returns the failure or null. */
   @Nullable Throwable await(Duration limit, Supplier<Throwable> timeoutFailure) {
     try {
-      announced.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return null;
     } catch (ExecutionException e) {
       Optional<String> deadlock = time.deadlock();
@@ -89,7 +89,7 @@ final class TestVerdict {
       return Optional.empty();
     }
     Throwable explained = explained(RemoteThrowable.sanitize(failure));
-    endEvents(explained);
+    recordFinalEvents(explained);
     return Optional.of(explained);
   }
 
@@ -99,20 +99,20 @@ final class TestVerdict {
       return failure;
     }
     String message = String.valueOf(failure.getMessage());
-    String better = prefix + explanation.apply(message);
-    if (better.equals(message)) {
+    String explainedMessage = prefix + explanation.apply(message);
+    if (explainedMessage.equals(message)) {
       return failure;
     }
     if (failure instanceof CheckFailedError check) {
-      return check.withMessage(better);
+      return check.withMessage(explainedMessage);
     }
-    AssertionError explained = new AssertionError(better, failure.getCause());
+    AssertionError explained = new AssertionError(explainedMessage, failure.getCause());
     explained.setStackTrace(failure.getStackTrace());
     return explained;
   }
 
   /** Records the failure as the run's last event. */
-  private void endEvents(Throwable failure) {
+  private void recordFinalEvents(Throwable failure) {
     if (failure instanceof CheckFailedError check && check.isUnsafe()) {
       events.setFailureHarm(Harm.DATA);
     }

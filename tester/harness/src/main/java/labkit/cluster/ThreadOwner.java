@@ -49,7 +49,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** Whether this owner has ended, in which case anything that its threads still do is ignored. */
   public abstract boolean isGone();
 
-  /** Sets what controls the process in which this server instance runs. */
+  /** Registers the separate process in which this server instance runs. */
   public void setControl(ProcessControl control) {
     throw new IllegalStateException(this + " does not run in its own process");
   }
@@ -67,8 +67,8 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   }
 
   /** Creates an unstarted thread for this owner that inherits nothing from the calling thread. */
-  final Thread newThread(Thread.Builder kind, String name, Runnable body) {
-    return kind.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
+  final Thread newThread(Thread.Builder builder, String name, Runnable body) {
+    return builder.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
   }
 
   void onThreadStart() {}
@@ -79,12 +79,12 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
    * wait.
    */
   final <T> T callAsOwner(Supplier<T> code) {
-    ThreadOwner before = OWNER.get();
+    ThreadOwner previousOwner = OWNER.get();
     OWNER.set(this);
     try {
       return code.get();
     } finally {
-      OWNER.set(before);
+      OWNER.set(previousOwner);
       if (!testRun().isDecided()) { // otherwise the interrupt is meant to end the test
         Thread.interrupted();
       }

@@ -20,9 +20,9 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
    * handler, which would hide exceptions from the test.
    */
   static void install() {
-    Thread.UncaughtExceptionHandler first = Thread.getDefaultUncaughtExceptionHandler();
-    if (!(first instanceof UncaughtExceptions)) {
-      Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptions(first));
+    Thread.UncaughtExceptionHandler current = Thread.getDefaultUncaughtExceptionHandler();
+    if (!(current instanceof UncaughtExceptions)) {
+      Thread.setDefaultUncaughtExceptionHandler(new UncaughtExceptions(current));
     }
   }
 

@@ -71,7 +71,7 @@ public final class WatchedTasks {
     return tasks == null ? null : tasks.stream().map(WatchedTasks::<T>watched).toList();
   }
 
-  /** Wraps a thread's own exception handler. The thread dies anyway, so the kit's runs first. */
+  /** Wraps a thread's own exception handler, so that the kit's handler runs first. */
   public static @Nullable UncaughtExceptionHandler watched(
       @Nullable UncaughtExceptionHandler handler) {
     return handler == null
@@ -82,15 +82,15 @@ public final class WatchedTasks {
         };
   }
 
-  /** Wraps a solution's default handler so that it runs after the kit's. */
+  /** Wraps a solution's default handler so that it runs second, after the kit's handler. */
   public static @Nullable UncaughtExceptionHandler second(
       @Nullable UncaughtExceptionHandler handler) {
-    UncaughtExceptionHandler first = Thread.getDefaultUncaughtExceptionHandler();
-    if (first == null || handler == null) {
-      return first == null ? handler : first;
+    UncaughtExceptionHandler kitHandler = Thread.getDefaultUncaughtExceptionHandler();
+    if (kitHandler == null || handler == null) {
+      return kitHandler == null ? handler : kitHandler;
     }
     return (thread, thrown) -> {
-      first.uncaughtException(thread, thrown);
+      kitHandler.uncaughtException(thread, thrown);
       handler.uncaughtException(thread, thrown);
     };
   }

@@ -7,8 +7,8 @@
  * one service; {@link labkit.cluster.ServerInstance}, a real-time or simulated server from its
  * start to its crash; and {@link labkit.cluster.CheckFailedError}, a failed check.
  *
- * <p>The lab tests call this package. It knows a student's code only through the contracts. {@link
- * labkit.cluster.ServerProcesses} runs servers in separate processes.
+ * <p>The lab tests call this package. It knows a student's code only through the labs' interfaces.
+ * {@link labkit.cluster.ServerProcesses} runs servers in separate processes.
  */
 @NullMarked
 package labkit.cluster;

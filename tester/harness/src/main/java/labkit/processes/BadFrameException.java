@@ -1,6 +1,9 @@
 package labkit.processes;
 
-/** Thrown when the other end violates the protocol. The message completes "the node sent ...". */
+/**
+ * Thrown when the process at the other end of a {@link Connection} violates the protocol. The
+ * message completes the sentence "the node sent ...".
+ */
 public final class BadFrameException extends RuntimeException {
 
   public BadFrameException(String what) {

@@ -9,12 +9,16 @@ import labrpc.json.Json;
 import raft.ApplyChannel;
 import raft.Persister;
 
-/** Loads a node's classes while it is idle, without running any of the code under test. */
+/**
+ * Loads classes while a node (a server's or clerk's process) is idle, so that its server starts
+ * faster. Runs none of the code under test.
+ */
 final class ClassPreloader {
 
   private ClassPreloader() {}
 
   static void run() {
+    // These calls have no effect except to initialize the kit's classes.
     Thread.ofVirtual().start(new Persister()::readRaftState);
     new ApplyChannel().close();
     Json.register();

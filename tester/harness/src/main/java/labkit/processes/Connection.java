@@ -28,16 +28,17 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread may call. One thread reads frames and passes them to {@link #onFrame}.
  */
-@SuppressWarnings("this-escape") // not used until the first call
+@SuppressWarnings("this-escape") // Values does not use the connection until the first call
 public abstract class Connection {
 
   /** The exit status of a node whose standard input or output is closed. */
   public static final int DISCONNECTED = 113;
 
+  /** An object, and the interface ({@code contract}) through which the other end may call it. */
   private record Exported(Class<?> contract, Object object) {}
 
   /** Forwards a proxy's calls to an object at the other end. */
-  private record Stub(Connection connection, int object) implements InvocationHandler {
+  private record Stub(Connection connection, int objectId) implements InvocationHandler {
 
     @Override
     public @Nullable Object invoke(Object proxy, Method method, Object @Nullable [] arguments)
@@ -45,11 +46,11 @@ public abstract class Connection {
       if (method.getDeclaringClass() == Object.class) {
         return method.invoke(this, arguments);
       }
-      return connection.invoke(object, method, arguments == null ? new Object[0] : arguments);
+      return connection.invoke(objectId, method, arguments == null ? new Object[0] : arguments);
     }
   }
 
-  private final Consumer<byte[]> out;
+  private final Consumer<byte[]> frameWriter;
   private final int maxIncomingCalls;
   private final Values values = new Values(this);
   private final AtomicInteger nextObjectId = new AtomicInteger();
@@ -61,11 +62,11 @@ public abstract class Connection {
   private volatile boolean isClosed;
 
   /**
-   * @param out writes a frame to the other end, preserving the order of calls
+   * @param frameWriter writes a frame to the other end, preserving the order of calls
    * @param maxIncomingCalls how many calls the other end may have outstanding
    */
-  protected Connection(Consumer<byte[]> out, int maxIncomingCalls) {
-    this.out = out;
+  protected Connection(Consumer<byte[]> frameWriter, int maxIncomingCalls) {
+    this.frameWriter = frameWriter;
     this.maxIncomingCalls = maxIncomingCalls;
   }
 
@@ -73,24 +74,24 @@ public abstract class Connection {
 
   /** Lets the other end call an object through an interface, and returns the object's ID. */
   public final int export(Class<?> contract, Object object) {
-    int number = nextObjectId.getAndIncrement();
-    exported.put(number, new Exported(contract, object));
-    return number;
+    int id = nextObjectId.getAndIncrement();
+    exported.put(id, new Exported(contract, object));
+    return id;
   }
 
-  protected final Object exported(int number) {
-    Exported found = exported.get(number);
+  protected final Object exported(int id) {
+    Exported found = exported.get(id);
     if (found == null) {
-      throw new BadFrameException("a call to an unknown object: " + number);
+      throw new BadFrameException("a call to an unknown object: " + id);
     }
     return found.object;
   }
 
   /** Creates a proxy for an object that the other end has exported. */
-  public final <T> T proxy(Class<T> contract, int object) {
+  public final <T> T proxy(Class<T> contract, int objectId) {
     return contract.cast(
         Proxy.newProxyInstance(
-            contract.getClassLoader(), proxyInterfaces(contract), new Stub(this, object)));
+            contract.getClassLoader(), proxyInterfaces(contract), new Stub(this, objectId)));
   }
 
   protected Class<?>[] proxyInterfaces(Class<?> contract) {
@@ -104,8 +105,8 @@ public abstract class Connection {
 
   /** The ID of the remote object behind one of this connection's proxies, or -1. */
   final int remoteIdOf(Object object) {
-    return stubOf(object) instanceof Stub(Connection owner, int number) && owner.equals(this)
-        ? number
+    return stubOf(object) instanceof Stub(Connection owner, int id) && owner.equals(this)
+        ? id
         : -1;
   }
 
@@ -115,14 +116,14 @@ public abstract class Connection {
 
   // ---- Outgoing calls
 
-  /** Goes by name, because the labs' contracts, including custom ones, share no supertype. */
+  /** Matches by name, because the labs' interfaces, including custom ones, share no supertype. */
   protected static boolean isKill(Method method) {
     return method.getName().equals("kill");
   }
 
-  protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
+  protected @Nullable Object invoke(int objectId, Method method, @Nullable Object... arguments)
       throws Throwable {
-    return call(object, method, arguments);
+    return call(objectId, method, arguments);
   }
 
   /**
@@ -131,17 +132,17 @@ public abstract class Connection {
    * @throws ProcessGoneException if the other end exits first
    * @throws BadFrameException if the reply is malformed
    */
-  protected final @Nullable Object call(int object, Method method, @Nullable Object... arguments)
+  protected final @Nullable Object call(int objectId, Method method, @Nullable Object... arguments)
       throws InterruptedException {
     Signature signature = Signature.of(method);
     List<byte @Nullable []> parts = new ArrayList<>(2 + arguments.length);
-    parts.add(Values.ofNumber(object));
+    parts.add(Values.ofNumber(objectId));
     parts.add(signature.bytes());
     for (int i = 0; i < arguments.length; i++) {
       parts.add(values.toBytes(signature.parameters().get(i), arguments[i]));
     }
     if (signature.isOneWay()) {
-      out.accept(new Frame(Kind.CALL, 0, parts).toBytes());
+      frameWriter.accept(new Frame(Kind.CALL, 0, parts).toBytes());
       return null;
     }
     Frame answer = sendAndWait(parts, signature.isInterruptible());
@@ -154,15 +155,15 @@ public abstract class Connection {
 
   private Frame sendAndWait(List<byte @Nullable []> parts, boolean isInterruptible)
       throws InterruptedException {
-    int number = lastCallId.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
-    byte[] request = new Frame(Kind.CALL, number, parts).toBytes();
+    int callId = lastCallId.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
+    byte[] request = new Frame(Kind.CALL, callId, parts).toBytes();
     CompletableFuture<Frame> answer = new CompletableFuture<>();
-    pendingCalls.put(number, answer);
+    pendingCalls.put(callId, answer);
     if (isClosed) {
-      pendingCalls.remove(number);
+      pendingCalls.remove(callId);
       throw new ProcessGoneException();
     }
-    out.accept(request);
+    frameWriter.accept(request);
     try {
       return isInterruptible ? answer.get() : answer.join();
     } catch (ExecutionException | CompletionException _) {
@@ -195,27 +196,27 @@ public abstract class Connection {
       request.complete(frame);
       return;
     }
-    if (frame.parts().size() < 2) {
+    if (frame.parts().size() < 2) { // the object ID and the method precede the arguments
       throw new BadFrameException("a call without an object or a method");
     }
-    int object = Values.toNumber(frame.parts().getFirst());
+    int objectId = Values.toNumber(frame.parts().getFirst());
     Object method = values.toObject(String.class, frame.parts().get(1));
-    Exported called = exported.get(object);
-    Signature signature = called == null ? null : Signature.allOf(called.contract).get(method);
-    if (called == null
+    Exported target = exported.get(objectId);
+    Signature signature = target == null ? null : Signature.allOf(target.contract).get(method);
+    if (target == null
         || signature == null
         || signature.parameters().size() != frame.parts().size() - 2) {
-      throw new BadFrameException("a call to an unknown method: %d.%s".formatted(object, method));
+      throw new BadFrameException("a call to an unknown method: %d.%s".formatted(objectId, method));
     }
     if (signature.isOneWay()) {
-      executeOneWay(frame, called.object, signature);
+      executeOneWay(frame, target.object, signature);
     } else if (incomingCalls.incrementAndGet() > maxIncomingCalls) {
       throw new BadFrameException("more than %,d calls at once".formatted(maxIncomingCalls));
     } else {
       String thread = signature.method().getName() + "() of " + this;
       (signature.isUrgent() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
           .name(thread)
-          .start(() -> executeAndReply(frame, called.object, signature));
+          .start(() -> executeAndReply(frame, target.object, signature));
     }
   }
 
@@ -244,7 +245,7 @@ public abstract class Connection {
       answer = new Frame(Kind.THREW, call.number(), List.of(value)).toBytes();
     }
     incomingCalls.decrementAndGet();
-    out.accept(answer);
+    frameWriter.accept(answer);
   }
 
   private @Nullable Object execute(Frame call, Object object, Signature signature)
@@ -257,7 +258,7 @@ public abstract class Connection {
   }
 
   /** Called when an incoming call has malformed arguments. */
-  protected abstract void onBadFrame(BadFrameException call);
+  protected abstract void onBadFrame(BadFrameException error);
 
   // ---- Closing
 

@@ -10,7 +10,9 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Forwards the lines that a process prints, truncating long ones, and keeps the last few. */
+/**
+ * Forwards the lines of a process's standard error, truncating long ones, and keeps the last few.
+ */
 final class ErrorOutput {
 
   private static final int MAX_KEPT_LINES = 3;

@@ -12,9 +12,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message between the test's process and a node. On the wire: the length of what follows (4
- * bytes), the kind (1 byte), the number (4 bytes), and each part after its length (4 bytes; -1 if
- * the part is null). Numbers are big-endian.
+ * One message between the test's process and a node, a server's or clerk's process. On the wire:
+ * the length of what follows (4 bytes), the kind (1 byte), the number (4 bytes), and each part
+ * after its length (4 bytes; -1 if the part is null). Numbers are big-endian.
  *
  * @param number identifies a call and its answer; 0 for a call without an answer
  */
@@ -79,14 +79,14 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
         if (rest.length < length) {
           return;
         }
-        receiver.accept(of(ByteBuffer.wrap(rest)));
+        receiver.accept(parse(ByteBuffer.wrap(rest)));
       }
     } catch (EOFException _) {
       // The other end has exited.
     }
   }
 
-  private static Frame of(ByteBuffer in) {
+  private static Frame parse(ByteBuffer in) {
     int kind = in.get();
     if (kind < 0 || kind >= Kind.values().length) {
       throw new BadFrameException("a frame of an unknown kind: " + kind);

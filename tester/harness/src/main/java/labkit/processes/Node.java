@@ -3,14 +3,17 @@ package labkit.processes;
 import java.util.List;
 import java.util.Set;
 
-/** The operations that a node, a server's or clerk's process, offers the test as object 0. */
+/**
+ * A node is a separate process that runs a server or clerks. The test calls it through this
+ * interface, which the node exports with object ID 0.
+ */
 public interface Node {
 
   /**
    * Tells a node what to run.
    *
    * @param name the name for its threads
-   * @param factory the interface that creates the code under test
+   * @param factory the name of the interface that creates the code under test
    * @param lambda the serialized factory, or empty to get it from a method of the test class
    * @param initialized classes to initialize first, because they may register types
    * @param topics the solution's log topics to forward

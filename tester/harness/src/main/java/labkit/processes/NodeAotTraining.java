@@ -16,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * The training run for the nodes' AOT cache. It runs a node with a trivial server and a trivial
- * test in one process, to load the classes that real nodes need.
+ * The training run for the JVM's ahead-of-time (AOT) cache. It runs a {@link Node} with a trivial
+ * server and a trivial test in one process, to load the classes that real nodes need.
  */
 public final class NodeAotTraining {
 
-  private static final int WORDS = 3_000;
+  private static final int TRAINING_CALLS = 3_000;
 
   /** The node looks for a factory method like this one in the test class. */
   ServerFactory servers() {
@@ -43,18 +43,18 @@ public final class NodeAotTraining {
     }
   }
 
-  /** The test, whose network sends each request back to the node. */
+  /** Stands in for the test. Its network sends each request back to the node. */
   private static final class TestEnd extends Connection implements Transport {
 
     private final Node node = proxy(Node.class, 0);
     private volatile @Nullable Service service;
 
     TestEnd(Pipe toNode) {
-      super(NodeProgram.writerTo(Channels.newOutputStream(toNode.sink())), WORDS);
-      Object ignoring =
+      super(NodeProgram.writerTo(Channels.newOutputStream(toNode.sink())), TRAINING_CALLS);
+      Object ignoreReports =
           Proxy.newProxyInstance(
               Reports.class.getClassLoader(), new Class<?>[] {Reports.class}, (_, _, _) -> null);
-      export(Reports.class, ignoring);
+      export(Reports.class, ignoreReports);
     }
 
     void train() throws Exception {
@@ -71,7 +71,7 @@ public final class NodeAotTraining {
           proxy(ServerFactory.class, node.load(program))
               .start(List.of(ClientEnd.over(this)), 0, new Persister());
       service = echo.services().getFirst();
-      for (int number = 0; number < WORDS; number++) {
+      for (int number = 0; number < TRAINING_CALLS; number++) {
         byte[] _ = service.handle("hear", Json.encode(new Word("word", number)));
       }
     }
@@ -91,8 +91,8 @@ public final class NodeAotTraining {
     }
 
     @Override
-    protected void onBadFrame(BadFrameException call) {
-      throw call;
+    protected void onBadFrame(BadFrameException error) {
+      throw error;
     }
   }
 

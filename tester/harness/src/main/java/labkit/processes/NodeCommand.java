@@ -12,7 +12,10 @@ import labkit.KitJar;
 import labkit.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the command that starts a node. By default, it uses this process's JVM and class path. */
+/**
+ * Builds the command that starts a {@link Node}. By default, it uses this process's JVM and class
+ * path.
+ */
 public final class NodeCommand {
 
   /** Names a file that holds a replacement command; see {@link #write}. */
@@ -48,9 +51,9 @@ public final class NodeCommand {
           "-Xlog:cds=off",
           "-Xlog:disable",
           "-Xlog:all=error:stderr",
-          // Standard output carries frames.
+          // Standard output carries the connection to the test.
           "-XX:+DisplayVMOutputToStderr",
-          // Without this flag, the error could hit any thread, such as the kit's reader.
+          // Without this flag, an OutOfMemoryError could kill any thread, such as the kit's reader.
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           // Most processes live for seconds.
@@ -58,15 +61,15 @@ public final class NodeCommand {
           "-XX:TieredStopAtLevel=1",
           "-XX:ErrorFile=target/hs_err_pid%p.log",
           "--add-exports=java.base/jdk.internal.vm=ALL-UNNAMED",
-          // As in build/jvm.args.
+          // As in build/jvm.args. Only newer JDKs know the second flag.
           "-XX:+IgnoreUnrecognizedVMOptions",
           "--enable-final-field-mutation=ALL-UNNAMED",
           "-ea");
 
-  /** The library that {@code codec} uses; see {@link #ordered}. */
-  private static final String CODEC_LIBRARY = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
+  /** Gson is the library that the kit's codec uses. */
+  private static final String GSON_JAR = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
-  private static final Path CACHE = ProjectLayout.CURRENT.target().resolve("node.aot");
+  private static final Path AOT_CACHE = ProjectLayout.CURRENT.target().resolve("node.aot");
 
   private NodeCommand() {}
 
@@ -92,8 +95,8 @@ public final class NodeCommand {
 
   private static List<String> cacheFlags() {
     // An empty file means that this JVM cannot use a cache.
-    return EXTRA_FLAGS.isEmpty() && KitJar.isOlderThan(CACHE) && CACHE.toFile().length() > 0
-        ? List.of("-XX:AOTCache=" + CACHE)
+    return EXTRA_FLAGS.isEmpty() && KitJar.isOlderThan(AOT_CACHE) && AOT_CACHE.toFile().length() > 0
+        ? List.of("-XX:AOTCache=" + AOT_CACHE)
         : List.of();
   }
 
@@ -107,7 +110,7 @@ public final class NodeCommand {
   }
 
   private static List<String> withMainClass(List<String> command, String classPath) {
-    command.addAll(List.of("-cp", ordered(classPath), NodeMain.class.getName()));
+    command.addAll(List.of("-cp", orderForStartup(classPath), NodeMain.class.getName()));
     return List.copyOf(command);
   }
 
@@ -115,7 +118,7 @@ public final class NodeCommand {
    * Puts the kit and its codec first, followed by the code under test. Other libraries are then
    * opened only on a miss, which cuts startup time by a fifth.
    */
-  private static String ordered(String classPath) {
+  private static String orderForStartup(String classPath) {
     List<String> entries = List.of(classPath.split(File.pathSeparator, -1));
     List<String> ordered = new ArrayList<>(kitJars(entries));
     entries.stream().filter(entry -> !entry.endsWith(".jar")).forEach(ordered::add);
@@ -123,10 +126,12 @@ public final class NodeCommand {
     return String.join(File.pathSeparator, ordered);
   }
 
-  /** The cache is valid for any class path that starts with these. */
+  /**
+   * The jars of the kit and Gson. The AOT cache is valid for any class path that starts with them.
+   */
   private static List<String> kitJars(List<String> entries) {
     return entries.stream()
-        .filter(entry -> entry.endsWith(KitJar.path().toString()) || entry.matches(CODEC_LIBRARY))
+        .filter(entry -> entry.endsWith(KitJar.path().toString()) || entry.matches(GSON_JAR))
         .toList();
   }
 

@@ -7,10 +7,11 @@ import java.io.InputStream;
 import java.util.Locale;
 
 /**
- * A node's main class. It takes calls on standard input and exits when that closes, whatever the
- * code under test is doing, so no node outlives the test's process.
+ * The main class of a {@link Node}. It takes calls on standard input and exits when that closes,
+ * whatever the code under test is doing, so no node outlives the test's process.
  *
- * <p>Standard output carries frames, so anything that the code prints goes to standard error.
+ * <p>Standard output carries the connection to the test, so anything that the code prints goes to
+ * standard error.
  */
 public final class NodeMain {
 

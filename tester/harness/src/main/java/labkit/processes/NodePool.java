@@ -5,7 +5,8 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Keeps idle nodes ready, so that starting a server does not have to wait for a JVM.
+ * Keeps idle {@link Node} processes ready, so that starting a server does not have to wait for a
+ * JVM.
  *
  * <p>Each process is replaced as soon as it exits. That is a good time, because its server has
  * crashed and the CPU is free until the restart. All nodes exit when this process does, since their
@@ -18,7 +19,7 @@ public final class NodePool {
   private static final NodePool SHARED = new NodePool();
 
   // Guarded by this.
-  private final Deque<NodeProcess> ready = new ArrayDeque<>();
+  private final Deque<NodeProcess> idle = new ArrayDeque<>();
   private int targetSize;
   private int inUse;
 
@@ -31,23 +32,23 @@ public final class NodePool {
   /** Sets the total number of processes, idle or in use, and starts any that are missing. */
   public synchronized void prepare(int processes) {
     targetSize = processes;
-    while (!ready.isEmpty() && ready.size() + inUse > targetSize) {
-      ready.removeLast().close();
+    while (!idle.isEmpty() && idle.size() + inUse > targetSize) {
+      idle.removeLast().close();
     }
     refill();
   }
 
   /** Returns a process that is ready, or else starts one. */
   public synchronized NodeProcess take() {
-    NodeProcess next = ready.pollFirst();
+    NodeProcess next = idle.pollFirst();
     while (next != null && !next.isAlive()) {
       next.close();
-      next = ready.pollFirst();
+      next = idle.pollFirst();
     }
     NodeProcess process = next == null ? start(List.of()) : next;
     inUse++;
     targetSize = Math.max(targetSize, inUse);
-    process.onEnd(this::replace);
+    process.onEnd(this::onProcessExited);
     return process;
   }
 
@@ -56,14 +57,14 @@ public final class NodePool {
     return NodeProcess.start(NodeCommand.with(flags));
   }
 
-  private synchronized void replace() {
+  private synchronized void onProcessExited() {
     inUse--;
     refill();
   }
 
   private synchronized void refill() {
-    while (ready.size() + inUse < targetSize) {
-      ready.addLast(start(List.of()));
+    while (idle.size() + inUse < targetSize) {
+      idle.addLast(start(List.of()));
     }
   }
 }

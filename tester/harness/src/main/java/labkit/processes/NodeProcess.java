@@ -26,18 +26,18 @@ import java.util.function.Consumer;
 public final class NodeProcess {
 
   private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
-  private static final int EXIT_LIMIT_MS = 2_000;
-  private static final int OUTPUT_LIMIT_MS = 200;
+  private static final int EXIT_WAIT_MS = 2_000;
+  private static final int OUTPUT_WAIT_MS = 200;
 
   /**
    * Starts every process from one long-lived thread, because some sandboxes kill a process when the
    * thread that started it exits.
    */
   private static final ExecutorService STARTER =
-      Executors.newSingleThreadExecutor(ownerlessThreads("starts nodes"));
+      Executors.newSingleThreadExecutor(threadsOfNoTest("starts nodes"));
 
   private static final ExecutorService REPLACER =
-      Executors.newSingleThreadExecutor(ownerlessThreads("replaces nodes"));
+      Executors.newSingleThreadExecutor(threadsOfNoTest("replaces nodes"));
 
   private final Process process;
   private final ErrorOutput errorOutput;
@@ -50,7 +50,7 @@ public final class NodeProcess {
           0,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          ownerlessThreads("writes to a node"),
+          threadsOfNoTest("writes to a node"),
           new DiscardPolicy());
 
   private final AtomicInteger queuedBytes = new AtomicInteger();
@@ -64,10 +64,10 @@ public final class NodeProcess {
    */
   private final Set<ProcessHandle> children = new HashSet<>();
 
-  /** Avoids searching for descendants, which takes milliseconds, if there are none. */
+  /** Whether the node has started a process. If not, the slow search for descendants is skipped. */
   private boolean hasChildren;
 
-  private static ThreadFactory ownerlessThreads(String name) {
+  private static ThreadFactory threadsOfNoTest(String name) {
     return Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name(name).factory();
   }
 
@@ -161,7 +161,7 @@ public final class NodeProcess {
   /** Waits briefly for the exit status, or returns empty if the process is still running. */
   public OptionalInt awaitEnd() {
     try {
-      return process.waitFor(EXIT_LIMIT_MS, TimeUnit.MILLISECONDS)
+      return process.waitFor(EXIT_WAIT_MS, TimeUnit.MILLISECONDS)
           ? OptionalInt.of(process.exitValue())
           : OptionalInt.empty();
     } catch (InterruptedException _) {
@@ -171,14 +171,14 @@ public final class NodeProcess {
   }
 
   public List<String> lastLines() {
-    return errorOutput.lastLines(OUTPUT_LIMIT_MS);
+    return errorOutput.lastLines(OUTPUT_WAIT_MS);
   }
 
   /** Releases the resources of a process. Call this after all its output has been read. */
   public void close() {
     writer.shutdownNow();
     if (isOpen) {
-      errorOutput.lastLines(OUTPUT_LIMIT_MS); // drains the remaining output
+      errorOutput.lastLines(OUTPUT_WAIT_MS); // drains the remaining output
     }
     process.destroyForcibly();
   }

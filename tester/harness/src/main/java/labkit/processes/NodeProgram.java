@@ -23,13 +23,13 @@ import labrpc.Transport;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
-/** The node's end of the connection. It hosts the code under test and its factory. */
+/** A {@link Node}'s end of the connection to the test. It hosts the code under test. */
 final class NodeProgram extends Connection implements Node {
 
-  private static final int PAUSE_MS = 200;
+  private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
-  final Reports test = proxy(Reports.class, 0);
-  private final Map<String, ClientEnd> ends = new ConcurrentHashMap<>();
+  final Reports test = proxy(Reports.class, 0); // the test exports it as object 0
+  private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 
   NodeProgram(OutputStream pipe) {
@@ -64,26 +64,27 @@ final class NodeProgram extends Connection implements Node {
     super.onFrame(frame);
   }
 
+  /** Calls the test. Caches endpoint lookups, and treats a closed network as a lost reply. */
   @Override
-  protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
+  protected @Nullable Object invoke(int objectId, Method method, @Nullable Object... arguments)
       throws Throwable {
     if (method.getDeclaringClass() == Servers.class) {
-      String server = object + " " + arguments[0];
-      ClientEnd known = ends.get(server);
+      String key = objectId + " " + arguments[0];
+      ClientEnd known = endpointCache.get(key);
       if (known == null) {
-        known = (ClientEnd) Objects.requireNonNull(call(object, method, arguments));
-        ends.put(server, known);
+        known = (ClientEnd) Objects.requireNonNull(call(objectId, method, arguments));
+        endpointCache.put(key, known);
       }
       return known;
     }
     if (method.getDeclaringClass() != Transport.class) {
-      return call(object, method, arguments);
+      return call(objectId, method, arguments);
     }
     if (method.getReturnType() == boolean.class) { // isClosed()
       return false; // a node does not outlive its network
     }
     try {
-      return call(object, method, arguments);
+      return call(objectId, method, arguments);
     } catch (RuntimeException thrown) {
       if (thrown.toString().startsWith(IllegalArgumentException.class.getName())) {
         throw new IllegalArgumentException(thrown.getMessage(), thrown); // an invalid RPC
@@ -94,7 +95,7 @@ final class NodeProgram extends Connection implements Node {
 
   /** Needs no action, because the test receives the exception as the call's reply. */
   @Override
-  protected void onBadFrame(BadFrameException call) {}
+  protected void onBadFrame(BadFrameException error) {}
 
   @Override
   public String toString() {
@@ -153,14 +154,14 @@ final class NodeProgram extends Connection implements Node {
   public long usedMemory() throws InterruptedException {
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();
     memory.gc();
-    Thread.sleep(PAUSE_MS);
+    Thread.sleep(PAUSE_BETWEEN_GCS_MS);
     memory.gc();
     return memory.getHeapMemoryUsage().getUsed();
   }
 
   @Override
-  public int service(int number) {
-    Object object = exported(number);
+  public int service(int objectId) {
+    Object object = exported(objectId);
     return export(
         RemoteService.class,
         object instanceof Service ? object : Service.of(object.getClass().getSimpleName(), object));

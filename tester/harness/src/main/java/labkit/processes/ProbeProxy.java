@@ -4,10 +4,10 @@ import java.util.Set;
 import labkit.monitors.facts.CommandReader;
 import trace.Probe;
 
-/** Forwards a node's log lines and applied commands to the test. */
+/** Forwards a {@link Node}'s log lines and applied commands to the test. */
 final class ProbeProxy extends Probe {
 
-  private static final String ALL = "all";
+  private static final String ALL_TOPICS = "all";
   private static final int MAX_TEXT_LENGTH = 10_000;
 
   private final Reports test;
@@ -25,7 +25,7 @@ final class ProbeProxy extends Probe {
 
   @Override
   public boolean wants(String topic) {
-    return topics.contains(ALL) || topics.contains(topic);
+    return topics.contains(ALL_TOPICS) || topics.contains(topic);
   }
 
   @Override

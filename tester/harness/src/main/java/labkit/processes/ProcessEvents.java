@@ -15,8 +15,8 @@ final class ProcessEvents {
 
   // The JDK logs these calls with a stack trace. The fields keep the loggers, and hence their
   // filters, from being garbage-collected.
-  private static final Logger EXITS = Logger.getLogger("java.lang.Runtime");
-  private static final Logger STARTS = Logger.getLogger("java.lang.ProcessBuilder");
+  private static final Logger EXIT_LOGGER = Logger.getLogger("java.lang.Runtime");
+  private static final Logger PROCESS_START_LOGGER = Logger.getLogger("java.lang.ProcessBuilder");
 
   private static volatile boolean hasChildren;
 
@@ -24,9 +24,9 @@ final class ProcessEvents {
 
   static void install(Reports test) {
     installExceptionHandler(test);
-    listen(EXITS, stack -> reportExit(test, stack));
+    listen(EXIT_LOGGER, stack -> reportExit(test, stack));
     listen(
-        STARTS,
+        PROCESS_START_LOGGER,
         _ -> {
           hasChildren = true;
           boolean _ = test.startsProcess();
@@ -39,12 +39,13 @@ final class ProcessEvents {
       if (call.getThrown() != null) {
         listener.accept(call.getThrown());
       }
-      return false;
+      return false; // never print the record
     });
   }
 
   /** The throwable's message looks like {@code Runtime.exit(3)}. */
   private static void reportExit(Reports test, Throwable stack) {
+    // The JDK also calls exit() on SIGTERM or SIGINT, which is not the solution's doing.
     boolean isSignal =
         Arrays.stream(stack.getStackTrace())
             .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));

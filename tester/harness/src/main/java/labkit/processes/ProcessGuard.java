@@ -8,9 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Ensures that no node outlives this process. A node exits when its input closes, but not while it
- * is suspended by SIGSTOP, so a shell outlives this process briefly and sends every node SIGCONT.
- * Windows has no SIGSTOP and needs no guard.
+ * Ensures that no {@link Node} outlives this process. A node exits when its input closes, but it
+ * cannot while SIGSTOP has suspended it. A helper shell therefore collects the nodes' PIDs, and
+ * sends each one SIGCONT when this process exits. Windows has no SIGSTOP and needs no guard.
  */
 final class ProcessGuard {
 
@@ -22,7 +22,7 @@ final class ProcessGuard {
       [ -z "$all" ] || kill -CONT $all
       """;
 
-  private static final PrintStream PIDS = startShell("/bin/sh");
+  private static final PrintStream SHELL_INPUT = startShell("/bin/sh");
 
   private ProcessGuard() {}
 
@@ -41,6 +41,6 @@ final class ProcessGuard {
   }
 
   static synchronized void watch(long pid) {
-    PIDS.println(pid);
+    SHELL_INPUT.println(pid);
   }
 }

@@ -2,7 +2,7 @@ package labkit.processes;
 
 import labkit.RemoteThrowable;
 
-/** What a node reports to the test. The test exports this as object 0. */
+/** What a {@link Node} reports to the test. The test exports this interface with object ID 0. */
 public interface Reports {
 
   /** The node has started and accepts calls. */
@@ -14,7 +14,7 @@ public interface Reports {
   /** The code under test has called System.exit or similar, at {@code stack}. */
   void exits(String call, RemoteThrowable stack);
 
-  /** The code under test is starting a process. Returning a value makes the node wait. */
+  /** The code under test is starting a process. The result is unused, but makes the call wait. */
   boolean startsProcess();
 
   /** This and the following methods mirror {@link trace.Probe}. */

@@ -31,7 +31,7 @@ record Signature(
     boolean isOneWay,
     boolean isInterruptible) {
 
-  /** Their void methods need no reply, because a frame in the pipe cannot be lost. */
+  /** The void methods of these interfaces need no reply, because a written frame cannot be lost. */
   private static final Set<Class<?>> ONE_WAY_INTERFACES =
       Set.of(Persister.Sink.class, Reports.class);
 

@@ -26,8 +26,9 @@ import raft.RaftPeer;
 
 /**
  * Serializes the arguments and results of calls between processes. Data is sent as {@link Json},
- * and byte arrays as they are. An object that implements a contract is sent as an ID, for which the
- * other end creates a proxy. The few remaining classes have a {@link Converter}.
+ * and byte arrays as they are. An object that implements one of the labs' interfaces (a contract)
+ * is sent as an ID, for which the other end creates a proxy. The few remaining classes have a
+ * {@link Converter}.
  */
 final class Values {
 
@@ -72,11 +73,11 @@ final class Values {
                       .mapToObj(number -> ClientEnd.over(proxy(Transport.class, number)))
                       .toList()),
           Persister.class,
-          new Converter<>(Disk.class, this::export, this::disk),
+          new Converter<>(Disk.class, this::export, this::toPersister),
           ApplyChannel.class,
-          new Converter<>(Integer.class, this::export, this::channel),
+          new Converter<>(Integer.class, this::export, this::toChannel),
           Replica.class,
-          new Converter<>(ReplicaIds.class, this::export, this::replica));
+          new Converter<>(ReplicaIds.class, this::export, this::toReplica));
 
   Values(Connection connection) {
     this.connection = connection;
@@ -110,6 +111,7 @@ final class Values {
     }
     if (isPassedByReference(declared)) {
       int remoteId = connection.remoteIdOf(value);
+      // A complemented ID refers to one of the receiver's own objects.
       return ofNumber(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
     }
     return Json.encodeAs(declared, value);
@@ -219,7 +221,7 @@ final class Values {
         disk.readRaftState(), disk.readSnapshot(), export(Persister.Sink.class, changes));
   }
 
-  private Persister disk(Disk disk) {
+  private Persister toPersister(Disk disk) {
     return Persister.over(disk.raftState, disk.snapshot, proxy(Persister.Sink.class, disk.changes));
   }
 
@@ -229,7 +231,7 @@ final class Values {
   }
 
   /** Forwards one message at a time, so that Raft never runs ahead of its service. */
-  private ApplyChannel channel(int number) {
+  private ApplyChannel toChannel(int number) {
     ApplySink service = proxy(ApplySink.class, number);
     ApplyChannel channel = new ApplyChannel();
     Thread.ofVirtual()
@@ -238,7 +240,7 @@ final class Values {
           try {
             Optional<ApplyMsg> next = channel.receive();
             while (next.isPresent()) {
-              send(next.get(), service);
+              forward(next.get(), service);
               next = channel.receive();
             }
           } catch (InterruptedException _) {
@@ -249,7 +251,7 @@ final class Values {
   }
 
   /** An unserializable command cannot be one of the test's, so its class name is enough. */
-  private static void send(ApplyMsg message, ApplySink service) throws InterruptedException {
+  private static void forward(ApplyMsg message, ApplySink service) throws InterruptedException {
     try {
       service.take(message);
     } catch (IllegalArgumentException e) {
@@ -271,7 +273,7 @@ final class Values {
         export(Kill.class, replica.kill()::run));
   }
 
-  private Replica replica(ReplicaIds parts) {
+  private Replica toReplica(ReplicaIds parts) {
     List<Service> services =
         parts.services.entrySet().stream()
             .map(service ->

@@ -23,7 +23,7 @@ import labkit.events.Counted;
  */
 public final class ClerkTrials {
 
-  private static final String MINE = "mine";
+  private static final String CLERK_VALUE = "mine";
 
   private enum KeyState {
     MATCHING_VERSION,
@@ -41,6 +41,7 @@ public final class ClerkTrials {
     SAME_PUT
   }
 
+  /** One trial. {@code losses} says what is lost in each successive attempt of the Put. */
   private record Case(KeyState key, Interference interference, List<Loss> losses) {
 
     static Case of(KeyState key, Loss... losses) {
@@ -48,7 +49,7 @@ public final class ClerkTrials {
     }
   }
 
-  private static final List<Case> PUTS =
+  private static final List<Case> PUT_CASES =
       List.of(
           Case.of(KeyState.MATCHING_VERSION),
           Case.of(KeyState.WRONG_VERSION),
@@ -76,23 +77,23 @@ public final class ClerkTrials {
           List.of(REQUEST, REPLY, REQUEST, REQUEST, REQUEST));
 
   private final RecordedStore clerk;
-  private final PlannedLosses losses;
-  private final RecordedStore other;
+  private final PlannedLosses relay;
+  private final RecordedStore otherClerk;
   private final IntSupplier term;
-  private int keys;
+  private int nextKeyNumber;
 
   /**
    * Sets up the checks for a clerk.
    *
-   * @param losses the relay for the clerk's requests
-   * @param other another client's clerk, whose messages are never lost
+   * @param relay forwards the clerk's requests, and loses the messages that a trial specifies
+   * @param otherClerk another client's clerk, whose messages are never lost
    * @param term changes whenever the leader does, which makes the current trial inconclusive
    */
   public ClerkTrials(
-      RecordedStore clerk, PlannedLosses losses, RecordedStore other, IntSupplier term) {
+      RecordedStore clerk, PlannedLosses relay, RecordedStore otherClerk, IntSupplier term) {
     this.clerk = clerk;
-    this.losses = losses;
-    this.other = other;
+    this.relay = relay;
+    this.otherClerk = otherClerk;
     this.term = term;
   }
 
@@ -102,7 +103,7 @@ public final class ClerkTrials {
    * @param afterEach runs after each Put
    */
   public void checkPuts(Runnable afterEach) {
-    for (Case trial : PUTS) {
+    for (Case trial : PUT_CASES) {
       while (!tryPut(trial)) {
         // The leader changed, so repeat the trial.
       }
@@ -112,20 +113,22 @@ public final class ClerkTrials {
 
   /** Checks one Put. Returns false if a leader change made the trial inconclusive. */
   private boolean tryPut(Case trial) {
-    int before = term.getAsInt();
+    int termBefore = term.getAsInt();
     KvInput.Put put = prepare(trial.key);
     AtomicBoolean isExecuted = new AtomicBoolean();
-    losses.begin(trial.losses, () -> interfere(trial.interference, put, isExecuted));
+    relay.begin(trial.losses, () -> interfere(trial.interference, put, isExecuted));
     Err err = clerk.put(put.key(), put.value(), put.version());
-    boolean isAnswered = losses.replies() > 0;
-    losses.end();
-    boolean hasRetried = err == Err.ErrMaybe ? losses.hasRetried() : losses.requests() > 1;
-    int requests = losses.requests();
+    boolean isAnswered = relay.replies() > 0;
+    relay.end();
+    // hasRetried() waits for a retry that another thread may still send. Only ErrMaybe needs a
+    // retry to justify it, so other results skip that wait.
+    boolean hasRetried = err == Err.ErrMaybe ? relay.hasRetried() : relay.requests() > 1;
+    int requests = relay.requests();
     if (trial.interference == Interference.NOTHING) {
       isExecuted.set(isExecuted(put));
     }
     Set<Err> allowedResults = allowedResults(trial, isExecuted.get(), hasRetried);
-    if (term.getAsInt() != before) {
+    if (term.getAsInt() != termBefore) {
       return false;
     }
     String shown = RecordedStore.shown(put);
@@ -145,35 +148,35 @@ public final class ClerkTrials {
    * Sets up the Put's key. A Get lets the clerk find the leader, and confirms that Gets work, which
    * the check depends on.
    */
-  private KvInput.Put prepare(KeyState what) {
-    String key = "k" + keys++;
-    boolean exists = what == KeyState.MATCHING_VERSION || what == KeyState.WRONG_VERSION;
-    long version = exists ? other.putAtLeastOnce(key, "old", 0) : 0;
-    boolean fits = what == KeyState.MATCHING_VERSION || what == KeyState.NEW;
+  private KvInput.Put prepare(KeyState state) {
+    String key = "k" + nextKeyNumber++;
+    boolean exists = state == KeyState.MATCHING_VERSION || state == KeyState.WRONG_VERSION;
+    long version = exists ? otherClerk.putAtLeastOnce(key, "old", 0) : 0;
+    boolean versionMatches = state == KeyState.MATCHING_VERSION || state == KeyState.NEW;
     checkGet(
         key,
         exists ? new GetReply("old", version, Err.OK) : new GetReply("", 0, Err.ErrNoKey),
         List.of());
-    return new KvInput.Put(key, MINE, fits ? version : version + 1);
+    return new KvInput.Put(key, CLERK_VALUE, versionMatches ? version : version + 1);
   }
 
   private void interfere(Interference what, KvInput.Put put, AtomicBoolean isExecuted) {
     if (what != Interference.NOTHING) {
       isExecuted.set(isExecuted(put));
       long version = isExecuted.get() ? put.version() + 1 : put.version();
-      other.put(put.key(), what == Interference.SAME_PUT ? MINE : "other", version);
+      otherClerk.put(put.key(), what == Interference.SAME_PUT ? CLERK_VALUE : "other", version);
     }
   }
 
   private boolean isExecuted(KvInput.Put put) {
-    GetReply found = other.get(put.key());
-    return found.version() == put.version() + 1 && found.value().equals(MINE);
+    GetReply found = otherClerk.get(put.key());
+    return found.version() == put.version() + 1 && found.value().equals(CLERK_VALUE);
   }
 
   /** The true outcome is always allowed, and so is ErrMaybe if a retry may have been rejected. */
   private Set<Err> allowedResults(Case trial, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
-      return hasRetried && losses.isReplyMissed()
+      return hasRetried && relay.isReplyMissed()
           ? EnumSet.of(Err.OK, Err.ErrMaybe)
           : EnumSet.of(Err.OK);
     }
@@ -194,19 +197,19 @@ public final class ClerkTrials {
 
   /** Checks that Gets return the stored value, and only after a server has replied. */
   public void checkGets() {
-    String key = "k" + keys++;
+    String key = "k" + nextKeyNumber++;
     GetReply missing = new GetReply("", 0, Err.ErrNoKey);
     GET_LOSSES.forEach(lost -> checkGet(key, missing, lost));
-    GetReply present = new GetReply("found", other.putAtLeastOnce(key, "found", 0), Err.OK);
+    GetReply present = new GetReply("found", otherClerk.putAtLeastOnce(key, "found", 0), Err.OK);
     GET_LOSSES.forEach(lost -> checkGet(key, present, lost));
   }
 
   private void checkGet(String key, GetReply expected, List<Loss> lost) {
-    losses.begin(lost, () -> {});
+    relay.begin(lost, () -> {});
     GetReply reply = clerk.get(key);
-    losses.end();
+    relay.end();
     expect(
-        losses.replies() > 0,
+        relay.replies() > 0,
         "Get(\"%s\"): the clerk returned %s before any server had replied",
         key,
         RecordedStore.shown(reply));
@@ -214,7 +217,7 @@ public final class ClerkTrials {
         reply.err() == expected.err() && (reply.err() != Err.OK || reply.equals(expected)),
         "Get(\"%s\"): %s; the clerk returned %s, expected %s",
         key,
-        describeLosses(lost, losses.requests()),
+        describeLosses(lost, relay.requests()),
         RecordedStore.shown(reply),
         RecordedStore.shown(expected));
   }

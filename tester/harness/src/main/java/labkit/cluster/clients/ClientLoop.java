@@ -26,7 +26,7 @@ public interface ClientLoop<C extends RecordedStore> {
    * @return the clients' combined Put counts
    */
   static <C extends RecordedStore> PutCounts runAll(
-      TestRun run, int clients, Supplier<C> clerks, Duration time, ClientLoop<? super C> loop)
+      TestRun run, int clients, Supplier<C> clerks, Duration duration, ClientLoop<? super C> loop)
       throws InterruptedException, ExecutionException {
     AtomicBoolean stop = new AtomicBoolean();
     List<CompletableFuture<PutCounts>> counts = new ArrayList<>();
@@ -34,7 +34,7 @@ public interface ClientLoop<C extends RecordedStore> {
       C clerk = clerks.get();
       counts.add(run.fork("client-" + clerk.client(), () -> loop.run(clerk, stop)));
     }
-    Thread.sleep(time);
+    Thread.sleep(duration);
     stop.set(true);
     PutCounts sum = PutCounts.NONE;
     for (CompletableFuture<PutCounts> count : counts) {

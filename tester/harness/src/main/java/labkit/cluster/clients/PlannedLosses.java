@@ -24,14 +24,14 @@ public final class PlannedLosses implements RequestRelay {
   }
 
   /** How long a request may take to leave after the client has decided to send it. */
-  private static final Duration SEND_DELAY = Duration.ofSeconds(1);
+  private static final Duration MAX_SEND_DELAY = Duration.ofSeconds(1);
 
   private final ClientConnections connections;
   private final RelaySteps steps = new RelaySteps();
 
   // Guarded by this.
   private final Deque<Loss> plan = new ArrayDeque<>();
-  private @Nullable Runnable beforeSecond;
+  private @Nullable Runnable beforeRetry;
   private int requests;
   private int replies;
   private int inFlight;
@@ -53,17 +53,17 @@ public final class PlannedLosses implements RequestRelay {
   public synchronized void begin(List<Loss> losses, Runnable beforeRetry) {
     plan.clear();
     plan.addAll(losses);
-    beforeSecond = beforeRetry;
+    this.beforeRetry = beforeRetry;
     requests = 0;
     replies = 0;
     isReplyMissed = false;
   }
 
-  /** Ends the plan once the operation has returned, and waits for any steps that it triggered. */
+  /** Ends the plan once the operation has returned, and waits for the relay to finish its work. */
   public void end() {
     synchronized (this) {
       plan.clear();
-      beforeSecond = null;
+      beforeRetry = null;
     }
     steps.all().join();
   }
@@ -80,7 +80,7 @@ public final class PlannedLosses implements RequestRelay {
    */
   public boolean hasRetried() {
     try {
-      return Await.until(SEND_DELAY, () -> requests() > 1);
+      return Await.until(MAX_SEND_DELAY, () -> requests() > 1);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt(); // the test is over
       return true;
@@ -108,20 +108,20 @@ public final class PlannedLosses implements RequestRelay {
   @Override
   public byte @Nullable [] relay(Request request) throws InterruptedException {
     Loss loss;
-    CompletableFuture<?> turn;
+    CompletableFuture<?> relayStep;
     synchronized (this) {
       requests++;
       isReplyMissed |= inFlight > 0;
       inFlight++;
       loss = plan.poll();
-      if (requests == 2 && beforeSecond != null) {
-        steps.add(Executors.callable(beforeSecond));
+      if (requests == 2 && beforeRetry != null) {
+        steps.add(Executors.callable(beforeRetry));
       }
-      turn = loss == null ? steps.all() : steps.add(() -> sendAndLose(request, loss));
+      relayStep = loss == null ? steps.all() : steps.add(() -> sendAndLose(request, loss));
     }
     byte[] reply = null;
     try {
-      RelaySteps.await(turn);
+      RelaySteps.await(relayStep);
       reply = loss == null ? request.sendBy(connections) : null;
       return reply;
     } finally {

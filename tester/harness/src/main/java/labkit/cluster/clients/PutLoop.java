@@ -21,7 +21,7 @@ import labkit.cluster.environment.ClientPace;
  */
 public final class PutLoop implements ClientLoop<RecordedStore> {
 
-  /** The value that a client puts: its ID and the version that it is overwriting. */
+  /** The value that a client puts, as JSON: its ID and the version {@code v} that it overwrites. */
   private record Entry(int id, long v) {
 
     String toJson() {
@@ -47,12 +47,12 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
 
   @Override
   public PutCounts run(RecordedStore clerk, AtomicBoolean stop) throws InterruptedException {
-    ClientPace mine = pace.get();
+    ClientPace ownPace = pace.get();
     Map<String, Long> versions = new HashMap<>();
     PutCounts counts = PutCounts.NONE;
     while (!stop.get()) {
       String key = keys.get(random.nextInt(keys.size()));
-      Outcome outcome = putOnce(clerk, mine, key, versions.getOrDefault(key, 0L));
+      Outcome outcome = putOnce(clerk, ownPace, key, versions.getOrDefault(key, 0L));
       versions.put(key, outcome.version);
       counts = counts.plus(outcome.err);
     }
@@ -67,32 +67,32 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
       throws InterruptedException {
     while (true) {
       pace.awaitTurn();
-      String mine = new Entry(clerk.client(), version).toJson();
-      Err err = clerk.put(key, mine, version);
-      String put = RecordedStore.shown(new KvInput.Put(key, mine, version));
+      String value = new Entry(clerk.client(), version).toJson();
+      Err err = clerk.put(key, value, version);
+      String put = RecordedStore.shown(new KvInput.Put(key, value, version));
       if (err == Err.ErrNoKey) {
         throw clerk.wrongError(err, put);
       }
-      GetReply now = clerk.get(key);
-      if (now.err() != Err.OK && err != Err.ErrMaybe) { // after ErrMaybe, the key may not exist
+      GetReply reply = clerk.get(key);
+      if (reply.err() != Err.OK && err != Err.ErrMaybe) { // after ErrMaybe, the key may not exist
         String get = RecordedStore.shown(new KvInput.Get(key));
-        throw clerk.wrongError(now.err(), "%s after %s: %s".formatted(get, put, err));
+        throw clerk.wrongError(reply.err(), "%s after %s: %s".formatted(get, put, err));
       }
-      if (err == Err.OK && now.version() == version + 1) {
-        checkValue(clerk, key, now, mine);
+      if (err == Err.OK && reply.version() == version + 1) {
+        checkValue(clerk, key, reply, value);
       }
-      version = now.err() == Err.OK ? now.version() : 0;
+      version = reply.err() == Err.OK ? reply.version() : 0;
       if (err != Err.ErrVersion) {
         return new Outcome(err, version);
       }
     }
   }
 
-  private static void checkValue(RecordedStore clerk, String key, GetReply now, String mine) {
-    if (!now.value().equals(mine)) {
-      CheckFailedError.fatal(
+  private static void checkValue(RecordedStore clerk, String key, GetReply reply, String value) {
+    if (!reply.value().equals(value)) {
+      throw CheckFailedError.fatal(
           "Wrong value: Get(\"%s\") by client %d returned %s, expected \"%s\"",
-          key, clerk.client(), RecordedStore.shown(now), mine);
+          key, clerk.client(), RecordedStore.shown(reply), value);
     }
   }
 }

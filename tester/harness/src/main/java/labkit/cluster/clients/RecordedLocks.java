@@ -21,8 +21,8 @@ import labkit.events.OperationText;
  */
 public final class RecordedLocks {
 
-  /** Avoids the clerks' operation numbers, which start at 0. */
-  private static final int FIRST_OPERATION = 1_000_000;
+  /** Avoids the IDs of the clerks' operations, which start at 0. */
+  private static final int FIRST_OPERATION_ID = 1_000_000;
 
   /** Long enough even for a client that uses exponential backoff. */
   private static final Duration TIMEOUT = Duration.ofSeconds(30);
@@ -31,18 +31,18 @@ public final class RecordedLocks {
 
   private final TestRun run;
   private final DistributedLock.Factory factory;
-  private final AtomicInteger operations = new AtomicInteger(FIRST_OPERATION);
+  private final AtomicInteger nextOperationId = new AtomicInteger(FIRST_OPERATION_ID);
 
   /** Keyed by lock name. Guarded by this. */
-  private final Map<String, State> states = new HashMap<>();
+  private final Map<String, LockState> states = new HashMap<>();
 
-  private static final class State {
-    private int holder = -1;
+  private static final class LockState {
+    private int holder = -1; // -1 while the lock is free
     private final Set<Integer> waiting = new HashSet<>();
     private long idleSince = System.nanoTime();
 
-    /** By client, when it entered release(). */
-    private final Map<Integer, Long> releasing = new TreeMap<>();
+    /** When each client that is now in release() entered it. */
+    private final Map<Integer, Long> releasingSince = new TreeMap<>();
   }
 
   /** Starts monitoring the test's locks. */
@@ -54,6 +54,7 @@ public final class RecordedLocks {
 
   /** Creates a client's lock. */
   public DistributedLock make(RecordedStore clerk, String name) {
+    // answered() fails the test if the result is null.
     DistributedLock lock =
         CheckFailedError.answered(
             factory.make(clerk, name),
@@ -94,18 +95,18 @@ public final class RecordedLocks {
     }
 
     private int recordCall(String what) {
-      int operation = operations.getAndIncrement();
+      int operation = nextOperationId.getAndIncrement();
       run.events().add(new Event.Called(client, operation, "", what));
       return operation;
     }
   }
 
-  private State state(String name) {
-    return states.computeIfAbsent(name, _ -> new State());
+  private LockState state(String name) {
+    return states.computeIfAbsent(name, _ -> new LockState());
   }
 
   private synchronized void onAcquireCalled(String name, int client) {
-    State lock = state(name);
+    LockState lock = state(name);
     if (lock.waiting.isEmpty()) {
       lock.idleSince = System.nanoTime();
     }
@@ -113,18 +114,19 @@ public final class RecordedLocks {
   }
 
   private synchronized void onAcquired(String name, int client) {
-    State lock = state(name);
+    LockState lock = state(name);
     lock.waiting.remove(client);
     if (lock.holder >= 0) {
-      CheckFailedError.unsafe("%d: two clients acquired lock %d", client, lock.holder);
+      // The course's wording. The second number is the client that holds the lock.
+      throw CheckFailedError.unsafe("%d: two clients acquired lock %d", client, lock.holder);
     }
     lock.holder = client;
   }
 
   /** Any client may call release(), but only the holder's call frees the lock. */
   private synchronized void onReleaseCalled(String name, int client) {
-    State lock = state(name);
-    lock.releasing.put(client, System.nanoTime());
+    LockState lock = state(name);
+    lock.releasingSince.put(client, System.nanoTime());
     if (lock.holder == client) {
       lock.holder = -1;
       lock.idleSince = System.nanoTime();
@@ -132,7 +134,7 @@ public final class RecordedLocks {
   }
 
   private synchronized void onReleased(String name, int client) {
-    state(name).releasing.remove(client);
+    state(name).releasingSince.remove(client);
   }
 
   private Void watch() throws InterruptedException {
@@ -144,9 +146,9 @@ public final class RecordedLocks {
 
   private synchronized void checkTimeouts() {
     states.forEach((name, lock) -> {
-      lock.releasing.forEach((client, since) -> {
+      lock.releasingSince.forEach((client, since) -> {
         if (System.nanoTime() - since > TIMEOUT.toNanos()) {
-          CheckFailedError.fatal(
+          throw CheckFailedError.fatal(
               "client %d has been blocked in release() for %d s%s",
               client,
               TIMEOUT.toSeconds(),
@@ -155,7 +157,7 @@ public final class RecordedLocks {
       });
       boolean isIdle = lock.holder < 0 && !lock.waiting.isEmpty();
       if (isIdle && System.nanoTime() - lock.idleSince > TIMEOUT.toNanos()) {
-        CheckFailedError.fatal(
+        throw CheckFailedError.fatal(
             "lock %s has been free for %d s, but %s in acquire()",
             name, TIMEOUT.toSeconds(), describeWaiters(lock.waiting));
       }

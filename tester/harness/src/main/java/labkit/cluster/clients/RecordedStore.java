@@ -49,6 +49,7 @@ public class RecordedStore implements VersionedStore {
   @Override
   public final GetReply get(String key) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Get(key));
+    // answered() fails the test if the result is null.
     GetReply reply = CheckFailedError.answered(clerk.get(key), "Get(%s) by client %d", key, client);
     Err err =
         CheckFailedError.answered(
@@ -112,7 +113,7 @@ public class RecordedStore implements VersionedStore {
   public final GetReply checkGet(String key, String value) {
     GetReply reply = get(key);
     if (reply.err() != Err.OK || !reply.value().equals(value)) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "Get(\"%s\") by client %d: expected \"%s\", found %s", key, client, value, shown(reply));
     }
     return reply;
@@ -122,7 +123,7 @@ public class RecordedStore implements VersionedStore {
   public final void checkGet(String key, String value, long version) {
     GetReply reply = checkGet(key, value);
     if (reply.version() != version) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "Get(\"%s\") by client %d: expected version %d, found version %d",
           key, client, version, reply.version());
     }

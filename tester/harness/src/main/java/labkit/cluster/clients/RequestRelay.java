@@ -15,7 +15,10 @@ public interface RequestRelay {
   /** A request to a server, with the names of its types. */
   record Request(String server, String method, String argsType, String replyType, byte[] message) {
 
-    /** Sends the request and waits for the reply. Returns null if there is none. */
+    /**
+     * Sends the request over the given connections, and waits for the reply. Returns null if there
+     * is none.
+     */
     public byte @Nullable [] sendBy(Servers connections) throws InterruptedException {
       return connections.named(server).transport().exchange(method, argsType, replyType, message);
     }

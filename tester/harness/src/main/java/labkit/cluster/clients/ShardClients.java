@@ -18,16 +18,16 @@ public interface ShardClients {
   /**
    * Builds the clients from a solution's factories.
    *
-   * @param storeClerks creates clerks for the configuration store
+   * @param configStoreClerks creates clerks for the configuration store
    */
   static ShardClients of(
-      Function<Servers, VersionedStore> storeClerks,
+      Function<Servers, VersionedStore> configStoreClerks,
       ShardController.Factory controllers,
       ShardClerks clerks) {
     return new ShardClients() {
       @Override
       public ShardController controller(Servers connections) {
-        return controllers.make(storeClerks.apply(connections), connections);
+        return controllers.make(configStoreClerks.apply(connections), connections);
       }
 
       @Override

@@ -13,7 +13,7 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lists this process's threads, including virtual ones, and reads their inherited values.
+ * Lists this process's threads, including virtual ones, and reads their inheritable thread-locals.
  *
  * <p>The JDK has no public API for this, so the JVM needs {@code --add-exports
  * java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED}, which make
@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class AllThreads {
 
   private static final int MAX_LOCATIONS = 8;
-  private static final Optional<Internals> JDK = Internals.open();
+  private static final Optional<Internals> INTERNALS = Internals.open();
 
   private AllThreads() {}
 
@@ -32,14 +32,14 @@ public final class AllThreads {
   public static Stream<Thread> stream() {
     return Simulation.isRunning()
         ? Simulation.threads()
-        : JDK.map(internals -> internals.threadsIn(internals.rootContainer))
+        : INTERNALS.map(internals -> internals.threadsIn(internals.rootContainer))
             .orElseGet(() -> Thread.getAllStackTraces().keySet().stream());
   }
 
   /** A thread's inherited value, or empty if it has none or the value cannot be read. */
   public static <T> Optional<T> inheritedBy(
       Thread thread, InheritableThreadLocal<@Nullable T> local) {
-    return JDK.flatMap(internals -> internals.inheritedBy(thread, local));
+    return INTERNALS.flatMap(internals -> internals.inheritedBy(thread, local));
   }
 
   /** The holder of the java.util.concurrent lock that this thread is waiting for, if any. */
@@ -54,14 +54,14 @@ public final class AllThreads {
 
   /** Such as {@code raft-1-ticker at Raft.java:120, handler and 2 more at Rsm.java:88}. */
   public static String summary(Collection<Thread> threads) {
-    TreeMap<String, List<Thread>> byPlace =
+    TreeMap<String, List<Thread>> byLocation =
         threads.stream()
             .collect(Collectors.groupingBy(AllThreads::placeOf, TreeMap::new, Collectors.toList()));
-    return byPlace.entrySet().stream()
+    return byLocation.entrySet().stream()
             .limit(MAX_LOCATIONS)
             .map(place -> names(place.getValue()) + place.getKey())
             .collect(Collectors.joining(", "))
-        + (byPlace.size() > MAX_LOCATIONS ? ", ..." : "");
+        + (byLocation.size() > MAX_LOCATIONS ? ", ..." : "");
   }
 
   private static String names(List<Thread> threads) {
@@ -97,7 +97,8 @@ public final class AllThreads {
                 values.getDeclaredMethod("getEntry", ThreadLocal.class),
                 Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry")
                     .getDeclaredField("value"));
-        // Without --add-opens these fail, which is fine in a server's process: it never reads them.
+        // Without --add-opens these fail, which is fine in a server's own process, where they are
+        // unused.
         boolean _ = internals.inheritedValues.trySetAccessible();
         boolean _ = internals.entryOf.trySetAccessible();
         boolean _ = internals.entryValue.trySetAccessible();

@@ -3,8 +3,9 @@ package labkit.cluster.environment;
 import labkit.events.Violation;
 
 /**
- * A plan for targeted fault injection: replay a simulated run until a monitor reports the same
- * violation, then try to turn it into a visible failure.
+ * A plan for targeted fault injection: replay a simulated run until an invariant monitor reports
+ * the same violation again, then inject faults to turn that violation into a failure that clients
+ * can see.
  *
  * @param violation the violation to wait for
  * @param next what happens to the offending server afterward

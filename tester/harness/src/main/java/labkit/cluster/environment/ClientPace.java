@@ -4,9 +4,9 @@ import java.util.concurrent.TimeUnit;
 import labkit.simulator.Simulation;
 
 /**
- * Limits a client's operations per simulated second, because each operation costs real time. A
- * client runs a burst at full speed, then sleeps until its next turn. All clients take their turns
- * at the same moment, so they contend just as they would without a limit.
+ * Limits a client's operations per simulated second, because simulating each operation costs
+ * wall-clock time. A client runs a burst at full speed, then sleeps until its next turn. All
+ * clients take their turns at the same moment, so they contend just as they would without a limit.
  *
  * <p>In real time there is no limit, as in the course.
  */
@@ -18,8 +18,8 @@ public final class ClientPace {
   private static final long PUTS_PER_TURN = 5;
 
   private final long turnIntervalNanos;
-  private long turn = System.nanoTime();
-  private int puts;
+  private long turnStartNanos = System.nanoTime();
+  private int putsThisTurn;
 
   /** Creates the pace for one of the given number of clients. */
   public ClientPace(int clients) {
@@ -39,12 +39,12 @@ public final class ClientPace {
     if (!Simulation.isRunning()) {
       return;
     }
-    if (puts == PUTS_PER_TURN) {
-      puts = 0;
-      turn += turnIntervalNanos;
-      TimeUnit.NANOSECONDS.sleep(
-          turn - System.nanoTime()); // returns at once if the turn has passed
+    if (putsThisTurn == PUTS_PER_TURN) {
+      putsThisTurn = 0;
+      turnStartNanos += turnIntervalNanos;
+      // Returns at once if the turn has already started.
+      TimeUnit.NANOSECONDS.sleep(turnStartNanos - System.nanoTime());
     }
-    puts++;
+    putsThisTurn++;
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.ConcurrentHashMap;
  */
 public final class ClusterControl {
 
+  /** Unwinds a test thread that has lost control of the cluster. */
   public static final class LostError extends Error {
 
     private static final long serialVersionUID = 1;
@@ -24,12 +25,12 @@ public final class ClusterControl {
     }
   }
 
-  private final Set<Thread> attackers = ConcurrentHashMap.newKeySet();
+  private final Set<Thread> controllingThreads = ConcurrentHashMap.newKeySet();
   private volatile boolean isTaken;
 
   /** Restricts control to the threads that have called this method. */
   public void take() {
-    attackers.add(Thread.currentThread());
+    controllingThreads.add(Thread.currentThread());
     isTaken = true;
   }
 
@@ -38,7 +39,7 @@ public final class ClusterControl {
   }
 
   public boolean isMine() {
-    return !isTaken || attackers.contains(Thread.currentThread());
+    return !isTaken || controllingThreads.contains(Thread.currentThread());
   }
 
   /** Throws {@link LostError} if the calling thread has lost control. */

@@ -52,13 +52,13 @@ public final class CrashPoints {
     void at(int server) throws InterruptedException;
   }
 
-  private final Supplier<Runnable> hostPause;
-  private final AtomicInteger applied = new AtomicInteger();
+  private final Supplier<Runnable> pauseServer;
+  private final AtomicInteger appliedCount = new AtomicInteger();
   private volatile @Nullable Watch watch;
 
-  /** {@code hostPause} pauses the caller's server, and returns an action to resume it. */
-  public CrashPoints(Supplier<Runnable> hostPause) {
-    this.hostPause = hostPause;
+  /** {@code pauseServer} pauses the caller's server, and returns an action to resume it. */
+  public CrashPoints(Supplier<Runnable> pauseServer) {
+    this.pauseServer = pauseServer;
   }
 
   /**
@@ -75,13 +75,13 @@ public final class CrashPoints {
 
   /** The number of messages that services have received from Raft. */
   public int applied() {
-    return applied.get();
+    return appliedCount.get();
   }
 
   /** Reports that a server has reached a moment. */
   public void happens(Moment moment, int server) {
     if (moment == Moment.APPLIED) {
-      applied.incrementAndGet();
+      appliedCount.incrementAndGet();
     }
     Watch current = watch;
     if (current != null) {
@@ -95,18 +95,19 @@ public final class CrashPoints {
    */
   public void onServerStopped(int server) {
     Watch current = watch;
-    if (current != null && current.reached.getNow(-1) == server) {
-      current.acted.countDown();
+    if (current != null && current.serverAtMoment.getNow(-1) == server) {
+      current.testHasActed.countDown();
     }
   }
 
+  /** A wait for one occurrence of a moment. */
   public final class Watch {
 
     private final Set<Integer> servers;
     private final Moment moment;
     private final AtomicInteger timesLeft;
-    private final CompletableFuture<Integer> reached = new CompletableFuture<>();
-    private final CountDownLatch acted = new CountDownLatch(1);
+    private final CompletableFuture<Integer> serverAtMoment = new CompletableFuture<>();
+    private final CountDownLatch testHasActed = new CountDownLatch(1);
     private volatile Runnable resume = () -> {};
 
     private Watch(Set<Integer> servers, Moment moment, int nth) {
@@ -122,7 +123,7 @@ public final class CrashPoints {
      */
     public boolean await(Duration timeout, Action action) throws InterruptedException {
       try {
-        action.at(reached.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
+        action.at(serverAtMoment.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
         return true;
       } catch (TimeoutException _) {
         return false;
@@ -131,7 +132,7 @@ public final class CrashPoints {
       } finally {
         watch = null;
         resume.run();
-        acted.countDown();
+        testHasActed.countDown();
       }
     }
 
@@ -139,11 +140,11 @@ public final class CrashPoints {
       if (now != moment || !servers.contains(server) || timesLeft.decrementAndGet() != 0) {
         return;
       }
-      resume = hostPause.get();
-      reached.complete(server);
+      resume = pauseServer.get();
+      serverAtMoment.complete(server);
       if (moment == Moment.SAVED || moment == Moment.WRITTEN) {
         try {
-          acted.await();
+          testHasActed.await();
         } catch (InterruptedException _) {
           Thread.currentThread().interrupt(); // the server has crashed, or the test is over
         }

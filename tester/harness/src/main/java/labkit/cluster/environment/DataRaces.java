@@ -34,6 +34,7 @@ public final class DataRaces extends AssertionError {
     return races.getFirst().summary();
   }
 
+  /** The source location of the first race's most suspicious access. */
   public String place() {
     return races.getFirst().place();
   }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 /** The files of a real-time test. They are kept afterward, so that you can inspect them. */
 public record FilesOnDisk(Path folder) implements FileStore {
 
-  private interface Access<T> {
+  private interface IoAction<T> {
     T run() throws IOException;
   }
 
@@ -75,9 +75,9 @@ public record FilesOnDisk(Path folder) implements FileStore {
     }
   }
 
-  private static <T> T unchecked(Access<T> access) {
+  private static <T> T unchecked(IoAction<T> action) {
     try {
-      return access.run();
+      return action.run();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -19,7 +19,8 @@ import labkit.simulator.hooks.KitMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what threads are waiting for without a timeout in real time, and who holds it.
+ * For a real-time test, finds what each indefinitely blocked thread is waiting for, and which
+ * thread holds that resource.
  *
  * <p>The JVM knows who holds a java.util.concurrent lock, except for read locks. It can safely
  * report who holds a monitor only if both threads are platform threads; see {@link AllThreads}.
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class LockWaits {
 
-  private static final @Nullable Field OWNER = ownerField();
+  private static final @Nullable Field LOCK_OWNER_FIELD = ownerField();
 
   private final Collection<OwnedThread> threads;
   private final Optional<OpenRpcs> rpcs;
@@ -65,8 +66,9 @@ final class LockWaits {
       Thread handler = rpcs.map(open -> open.handlerFor(thread)).orElse(null);
       return new Wait<>(owned, Resource.REPLY, blocker, find(other -> other == handler));
     }
-    Resource what = KitMethod.SEND.isOnStack(stack) ? Resource.RECEIVER : Resource.OTHER;
-    return new Wait<>(owned, what, blocker, null);
+    // SEND is ApplyChannel.send(), which waits for the service to receive.
+    Resource resource = KitMethod.SEND.isOnStack(stack) ? Resource.RECEIVER : Resource.OTHER;
+    return new Wait<>(owned, resource, blocker, null);
   }
 
   private @Nullable OwnedThread find(Predicate<Thread> wanted) {
@@ -109,7 +111,7 @@ final class LockWaits {
 
   private static @Nullable Thread ownerOf(AbstractOwnableSynchronizer lock) {
     try {
-      return OWNER == null ? null : (Thread) OWNER.get(lock);
+      return LOCK_OWNER_FIELD == null ? null : (Thread) LOCK_OWNER_FIELD.get(lock);
     } catch (IllegalAccessException _) {
       return null;
     }

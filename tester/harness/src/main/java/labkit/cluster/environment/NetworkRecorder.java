@@ -17,7 +17,7 @@ import labrpc.NetworkObserver;
 public final class NetworkRecorder implements NetworkObserver {
 
   private final EventLog events;
-  private final Optional<OpenRpcs> open;
+  private final Optional<OpenRpcs> inFlightRpcs;
   private final CrashPoints crashPoints;
   private final FloodDetector floodDetector;
   private final OldRequests oldRequests = new OldRequests();
@@ -25,19 +25,28 @@ public final class NetworkRecorder implements NetworkObserver {
   private final Map<String, Integer> servers = new ConcurrentHashMap<>();
   private volatile Consumer<Request> requestWatcher = _ -> {};
 
-  /** A request that is about to be sent. */
+  /**
+   * A request that is about to be sent.
+   *
+   * @param to the receiver's ID
+   * @param endName the name of the sender's endpoint
+   * @param server the receiver's network name
+   */
   public record Request(
       long rpc, Caller from, int to, String method, byte[] bytes, String endName, String server) {}
 
   /**
-   * @param open tracks the RPCs in flight, if that is needed
+   * @param inFlightRpcs tracks the RPCs in flight, if that is needed
    * @param onFlood receives a message if a server floods a simulated network
    */
   public NetworkRecorder(
-      EventLog events, Optional<OpenRpcs> open, CrashPoints crashPoints, Consumer<String> onFlood) {
+      EventLog events,
+      Optional<OpenRpcs> inFlightRpcs,
+      CrashPoints crashPoints,
+      Consumer<String> onFlood) {
     floodDetector = new FloodDetector(onFlood);
     this.events = events;
-    this.open = open;
+    this.inFlightRpcs = inFlightRpcs;
     this.crashPoints = crashPoints;
   }
 
@@ -62,9 +71,9 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void sent(long rpc, String endName, String serverName, String method, byte[] request) {
-    open.ifPresent(rpcs -> rpcs.onCalled(rpc));
-    if (Simulation.isRunning()) { // a flood stalls only the virtual clock
-      count(caller(endName), server(serverName), method);
+    inFlightRpcs.ifPresent(rpcs -> rpcs.onCalled(rpc));
+    if (Simulation.isRunning()) { // a flood of messages would stall virtual time
+      detectFlood(caller(endName), server(serverName), method);
     }
     record(() ->
         new Event.Sent(
@@ -80,59 +89,61 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void delivered(long rpc, String serverName) {
-    open.ifPresent(rpcs -> rpcs.onHandlerStarted(rpc));
+    inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerStarted(rpc));
     record(() -> new Event.Delivered(rpc, server(serverName)));
   }
 
   @Override
   public void answered(long rpc, String serverName, byte[] reply) {
-    open.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
+    inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
     record(() -> new Event.Answered(rpc, server(serverName), MessageJson.whole(reply)));
     oldRequests.settled(rpc);
     crashPoints.happens(CrashPoints.Moment.ANSWERED, server(serverName));
   }
 
+  /** The network has redelivered a request. */
   @Override
   public void cameAgain(
-      long copy, String endName, String serverName, String method, byte[] request) {
+      long copyId, String endName, String serverName, String method, byte[] request) {
     events.add(
         new Event.Redelivered(
             new Event.Sent(
-                copy, caller(endName), server(serverName), method, MessageJson.whole(request))));
+                copyId, caller(endName), server(serverName), method, MessageJson.whole(request))));
   }
 
   @Override
-  public void answeredAgain(long copy, String serverName, byte[] reply) {
-    events.add(new Event.Answered(copy, server(serverName), MessageJson.whole(reply)));
+  public void answeredAgain(long copyId, String serverName, byte[] reply) {
+    events.add(new Event.Answered(copyId, server(serverName), MessageJson.whole(reply)));
     oldRequests.answered(events.nowNanos(), reply);
   }
 
   @Override
   public void arrived(long rpc, String endName) {
-    open.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
+    inFlightRpcs.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
     record(() -> new Event.Arrived(rpc, caller(endName)));
   }
 
   @Override
   public void lost(long rpc, String endName, Loss why) {
-    open.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
+    inFlightRpcs.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
     record(() -> new Event.Lost(rpc, caller(endName), Event.Loss.valueOf(why.name())));
     oldRequests.settled(rpc);
   }
 
+  /** A network fault mode has been turned on or off. */
   @Override
   public void treats(Treatment mode, boolean isOn) {
     events.add(new Event.NetworkModeChanged(Event.NetworkMode.valueOf(mode.name()), isOn));
   }
 
-  /** Builds the event lazily, because most runs in a sweep record nothing. */
+  /** Builds the event lazily, because most runs of a multi-seed sweep record nothing. */
   private void record(Supplier<Event> event) {
     if (events.isOn()) {
       events.add(event.get());
     }
   }
 
-  private void count(Caller from, int to, String method) {
+  private void detectFlood(Caller from, int to, String method) {
     if (from.kind() == Caller.Kind.SERVER) {
       floodDetector.onServerMessage(
           events.nowNanos(), from.number(), to, method, crashPoints.applied());

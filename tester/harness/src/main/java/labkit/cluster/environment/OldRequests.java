@@ -22,7 +22,7 @@ import java.util.TreeSet;
  */
 public final class OldRequests {
 
-  /** The oldest are evicted first, since after a few elections their term alone rejects them. */
+  /** The oldest requests are evicted first, since servers reject their stale terms anyway. */
   private static final int CAPACITY = 300;
 
   public record OldRequest(String endName, int server, String method, byte[] request) {}
@@ -70,7 +70,7 @@ public final class OldRequests {
     return List.copyOf(replies);
   }
 
-  /** Picks a random old request. The method is picked first, since most requests are heartbeats. */
+  /** Picks a random old request. Picks the RPC method first, or heartbeats would dominate. */
   public synchronized Optional<OldRequest> draw(int server, Random random) {
     List<OldRequest> candidates = requests.stream().filter(old -> old.server == server).toList();
     List<String> methods =

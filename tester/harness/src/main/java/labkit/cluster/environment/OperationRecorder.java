@@ -7,27 +7,27 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 
 /**
- * Records operations for the timeline and for failure reports. If clients are not numbered, each
- * running operation gets the lowest free lane on the timeline.
+ * Records operations for failure reports and for the timeline, a run's HTML visualization. If
+ * clients are not numbered, each running operation gets the lowest free lane (row) on the timeline.
  *
  * <p>Threading: thread-safe.
  */
 public final class OperationRecorder {
 
   private final EventLog events;
-  private final AtomicInteger next;
+  private final AtomicInteger nextOperationId;
 
   /** Guarded by this. */
-  private final BitSet busy = new BitSet();
+  private final BitSet busyLanes = new BitSet();
 
   /**
    * Creates a recorder.
    *
-   * @param first the first operation number; the test's recorders must use disjoint ranges
+   * @param firstId the first operation number; the test's recorders must use disjoint ranges
    */
-  public OperationRecorder(EventLog events, int first) {
+  public OperationRecorder(EventLog events, int firstId) {
     this.events = events;
-    next = new AtomicInteger(first);
+    nextOperationId = new AtomicInteger(firstId);
   }
 
   /**
@@ -41,20 +41,20 @@ public final class OperationRecorder {
 
   /** The same, in the lane of a client that has no other operation in progress. */
   public Running call(int client, String what) {
-    Running running = new Running(this, next.getAndIncrement(), client);
+    Running running = new Running(this, nextOperationId.getAndIncrement(), client);
     events.add(new Event.Called(client, running.operation, "", what));
     return running;
   }
 
   private synchronized int takeLane() {
-    int lane = busy.nextClearBit(0);
-    busy.set(lane);
+    int lane = busyLanes.nextClearBit(0);
+    busyLanes.set(lane);
     return lane;
   }
 
   private synchronized void freeLane(int lane) {
     if (lane != Caller.TESTER) {
-      busy.clear(lane);
+      busyLanes.clear(lane);
     }
   }
 

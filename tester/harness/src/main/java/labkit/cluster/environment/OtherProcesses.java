@@ -18,7 +18,7 @@ public final class OtherProcesses {
   private record Status(String name, Optional<String> locations, boolean isUnresponsive) {}
 
   /** Ample, because the kit replies on a thread that the student's code cannot block. */
-  private static final Duration LIMIT = Duration.ofSeconds(2);
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
   private static final String UNRESPONSIVE =
       " is not responding: its process has stopped or is very busy";
@@ -38,7 +38,7 @@ public final class OtherProcesses {
     return processes.stream()
         .filter(process -> process.toString().equals(name))
         .flatMap(process -> ask(process).locations.stream())
-        .filter(places -> !places.isEmpty())
+        .filter(locations -> !locations.isEmpty())
         .map("; its threads: "::concat)
         .findFirst()
         .orElse("");
@@ -76,7 +76,7 @@ public final class OtherProcesses {
     Optional<String> places = Optional.empty();
     boolean isUnresponsive = false;
     try {
-      places = process.threadLocations(LIMIT);
+      places = process.threadLocations(REPLY_TIMEOUT);
     } catch (TimeoutException _) {
       isUnresponsive = true;
     } catch (InterruptedException _) {

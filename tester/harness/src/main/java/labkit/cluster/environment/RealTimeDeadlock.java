@@ -65,7 +65,7 @@ public record RealTimeDeadlock(
       if (wait.resource() == Resource.MONITOR
           && wait.owner() == null
           && !wait.waiter().belongsToTest()) {
-        unknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
+        behindUnknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
       }
     }
     return all;
@@ -103,7 +103,7 @@ public record RealTimeDeadlock(
    * Handles a monitor whose holder the JVM does not reveal. The holder must be on the same server,
    * so if all of that server's threads are waiting without a timeout, the holder is too.
    */
-  private static Optional<RealTimeDeadlock> unknownHolder(
+  private static Optional<RealTimeDeadlock> behindUnknownHolder(
       Wait<OwnedThread> wait,
       Collection<OwnedThread> threads,
       Map<OwnedThread, Wait<OwnedThread>> waits) {
@@ -118,7 +118,7 @@ public record RealTimeDeadlock(
     List<Wait<OwnedThread>> all = serverThreads.stream().map(waits::get).toList();
     List<Wait<OwnedThread>> others =
         all.stream().filter(other -> !other.resource().isLock()).toList();
-    String possible =
+    String suspects =
         others.isEmpty()
             ? "all of them are waiting for monitors: " + WaitGraph.names(all)
             : "it may be one of these: " + WaitGraph.names(others);
@@ -130,7 +130,7 @@ public record RealTimeDeadlock(
             List.of(
                 "the JVM cannot safely report which thread holds a monitor when"
                     + " virtual threads are involved; "
-                    + possible),
+                    + suspects),
             all));
   }
 }

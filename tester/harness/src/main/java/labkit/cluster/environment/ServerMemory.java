@@ -8,7 +8,7 @@ public interface ServerMemory {
   /** The bytes in use in the server's whole process. Only differences are meaningful. */
   long bytes();
 
-  /** Measures either an object in this process or a proxy that reports its own size. */
+  /** Measures either an object in this process or a proxy for a server in another process. */
   static long of(Object server) {
     return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofReachable(server);
   }

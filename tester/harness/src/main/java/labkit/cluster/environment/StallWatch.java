@@ -16,7 +16,7 @@ public final class StallWatch implements AutoCloseable {
   private static final int LONG_STALL_MS = 100;
 
   /** Shorter stalls are normal while code is loaded and compiled. */
-  private static final int CARRIERS_BUSY_MS = 1_000;
+  private static final int LONG_CARRIER_STALL_MS = 1_000;
 
   private final Sleeper onPlatformThread =
       new Sleeper(Thread.ofPlatform().daemon().name("stall-watch"));
@@ -29,7 +29,7 @@ public final class StallWatch implements AutoCloseable {
     if (machineMs >= LONG_STALL_MS) {
       notes.add("note: this machine stalled for %d ms during the test".formatted(machineMs));
     }
-    if (carriersMs >= machineMs + CARRIERS_BUSY_MS) {
+    if (carriersMs >= machineMs + LONG_CARRIER_STALL_MS) {
       notes.add(
           ("note: virtual threads waited up to %d ms for a CPU; do you have a loop that"
                   + " never blocks?")
@@ -65,7 +65,7 @@ public final class StallWatch implements AutoCloseable {
     }
 
     private synchronized void wakeUp() {
-      longestStallMs();
+      longestStallMs(); // updates the maximum
       asleepSince = System.nanoTime();
     }
 

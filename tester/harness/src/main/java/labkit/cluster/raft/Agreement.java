@@ -11,8 +11,8 @@ import labkit.cluster.raft.RaftCluster.Started;
  */
 final class Agreement {
 
-  private static final Duration LIMIT = Duration.ofSeconds(10);
-  private static final Duration COMMIT_LIMIT = Duration.ofSeconds(2);
+  private static final Duration TOTAL_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration COMMIT_TIMEOUT = Duration.ofSeconds(2);
   private static final Duration LEADER_POLL = Duration.ofMillis(50);
   private static final Duration COMMIT_POLL = Duration.ofMillis(20);
 
@@ -20,7 +20,7 @@ final class Agreement {
   private final Object command;
   private final int expectedServers;
 
-  private long deadline = System.nanoTime() + LIMIT.toNanos();
+  private long deadline = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
   private int firstToAsk;
 
   Agreement(RaftCluster cluster, Object command, int expectedServers) {
@@ -38,20 +38,20 @@ final class Agreement {
   }
 
   /** Injected faults may have used up the time, so a failed attempt is repeated without them. */
-  private <T> Optional<T> allowingForFaults(Attempt<T> attempt) throws InterruptedException {
+  private <T> Optional<T> retryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
       return result;
     }
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      deadline = System.nanoTime() + LIMIT.toNanos();
+      deadline = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
       return attempt.run();
     }
   }
 
   /** Retries until the command is applied or time runs out. */
   Optional<Integer> tryUntilAgreed() throws InterruptedException {
-    return allowingForFaults(() -> {
+    return retryWithoutFaults(() -> {
       Optional<Integer> index = awaitApplied(startOnLeader());
       while (index.isEmpty() && isTimeLeft()) {
         index = awaitApplied(startOnLeader());
@@ -66,10 +66,11 @@ final class Agreement {
    * @return the command's index; empty if there was no agreement in time, or no leader
    */
   Optional<Integer> tryOnce() throws InterruptedException {
-    return awaitApplied(allowingForFaults(this::startOnLeader));
+    return awaitApplied(retryWithoutFaults(this::startOnLeader));
   }
 
   private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
+    // A retry asks the next server first, in case this one is a deposed leader.
     firstToAsk = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
     return started.isPresent() && isAppliedSoon(started.get().index())
         ? started.map(Started::index)
@@ -95,7 +96,7 @@ final class Agreement {
   }
 
   private boolean isAppliedSoon(int index) throws InterruptedException {
-    long end = System.nanoTime() + COMMIT_LIMIT.toNanos();
+    long end = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
     while (System.nanoTime() < end) {
       if (cluster.nCommitted(index) >= expectedServers
           && cluster.applied.command(index).equals(command)) {

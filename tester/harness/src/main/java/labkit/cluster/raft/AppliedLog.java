@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
  * server has applied a prefix of one shared sequence. The sequence survives crashes, even if every
  * server loses its state.
  *
- * <p>Only commands that the test started may be applied. A server could apply an object of its own
- * class, whose equals() may do anything, so no method is called on a command until its class is
+ * <p>Only commands that the test submitted may be applied. A server could apply an object of its
+ * own class, whose equals() may do anything, so no method is called on a command until its class is
  * known to be one of the test's.
  *
  * <p>Threading: any thread. Calls from a crashed server are ignored.
@@ -31,16 +31,16 @@ final class AppliedLog {
      * Says who applied this command, for the message about a conflicting apply by {@code owner}.
      */
     String describeFirstApply(ThreadOwner owner, int server) {
-      boolean isEarlier = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
-      return (isEarlier ? "server %d had applied %s before a restart" : "server %d applied %s")
+      boolean hasRestarted = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
+      return (hasRestarted ? "server %d had applied %s before a restart" : "server %d applied %s")
           .formatted(firstServer, describe(command));
     }
   }
 
   // All guarded by this.
   private final List<Applied> sequence = new ArrayList<>();
-  private final Set<Object> started = new HashSet<>();
-  private final Set<Class<?>> classes = new HashSet<>();
+  private final Set<Object> submitted = new HashSet<>();
+  private final Set<Class<?>> submittedClasses = new HashSet<>();
   private final int[] lastApplied;
 
   private final AtomicInteger startCount = new AtomicInteger();
@@ -52,11 +52,11 @@ final class AppliedLog {
   /** Records that the test gave a server this command, so that it may be applied. */
   synchronized void start(Object command) {
     startCount.incrementAndGet();
-    started.add(command);
-    classes.add(command.getClass());
+    submitted.add(command);
+    submittedClasses.add(command.getClass());
   }
 
-  /** How many times the test has called start(). No log can have more entries. */
+  /** How many commands the test has submitted. No log can have more entries. */
   int startCount() {
     return startCount.get();
   }
@@ -73,7 +73,7 @@ final class AppliedLog {
     }
     int expected = lastApplied[server] + 1;
     if (index != expected) {
-      CheckFailedError.unsafe(
+      throw CheckFailedError.unsafe(
           "server %d apply out of order, expected index %d, got %d", server, expected, index);
     }
     checkCommand(owner, server, index, command);
@@ -87,7 +87,7 @@ final class AppliedLog {
       return;
     }
     if (commands.size() < lastApplied[server]) {
-      CheckFailedError.unsafe(
+      throw CheckFailedError.unsafe(
           "server %d apply out of order: a snapshot rolled it back from index %d to %d",
           server, lastApplied[server], commands.size());
     }
@@ -99,7 +99,7 @@ final class AppliedLog {
 
   private void checkCommand(ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (index == sequence.size() + 1) {
-      if (command == null || !isStarted(command)) {
+      if (command == null || !wasSubmitted(command)) {
         throw CheckFailedError.unsafe(
             "server %d applied %s at index %d, but the test never submitted that command",
             server, describe(command), index);
@@ -109,14 +109,14 @@ final class AppliedLog {
     Applied first = sequence.get(index - 1);
     if (!first.command.equals(command)) { // calls the equals() of one of the test's classes
       owner.testRun().events().add(new Event.Conflict(index, first.firstServer, server));
-      CheckFailedError.unsafe(
+      throw CheckFailedError.unsafe(
           "server %d applied %s at index %d, but %s",
           server, describe(command), index, first.describeFirstApply(owner, server));
     }
   }
 
-  private boolean isStarted(Object command) {
-    return classes.contains(command.getClass()) && started.contains(command);
+  private boolean wasSubmitted(Object command) {
+    return submittedClasses.contains(command.getClass()) && submitted.contains(command);
   }
 
   /** The last index that a server has applied since it started; 0 if none. */
@@ -124,6 +124,7 @@ final class AppliedLog {
     return lastApplied[server];
   }
 
+  /** How many servers have applied an index. */
   synchronized int count(int index) {
     return (int) Arrays.stream(lastApplied).filter(last -> last >= index).count();
   }

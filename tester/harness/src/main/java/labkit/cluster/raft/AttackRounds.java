@@ -15,15 +15,15 @@ public class AttackRounds extends ClusterActions {
 
   static final Duration ELECTION = Duration.ofMillis(1500);
   static final Duration AGREEMENT = Duration.ofMillis(400);
-  private static final Duration HEARTBEAT = Duration.ofMillis(150);
+  private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(150);
 
   public AttackRounds(AttackTarget target, Duration time) {
     super(target, time);
   }
 
   /**
-   * Waits for a moment at which a crash may expose a bug, and runs the action then. Nothing is
-   * known about the server here, so this picks one of its next saves or replies.
+   * Waits for a moment at which a crash may expose a bug, and runs the action then. By default,
+   * that is a random one of the server's next three saves or replies.
    *
    * @return whether the moment arrived; if not, the action was not called
    */
@@ -36,6 +36,7 @@ public class AttackRounds extends ClusterActions {
   /** Called by each new thread of these rounds, before it acts on the cluster. */
   void onThreadStart() {}
 
+  /** Runs a random scenario against a random server, then heals the cluster. */
   public final void any() throws InterruptedException {
     int server = oneOf(servers().all());
     switch (between(0, 2)) {
@@ -60,34 +61,37 @@ public class AttackRounds extends ClusterActions {
       execute(leader, between(1, 13), servers().size() - 1);
     }
     int half = others.size() / 2;
-    List<Integer> some = others.subList(0, half);
+    List<Integer> firstHalf = others.subList(0, half);
     List<Integer> rest = others.subList(half, others.size());
     restart(leader);
-    connectHalvesThrough(server, some, rest);
+    connectHalvesThrough(server, firstHalf, rest);
     holdReplies(others, server, Duration.ofMillis(1)); // its reply survives the crash
     if (!onceIn(3)) {
       if (!awaitCrashPoint(server, ELECTION, servers()::crash)) {
         servers().crash(server);
       }
       servers().start(server);
-      connectHalvesThrough(server, some, rest);
+      connectHalvesThrough(server, firstHalf, rest);
     }
     checkLeadersFor(ELECTION);
     holdReplies(others, server, Duration.ZERO);
   }
 
-  private void connectHalvesThrough(int server, List<Integer> some, List<Integer> rest) {
-    servers().partition(some, rest);
+  private void connectHalvesThrough(int server, List<Integer> firstHalf, List<Integer> rest) {
+    servers().partition(firstHalf, rest);
     servers().connect(server);
   }
 
-  /** The server acknowledges entries and crashes, and then so does everyone else who has them. */
+  /**
+   * A bare majority (the leader, this server and the {@code holders}) stores new entries, and then
+   * all of it crashes. Only this server restarts, so the entries survive only if it persisted them.
+   */
   final void attackAcknowledgment(int server) throws InterruptedException {
     int leader = awaitLeaderBut(server);
     List<Integer> others = allBut(server, leader);
-    int helpers = servers().size() / 2 - 1;
-    List<Integer> holders = others.subList(0, helpers);
-    List<Integer> nonHolders = others.subList(helpers, others.size());
+    int extraHolders = servers().size() / 2 - 1;
+    List<Integer> holders = others.subList(0, extraHolders);
+    List<Integer> nonHolders = others.subList(extraHolders, others.size());
     if (onceIn(2)) {
       servers().disconnect(server); // it gets the entries late, in one batch
       execute(leader, between(1, 9), servers().size() - 1);
@@ -96,7 +100,7 @@ public class AttackRounds extends ClusterActions {
     nonHolders.forEach(servers()::disconnect);
     servers().holdReplies(leader, server, Duration.ofMillis(between(1, 3)));
     startInBackground(leader, between(1, 4));
-    if (onceIn(3) || !awaitCrashPoint(server, HEARTBEAT, servers()::crash)) {
+    if (onceIn(3) || !awaitCrashPoint(server, HEARTBEAT_INTERVAL, servers()::crash)) {
       redeliverOldRequests(server);
       servers().crash(server);
     }
@@ -107,11 +111,12 @@ public class AttackRounds extends ClusterActions {
     nonHolders.forEach(servers()::connect);
     List<Integer> majority = new ArrayList<>(nonHolders);
     majority.add(server);
-    int next = awaitLeaderAmong(majority);
-    execute(next, between(1, 3), majority.size());
+    int newLeader = awaitLeaderAmong(majority);
+    execute(newLeader, between(1, 3), majority.size());
     servers().holdReplies(leader, server, Duration.ZERO);
   }
 
+  /** Submits commands to a server, and waits briefly until {@code servers} servers apply them. */
   final void execute(int server, int commands, int servers) throws InterruptedException {
     target.execute(server, commands, servers, AGREEMENT);
   }
@@ -130,22 +135,23 @@ public class AttackRounds extends ClusterActions {
 
   private void redeliverOldRequests(int server) throws InterruptedException {
     pauseUpTo(150);
-    for (int left = between(0, 4); left > 0; left--) {
+    for (int remaining = between(0, 4); remaining > 0; remaining--) {
       servers().bringOldRequest(server);
       pauseUpTo(2);
     }
   }
 
+  /** Waits for a leader other than this server, deposing it if necessary. */
   private int awaitLeaderBut(int server) throws InterruptedException {
     int leader = awaitLeader();
     if (leader != server) {
       return leader;
     }
     servers().disconnect(server);
-    int next = awaitLeaderAmong(allBut(server));
+    int newLeader = awaitLeaderAmong(allBut(server));
     servers().connect(server);
     pauseUpTo(300);
-    return next;
+    return newLeader;
   }
 
   /**
@@ -157,22 +163,22 @@ public class AttackRounds extends ClusterActions {
     if (!makeLeader(server, others)) {
       return;
     }
-    int helpers = servers().size() / 2 - 1;
-    List<Integer> holders = new ArrayList<>(others.subList(0, helpers));
+    int extraHolders = servers().size() / 2 - 1;
+    List<Integer> holders = new ArrayList<>(others.subList(0, extraHolders));
     holders.add(server);
-    List<Integer> rest = others.subList(helpers, others.size());
+    List<Integer> rest = others.subList(extraHolders, others.size());
     servers().partition(holders, rest);
     startInBackground(server, between(1, 4));
-    int next = awaitLeaderAmong(rest);
-    execute(next, between(1, 3), rest.size());
+    int newLeader = awaitLeaderAmong(rest);
+    execute(newLeader, between(1, 3), rest.size());
     servers().connectAll();
-    for (int left = between(1, 5); left > 0; left--) {
+    for (int remaining = between(1, 5); remaining > 0; remaining--) {
       startInBackground(server, 1);
       Thread.sleep(1);
     }
     pauseUpTo(5);
     List<Integer> toCrash = new ArrayList<>(rest);
-    toCrash.remove(Integer.valueOf(oneOf(rest.stream().filter(it -> it != next).toList())));
+    toCrash.remove(Integer.valueOf(oneOf(rest.stream().filter(it -> it != newLeader).toList())));
     toCrash.forEach(servers()::crash);
     execute(awaitLeader(), 2, servers().size() - toCrash.size());
   }

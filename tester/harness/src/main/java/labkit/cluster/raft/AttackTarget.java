@@ -6,8 +6,8 @@ import labkit.cluster.RaftGroup;
 import labkit.cluster.ServerGroup;
 
 /**
- * What targeted fault injection needs from a cluster besides its servers. Each lab implements it
- * differently.
+ * What targeted fault injection ({@link Attacker}) needs from a cluster besides its servers. Each
+ * lab implements it differently.
  */
 public interface AttackTarget extends RaftGroup {
 

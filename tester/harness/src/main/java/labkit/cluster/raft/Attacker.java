@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import raft.RaftState;
 
 /**
- * Performs targeted fault injection. In a rerun, it waits for the moment at which a monitor
- * previously found a violation, pauses the server, and takes over from the test. It then tries to
- * turn the violation into harm that clients can see. A solution that is correct in a way the
- * monitors do not anticipate suffers no harm, and passes.
+ * Performs targeted fault injection. In a rerun, it waits for the moment at which an invariant
+ * monitor previously found a violation, pauses the server, and takes over from the test. It then
+ * tries to turn the violation into harm that clients can see. A solution that is correct in a way
+ * the monitors do not anticipate suffers no harm, and passes.
  */
 public final class Attacker extends AttackRounds {
 
@@ -30,7 +30,7 @@ public final class Attacker extends AttackRounds {
   private static final Duration POLL = Duration.ofMillis(1);
 
   private final Violation violation;
-  private final Next next;
+  private final Next serverFate;
   private final int server;
 
   /** Resumes the server that was paused at a repeat of the violation; null until then. */
@@ -39,7 +39,7 @@ public final class Attacker extends AttackRounds {
   private Attacker(AttackTarget target, AttackPlan attack) {
     super(target, target.cluster().run().settings().limit());
     violation = attack.violation();
-    next = attack.next();
+    serverFate = attack.next();
     server = violation.servers().getFirst();
   }
 
@@ -59,6 +59,7 @@ public final class Attacker extends AttackRounds {
   /** Runs on the offending server's thread, so the server is paused right at the violation. */
   private static void begin(AttackTarget target, AttackPlan attack) {
     TestRun run = target.cluster().run();
+    // Filled in below, before the simulator runs the forked thread.
     Runnable[] resume = new Runnable[1];
     SimulatedHost.runOffHost(() ->
         run.fork(
@@ -119,22 +120,22 @@ public final class Attacker extends AttackRounds {
     crashed().stream().filter(it -> it != server).forEach(servers()::start);
   }
 
-  /** Lets its sent messages arrive before the crash, and for some plans its next ones too. */
+  /** Crashes the server once its messages have arrived. Some plans let it run until then. */
   private void crashServer(Runnable resumeServer) throws InterruptedException {
-    if (next == Next.GOES_ON) {
+    if (serverFate == Next.GOES_ON) {
       resumeServer.run();
     }
     Thread.sleep(MESSAGE_DELAY);
     servers().crash(server);
-    if (next == Next.CRASHES) {
+    if (serverFate == Next.CRASHES) {
       resumeServer.run();
     }
   }
 
   private void continueAsLeader(Runnable resumeServer) throws InterruptedException {
     resumeServer.run();
-    checkLeadersFor(
-        next == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2)); // its messages arrive
+    // The longer wait lets the server's messages arrive.
+    checkLeadersFor(serverFate == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2));
     commitWith(server);
   }
 
@@ -157,7 +158,7 @@ public final class Attacker extends AttackRounds {
 
   /** Lets the leader count an acknowledgment of entries that the server may not have. */
   private void crashAfterAnswer(Runnable resumeServer) throws InterruptedException {
-    if (next == Next.CRASHES) {
+    if (serverFate == Next.CRASHES) {
       crashServer(resumeServer);
     } else {
       resumeServer.run();
@@ -169,7 +170,7 @@ public final class Attacker extends AttackRounds {
   /** Commits new entries on a majority made of this server and the least up-to-date others. */
   private void commitWith(int required) throws InterruptedException {
     List<Integer> others = new ArrayList<>(allBut(required));
-    others.sort(Comparator.comparingInt(this::recency));
+    others.sort(Comparator.comparingInt(this::freshnessRank));
     int half = servers().size() / 2;
     List<Integer> majority = new ArrayList<>(others.subList(0, half));
     majority.add(required);
@@ -184,7 +185,7 @@ public final class Attacker extends AttackRounds {
   }
 
   /** Ranks servers by term, with leaders highest. */
-  private int recency(int other) {
+  private int freshnessRank(int other) {
     return target
         .state(other)
         .map((RaftState state) -> state.isLeader() ? Integer.MAX_VALUE : state.term())
@@ -193,7 +194,7 @@ public final class Attacker extends AttackRounds {
 
   // ---- Later rounds
 
-  /** Waits either for the monitor to report the same rule again, or for a random moment. */
+  /** Waits either for the monitor to report the same invariant again, or for a random moment. */
   @Override
   boolean awaitCrashPoint(int watched, Duration timeout, CrashPoints.Action action)
       throws InterruptedException {
@@ -209,7 +210,7 @@ public final class Attacker extends AttackRounds {
         resume == null && System.nanoTime() < limit; ) {
       Thread.sleep(POLL);
     }
-    events.onNextViolation(_ -> false, () -> {});
+    events.onNextViolation(_ -> false, () -> {}); // cancels the callback above
     Runnable paused = resume;
     if (paused != null) {
       action.at(watched);

@@ -19,12 +19,12 @@ import labkit.script.Action.Put;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a script's client actions. Each client has its own thread and runs its operations in
- * order while the script continues.
+ * Executes a scenario script's client actions. Each client has its own thread and runs its
+ * operations in order while the script continues.
  */
 public final class ClientActions<S extends RecordedStore> {
 
-  private static final Optional<String> DONE = Optional.empty();
+  private static final Optional<String> DONE = Optional.empty(); // no error message
 
   private final TestRun run;
   private final Supplier<S> clerks;
@@ -47,7 +47,7 @@ public final class ClientActions<S extends RecordedStore> {
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
     // Guarded by this.
-    private int waiting;
+    private int unfinishedRequests;
     private @Nullable Request last;
     private String answer = "";
 
@@ -56,7 +56,7 @@ public final class ClientActions<S extends RecordedStore> {
     }
 
     synchronized void ask(Request request) {
-      waiting++;
+      unfinishedRequests++;
       last = request;
       requests.add(request);
     }
@@ -66,14 +66,14 @@ public final class ClientActions<S extends RecordedStore> {
       while (true) {
         String result = requests.take().call.get();
         synchronized (this) {
-          waiting--;
+          unfinishedRequests--;
           answer = result;
         }
       }
     }
 
     synchronized boolean isWaiting() {
-      return waiting > 0;
+      return unfinishedRequests > 0;
     }
 
     /** Such as {@code C0 got OK for 'put k v 0'}. */
@@ -81,13 +81,13 @@ public final class ClientActions<S extends RecordedStore> {
       if (last == null) {
         return "C%d has not made any call".formatted(number);
       }
-      return waiting > 0
+      return unfinishedRequests > 0
           ? "C%d is still waiting for '%s'".formatted(number, last.what)
           : "C%d got %s for '%s'".formatted(number, answer, last.what);
     }
 
     synchronized boolean hasAnswer(String expected) {
-      return waiting == 0 && last != null && answer.equals(expected);
+      return unfinishedRequests == 0 && last != null && answer.equals(expected);
     }
   }
 

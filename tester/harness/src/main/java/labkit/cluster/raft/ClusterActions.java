@@ -23,7 +23,7 @@ public class ClusterActions {
 
   private static final Duration POLL = Duration.ofMillis(4);
 
-  /** Twice what the lab allows, because a run has many elections and each is a matter of chance. */
+  /** Twice what the lab allows, because one of many randomized elections may be unlucky. */
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
   private static final double MIN_PAUSE_NANOS = 1e6;
@@ -33,13 +33,13 @@ public class ClusterActions {
 
   final AttackTarget target;
   private final Random random;
-  private final long end;
+  private final long deadlineNanos;
   private final Map<Integer, Integer> leaderOfTerm = new HashMap<>();
 
   public ClusterActions(AttackTarget target, Duration time) {
     this.target = target;
     this.random = run().random();
-    this.end = System.nanoTime() + time.toNanos();
+    this.deadlineNanos = System.nanoTime() + time.toNanos();
   }
 
   final TestRun run() {
@@ -51,7 +51,7 @@ public class ClusterActions {
   }
 
   public final boolean isTimeLeft() {
-    return System.nanoTime() < end;
+    return System.nanoTime() < deadlineNanos;
   }
 
   // ---- random choices
@@ -61,6 +61,7 @@ public class ClusterActions {
     return min + random.nextInt(max - min + 1);
   }
 
+  /** Returns true with a probability of 1 in {@code times}. */
   public final boolean onceIn(int times) {
     return random.nextInt(times) == 0;
   }
@@ -85,9 +86,9 @@ public class ClusterActions {
   // ---- servers
 
   /** All servers except these, in random order. */
-  public final List<Integer> allBut(Integer... candidates) {
+  public final List<Integer> allBut(Integer... excluded) {
     List<Integer> others = new ArrayList<>(servers().all());
-    others.removeAll(List.of(candidates));
+    others.removeAll(List.of(excluded));
     Collections.shuffle(others, random);
     return others;
   }
@@ -120,7 +121,7 @@ public class ClusterActions {
     from.forEach(other -> servers().holdReplies(other, to, howLong));
   }
 
-  private void releaseReplies(List<Integer> among) {
+  private void stopHoldingReplies(List<Integer> among) {
     among.forEach(to -> holdReplies(among, to, Duration.ZERO));
   }
 
@@ -150,9 +151,10 @@ public class ClusterActions {
   }
 
   public final void checkLeaders() {
-    leaderOf(0);
+    leaderOf(0); // no server leads term 0, so this checks every server
   }
 
+  /** Keeps checking Election Safety for the given time. */
   public final void checkLeadersFor(Duration time) throws InterruptedException {
     for (long deadline = System.nanoTime() + time.toNanos(); System.nanoTime() < deadline; ) {
       checkLeaders();
@@ -163,7 +165,7 @@ public class ClusterActions {
   private void checkOnlyLeader(int server, int term) {
     int first = leaderOfTerm.computeIfAbsent(term, _ -> server);
     if (first != server) {
-      CheckFailedError.unsafe(
+      throw CheckFailedError.unsafe(
           "term %d has 2 leaders: server %d and server %d", term, first, server);
     }
   }
@@ -193,7 +195,7 @@ public class ClusterActions {
     List<Integer> others = servers().all().stream().filter(it -> !majority.contains(it)).toList();
     run().step("no leader yet: removing all faults between servers " + majority);
     servers().partition(majority, others);
-    releaseReplies(majority);
+    stopHoldingReplies(majority);
     try (CalmPeriod _ = CalmPeriod.begin()) {
       return pollForLeader(candidates)
           .orElseThrow(() ->
@@ -242,7 +244,7 @@ public class ClusterActions {
     restartAllCrashed();
     target.cluster().network().reliable(true);
     servers().connectAll();
-    releaseReplies(servers().all());
+    stopHoldingReplies(servers().all());
     target.endInAgreement();
   }
 }

@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
 
 /**
- * Lists the servers whose disks hold too much, one per line. Append the result to a message that
- * gives only the largest size.
+ * Lists the servers whose disks hold too much, one per line. The result adds detail to the course's
+ * failure messages, which give only the largest size.
  */
 public final class DiskSizes {
 
@@ -28,11 +28,11 @@ public final class DiskSizes {
                   snapshotBytes == 0
                       ? "no snapshot"
                       : format("a snapshot of %,d bytes", snapshotBytes))
-              + applied(servers.applied(server), maxApplied);
+              + describeProgress(servers.applied(server), maxApplied);
         });
   }
 
-  private static String applied(int applied, int maxApplied) {
+  private static String describeProgress(int applied, int maxApplied) {
     if (maxApplied == 0) {
       return "";
     }

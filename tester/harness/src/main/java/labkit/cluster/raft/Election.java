@@ -8,101 +8,105 @@ import labkit.events.ServerId;
 import raft.RaftState;
 
 /**
- * Makes a chosen server the next candidate or the leader, whatever timeouts the solution draws.
- * Only that server's clock is advanced until it requests votes, so the others notice nothing and
- * terms stay low.
+ * Makes a chosen server the next candidate or the leader, whatever random timeouts the solution
+ * picks. Only that server's clock is advanced until it requests votes, so the others notice nothing
+ * and terms stay low.
  */
 final class Election {
 
-  private static final Optional<String> DONE = Optional.empty();
+  private static final Optional<String> DONE = Optional.empty(); // no error message
 
   /** How far each step advances the server's clock. */
   private static final Duration CLOCK_STEP = Duration.ofMillis(10);
 
-  /** Sleep only briefly at first, for more steps than most election timeouts need. */
+  /** How long a quick step sleeps: so briefly that almost no time passes for the others. */
   private static final Duration QUICK_STEP_SLEEP = Duration.ofNanos(10_000);
 
+  /**
+   * The first steps are all quick. They cover most election timeouts (1 s on the server's clock).
+   */
   private static final int QUICK_STEPS = 100;
 
-  /** Later steps sleep longer, in case the server's thread was delayed. */
+  /** How long a slow step sleeps: long enough for a delayed thread of the server to run. */
   private static final Duration SLOW_STEP_SLEEP = Duration.ofMillis(1);
 
   /**
-   * Until this step most steps stay quick. Otherwise the heartbeats of a live leader would reset a
-   * long election timeout before it expires.
+   * Up to this step, only one step in {@link #SLOW_STEP_EVERY} is slow. Otherwise the heartbeats of
+   * a live leader would reset a long election timeout before it expires.
    */
   private static final int MOSTLY_QUICK_STEPS = 600;
 
   private static final int SLOW_STEP_EVERY = 25;
   private static final int MAX_STEPS = 1000;
-  private static final int TERM_CHECK_STEPS = 10;
+  private static final int CHECK_TERM_EVERY = 10;
 
   /** Longer than it takes to collect votes, but shorter than any election timeout. */
   private static final Duration VOTE_WAIT = Duration.ofMillis(50);
 
   private static final Duration POLL = Duration.ofMillis(1);
-  private static final Duration LIMIT = Duration.ofSeconds(5);
+  private static final Duration ELECT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
    * After this many failed elections, the others are probably denying their votes because they have
-   * a live leader (Ongaro's thesis, §4.2.3 and §9.6), so their requests are dropped for a while.
+   * a live leader (Ongaro's thesis, §4.2.3 and §9.6). This class then drops the other servers'
+   * requests until the election is over.
    */
   private static final int ELECTIONS_BEFORE_SILENCING = 3;
 
-  private final RaftGroup target;
+  private final RaftGroup group;
   private final NetworkActions network;
-  private final int id;
-  private final int server;
+  private final int serverId;
+  private final int numberInGroup;
 
   /**
-   * @param id the {@link ServerId} of the chosen server
+   * @param serverId the {@link ServerId} of the chosen server
    */
-  Election(RaftGroup target, NetworkActions network, int id) {
-    this.target = target;
+  Election(RaftGroup group, NetworkActions network, int serverId) {
+    this.group = group;
     this.network = network;
-    this.id = id;
-    server = ServerId.numberOf(id);
+    this.serverId = serverId;
+    numberInGroup = ServerId.numberOf(serverId);
   }
 
   boolean isLeader() {
-    return network.messageKinds.observeRole(target, server);
+    return network.messageKinds.observeRole(group, numberInGroup);
   }
 
   private int term() {
-    return target.state(server).map(RaftState::term).orElse(0);
+    return group.state(numberInGroup).map(RaftState::term).orElse(0);
   }
 
   /** Returns an error message if the server does not request votes. */
   Optional<String> campaign() throws InterruptedException {
-    if (!target.servers().isRunning(server)) {
-      return Optional.of("S%d is not running".formatted(id));
+    if (!group.servers().isRunning(numberInGroup)) {
+      return Optional.of("S%d is not running".formatted(serverId));
     }
     if (isLeader()) {
-      return Optional.of("S%d is already the leader".formatted(id));
+      return Optional.of("S%d is already the leader".formatted(serverId));
     }
     int term = term();
-    AtomicInteger voteRequests = network.countVoteRequestsOf(id, term);
+    AtomicInteger voteRequests = network.countVoteRequestsOf(serverId, term);
     for (int step = 1; step <= MAX_STEPS; step++) {
-      target.servers().hasten(server, CLOCK_STEP);
+      group.servers().hasten(numberInGroup, CLOCK_STEP);
       boolean isQuick =
           step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
       Thread.sleep(isQuick ? QUICK_STEP_SLEEP : SLOW_STEP_SLEEP);
       // Also check the term, since some solutions' messages are unrecognizable, and the role, since
       // an election that was already under way may have succeeded.
       if (voteRequests.get() > 0
-          || (step % TERM_CHECK_STEPS == 0 && (term() > term || isLeader()))) {
+          || (step % CHECK_TERM_EVERY == 0 && (term() > term || isLeader()))) {
         return DONE;
       }
     }
     return Optional.of(
         ("S%d has not started an election, although it has not heard from a leader for"
                 + " %d s by its own clock")
-            .formatted(id, CLOCK_STEP.multipliedBy(MAX_STEPS).toSeconds()));
+            .formatted(serverId, CLOCK_STEP.multipliedBy(MAX_STEPS).toSeconds()));
   }
 
   /** Returns an error message if the server does not become leader. */
   Optional<String> elect() throws InterruptedException {
-    long deadline = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + ELECT_TIMEOUT.toNanos();
     int elections = 0;
     try {
       while (!isLeader()) {
@@ -110,10 +114,10 @@ final class Election {
           return Optional.of(
               ("S%d is not the leader after %d elections; either its log is behind or"
                       + " it cannot reach enough servers")
-                  .formatted(id, elections));
+                  .formatted(serverId, elections));
         }
         if (elections == ELECTIONS_BEFORE_SILENCING) {
-          network.silenceAllBut(id);
+          network.silenceAllBut(serverId);
         }
         Optional<String> problem = campaign();
         if (problem.isPresent() && !isLeader()) {
@@ -134,12 +138,12 @@ final class Election {
    */
   private void awaitVotes() throws InterruptedException {
     int term = term();
-    AtomicInteger voteRequests = network.countVoteRequestsOf(id, term);
+    AtomicInteger voteRequests = network.countVoteRequestsOf(serverId, term);
     long deadline = System.nanoTime() + voteWaitNanos();
     while (System.nanoTime() < deadline && !isLeader()) {
       if (voteRequests.get() > 0) {
         term = term();
-        voteRequests = network.countVoteRequestsOf(id, term);
+        voteRequests = network.countVoteRequestsOf(serverId, term);
         deadline = System.nanoTime() + voteWaitNanos();
       } else if (term() > term) {
         return;

@@ -22,7 +22,7 @@ public final class ForgetfulService {
 
   public static final int SERVERS = 3;
 
-  private static final int INTERVAL = 10;
+  private static final int SNAPSHOT_INTERVAL = 10;
   private static final byte[] SNAPSHOT = {1};
 
   private final RaftPeer.Factory factory;
@@ -60,7 +60,7 @@ public final class ForgetfulService {
   private boolean apply(RaftPeer raft, Optional<ApplyMsg> next) {
     if (next.isPresent() && next.get() instanceof Command(Object command, int index)) {
       applied.add(index, command);
-      if (index % INTERVAL == 0) {
+      if (index % SNAPSHOT_INTERVAL == 0) {
         raft.snapshot(index, SNAPSHOT);
       }
     }
@@ -71,7 +71,7 @@ public final class ForgetfulService {
     cluster.end();
   }
 
-  /** Offers a new command to every server, and the leader accepts it. */
+  /** Offers the numbered command to every server. Only the leader accepts it. */
   public void start(int number) {
     for (int server : cluster.servers().all()) {
       cluster.servers().ask(server, () -> rafts.get(server).start("command " + number));

@@ -9,7 +9,7 @@ import labkit.cluster.environment.NetworkRecorder.Request;
 import labrpc.RpcFault;
 
 /**
- * The messages that a script holds in the network, to deliver them at a bad moment.
+ * The messages that a scenario script holds in the network, to deliver them at a bad moment.
  *
  * <p>Threading: any thread.
  */
@@ -20,7 +20,7 @@ final class HeldMessages {
 
   private final Cluster cluster;
   private final Queue<Request> withHeldReply = new ConcurrentLinkedQueue<>();
-  private final Queue<Request> copies = new ConcurrentLinkedQueue<>();
+  private final Queue<Request> heldCopies = new ConcurrentLinkedQueue<>();
 
   HeldMessages(Cluster cluster) {
     this.cluster = cluster;
@@ -31,8 +31,9 @@ final class HeldMessages {
     withHeldReply.add(request);
   }
 
+  /** Keeps a duplicate of a request for later. The original is delivered as usual. */
   void holdCopy(Request request) {
-    copies.add(request);
+    heldCopies.add(request);
   }
 
   /** Describes the first reply that should be held but has not been sent yet. */
@@ -47,7 +48,7 @@ final class HeldMessages {
     for (Request request = withHeldReply.poll(); request != null; request = withHeldReply.poll()) {
       cluster.network().deliverHeldReply(request.rpc());
     }
-    for (Request request = copies.poll(); request != null; request = copies.poll()) {
+    for (Request request = heldCopies.poll(); request != null; request = heldCopies.poll()) {
       deliverCopy(request);
     }
   }

@@ -10,7 +10,7 @@ import labkit.cluster.ServerGroup;
  */
 public final class HighTerms {
 
-  private static final int MAX_CACHED = 127;
+  private static final int MAX_CACHED_INTEGER = 127;
   private static final int TARGET_TERM = 130;
   private static final Duration TIMEOUT = Duration.ofSeconds(80);
   private static final Duration VOTE_DELAY = Duration.ofSeconds(5);
@@ -21,18 +21,18 @@ public final class HighTerms {
    * Raises the terms of a fully connected group by delaying every vote, so that each election
    * fails. Servers with slow elections or with pre-vote may not get that far.
    *
-   * @param newestTerm returns the highest term that any server knows
+   * @param highestTerm returns the highest term that any server knows
    * @return whether a server reached a term above 127
    */
-  public static boolean reach(ServerGroup servers, IntSupplier newestTerm)
+  public static boolean reach(ServerGroup servers, IntSupplier highestTerm)
       throws InterruptedException {
     holdReplies(servers, VOTE_DELAY);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
-    while (newestTerm.getAsInt() < TARGET_TERM && System.nanoTime() < deadline) {
+    while (highestTerm.getAsInt() < TARGET_TERM && System.nanoTime() < deadline) {
       Thread.sleep(RaftCluster.ELECTION_TIMEOUT);
     }
     holdReplies(servers, Duration.ZERO);
-    return newestTerm.getAsInt() > MAX_CACHED;
+    return highestTerm.getAsInt() > MAX_CACHED_INTEGER;
   }
 
   private static void holdReplies(ServerGroup servers, Duration howLong) {

@@ -19,8 +19,9 @@ import labrpc.json.Json;
 import raft.RaftState;
 
 /**
- * Decides whether a request is the one that a script line names. If the solution's RPCs and fields
- * have unrecognized names, the kind of request is guessed from the sender's role.
+ * Decides whether a request is the RPC, such as AppendEntries, that a scenario script names. If the
+ * solution's RPCs and fields have unrecognized names, the kind of request is guessed from the
+ * sender's role.
  *
  * <p>Threading: any thread, but only the script's thread may ask a server for its role. A sender
  * may hold its lock while the network reports its request.
@@ -63,7 +64,7 @@ final class MessageKinds {
     return leads;
   }
 
-  /** Updates the role of a sender whose requests may have to be guessed. */
+  /** Polls a sender's role, if the kinds of its requests may have to be guessed from that role. */
   void refreshRole(Party sender) {
     RaftGroup group = sender.isClient() ? null : groups.get(ServerId.groupOf(sender.number()));
     if (group != null && !recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
@@ -90,7 +91,10 @@ final class MessageKinds {
     return !clientMethods.isEmpty() && STORE_OPERATIONS.stream().noneMatch(clientMethods::contains);
   }
 
-  /** Whether a request has this name in the solution or in the paper. */
+  /**
+   * Whether a request has this name in the solution or in the Raft paper. If the clerk's RPCs have
+   * custom names, any of its requests matches get and put.
+   */
   boolean matches(String name, Request request) {
     if (methodOf(request).equalsIgnoreCase(name)) {
       return true;

@@ -35,8 +35,8 @@ import labrpc.RpcFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Executes a script's timing and network actions. It decides the fate of individual requests, and
- * detects which servers request votes.
+ * Executes a scenario script's timing and network actions. It decides the fate of individual
+ * requests, and detects which servers request votes.
  *
  * <p>Threading: thread-safe.
  */
@@ -75,13 +75,13 @@ public final class NetworkActions {
     }
   }
 
-  /** Who has called whom since the script's last action. */
-  private final Set<ExpectCalled> calls = ConcurrentHashMap.newKeySet();
+  /** The sender and receiver of each request since the script's last action. */
+  private final Set<ExpectCalled> observedRequests = ConcurrentHashMap.newKeySet();
 
   private volatile Duration roundTrip = Duration.ZERO;
 
   /** If set, requests from all other servers in its group are dropped. */
-  private volatile @Nullable Integer onlySender;
+  private volatile @Nullable Integer onlyAllowedSender;
 
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
@@ -102,13 +102,17 @@ public final class NetworkActions {
         add(disturb);
       }
       case ExpectHeld() -> {
-        return firstPendingHold().map(NetworkActions::notSent).or(held::describeMissingReply);
+        return firstPendingHold()
+            .map(NetworkActions::describeNotSent)
+            .or(held::describeMissingReply);
       }
       case DeliverHeld() -> held.deliver();
       case ExpectCalled call -> {
-        return calls.contains(call) ? Optional.empty() : Optional.of("it has sent no such request");
+        return observedRequests.contains(call)
+            ? Optional.empty()
+            : Optional.of("it has sent no such request");
       }
-      case SkipIfUnreachable() -> {}
+      case SkipIfUnreachable() -> {} // a setting, which ScriptPlay reads
     }
     return Optional.empty();
   }
@@ -121,19 +125,19 @@ public final class NetworkActions {
     return pendingFaults.stream().filter(NetworkActions::isHold).findFirst();
   }
 
-  private static boolean isHold(Disturb rule) {
-    return rule.how() instanceof HoldReply || rule.how() instanceof HoldCopy;
+  private static boolean isHold(Disturb fault) {
+    return fault.how() instanceof HoldReply || fault.how() instanceof HoldCopy;
   }
 
-  private static String notSent(Disturb rule) {
+  private static String describeNotSent(Disturb fault) {
     return "%s%d has sent no %s to S%d"
         .formatted(
-            rule.from().isClient() ? "C" : "S", rule.from().number(), rule.method(), rule.to());
+            fault.from().isClient() ? "C" : "S", fault.from().number(), fault.method(), fault.to());
   }
 
-  /** Called before each action: {@link ExpectCalled} is about what follows it. */
+  /** Called before each action, because {@link ExpectCalled} looks only at later requests. */
   void forgetCalls() {
-    calls.clear();
+    observedRequests.clear();
   }
 
   /** Undoes everything that the script did to the network, except partitions. */
@@ -160,29 +164,29 @@ public final class NetworkActions {
 
   /** Drops the requests of all other servers in this server's group. */
   void silenceAllBut(int server) {
-    onlySender = server;
+    onlyAllowedSender = server;
   }
 
   void stopSilencing() {
-    onlySender = null;
+    onlyAllowedSender = null;
   }
 
   private void onRequest(Request request) {
     messageKinds.observe(request);
-    calls.add(new ExpectCalled(senderOf(request), request.to()));
+    observedRequests.add(new ExpectCalled(senderOf(request), request.to()));
     Candidate watched = candidate;
     if (watched != null && isFrom(request, watched.server) && watched.isVoteRequest(request)) {
       watched.requests.incrementAndGet();
     }
-    Integer only = onlySender;
-    if (only != null
+    Integer allowed = onlyAllowedSender;
+    if (allowed != null
         && request.from().kind() == Caller.Kind.SERVER
-        && ServerId.groupOf(request.from().number()) == ServerId.groupOf(only)
-        && !isFrom(request, only)) {
-      fail(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
+        && ServerId.groupOf(request.from().number()) == ServerId.groupOf(allowed)
+        && !isFrom(request, allowed)) {
+      injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
       return;
     }
-    takeMatchingFault(request).ifPresent(rule -> disturb(request, rule));
+    takeMatchingFault(request).ifPresent(fault -> applyFault(request, fault));
   }
 
   private static boolean isFrom(Request request, int server) {
@@ -196,10 +200,10 @@ public final class NetworkActions {
 
   private synchronized Optional<Disturb> takeMatchingFault(Request request) {
     for (Iterator<Disturb> rules = pendingFaults.iterator(); rules.hasNext(); ) {
-      Disturb rule = rules.next();
-      if (matches(rule, request)) {
+      Disturb fault = rules.next();
+      if (matches(fault, request)) {
         rules.remove();
-        return Optional.of(rule);
+        return Optional.of(fault);
       }
     }
     return Optional.empty();
@@ -209,21 +213,22 @@ public final class NetworkActions {
     return new Party(request.from().kind() != Caller.Kind.SERVER, request.from().number());
   }
 
-  private boolean matches(Disturb rule, Request request) {
-    return senderOf(request).equals(rule.from())
-        && request.to() == rule.to()
-        && (isHold(rule)
-            ? messageKinds.matchesExactly(rule.method(), request)
-            : messageKinds.matches(rule.method(), request));
+  private boolean matches(Disturb fault, Request request) {
+    return senderOf(request).equals(fault.from())
+        && request.to() == fault.to()
+        && (isHold(fault)
+            ? messageKinds.matchesExactly(fault.method(), request)
+            : messageKinds.matches(fault.method(), request));
   }
 
-  private void disturb(Request request, Disturb rule) {
-    switch (rule.how()) {
-      case LoseRequest() -> fail(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
-      case LoseReply() -> fail(request, new RpcFault(RpcFault.Kind.LOSES_REPLY));
-      case DelayReply(var time) -> fail(request, new RpcFault(RpcFault.Kind.HOLDS_REPLY, time));
+  private void applyFault(Request request, Disturb fault) {
+    switch (fault.how()) {
+      case LoseRequest() -> injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
+      case LoseReply() -> injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REPLY));
+      case DelayReply(var time) ->
+          injectFault(request, new RpcFault(RpcFault.Kind.HOLDS_REPLY, time));
       case DelayRequest(var time) -> {
-        fail(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
+        injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
         held.deliverCopyAfter(time, request);
       }
       case Repeat(var after) -> held.deliverCopyAfter(after, request);
@@ -232,7 +237,7 @@ public final class NetworkActions {
     }
   }
 
-  private void fail(Request request, RpcFault fault) {
+  private void injectFault(Request request, RpcFault fault) {
     cluster.network().fail(request.rpc(), fault);
   }
 }

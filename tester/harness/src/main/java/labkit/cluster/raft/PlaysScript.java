@@ -6,8 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Marks a test method that runs one of the kit's scripts, to set up a situation that other tests
- * reach only by chance. Scripts need control of time, so the test is skipped in real time.
+ * Marks a test method that runs one of the kit's scenario scripts, to set up a situation that other
+ * tests reach only by chance. Scripts need control of time, so the test is skipped in real time.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)

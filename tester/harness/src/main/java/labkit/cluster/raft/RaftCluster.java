@@ -34,10 +34,11 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   /** The number of commands that the service executes between snapshots. */
   public static final int SNAPSHOT_INTERVAL = 10;
 
-  private static final int LEADER_POLLS = 10;
-  private static final int COMMIT_POLLS = 30;
+  private static final int MAX_LEADER_POLLS = 10;
+  private static final int MAX_COMMIT_POLLS = 30;
   private static final Duration POLL = Duration.ofMillis(4);
 
+  /** A leader and its term. */
   public record Leading(int server, int term) {}
 
   /** A command that a server accepted as leader, with the term and index that it reported. */
@@ -47,9 +48,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       int size,
       Cluster.Net net,
       RaftPeer.Factory factory,
-      SnapshotPlan plan,
-      IntFunction<Duration> pause) {
-    super(size, net, factory, plan, pause);
+      SnapshotPlan snapshotPlan,
+      IntFunction<Duration> commandDelay) {
+    super(size, net, factory, snapshotPlan, commandDelay);
     Attacker.watch(this);
     network().longDelays(true);
     servers().startAll();
@@ -75,7 +76,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
    * The same, with services that behave differently on each server.
    *
    * @param takesSnapshots whether a given server currently takes snapshots
-   * @param pause how long a given server takes to execute a command
+   * @param commandDelay how long a given server takes to execute a command
    */
   public static RaftCluster withServices(
       int size,
@@ -83,13 +84,13 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       RaftPeer.Factory factory,
       int interval,
       IntPredicate takesSnapshots,
-      IntFunction<Duration> pause) {
+      IntFunction<Duration> commandDelay) {
     return new RaftCluster(
         size,
         net,
         factory,
         (server, index) -> (index + 1) % interval == 0 && takesSnapshots.test(server),
-        pause);
+        commandDelay);
   }
 
   /** The same, but each server takes its snapshots at different indexes. */
@@ -100,13 +101,18 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
 
   /** The same, with one server whose service takes the given time for each command. */
   public static RaftCluster withSlowService(
-      int size, Cluster.Net net, RaftPeer.Factory factory, int interval, int slow, Duration pause) {
+      int size,
+      Cluster.Net net,
+      RaftPeer.Factory factory,
+      int interval,
+      int slowServer,
+      Duration commandDelay) {
     return new RaftCluster(
         size,
         net,
         factory,
         (server, index) -> (index + 1 + server) % interval == 0,
-        server -> server == slow ? pause : Duration.ZERO);
+        server -> server == slowServer ? commandDelay : Duration.ZERO);
   }
 
   /** Starts the test by printing its title. */
@@ -131,12 +137,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
 
   /** Like {@link #checkOneLeader}, but also returns the leader's term. */
   public Leading awaitOneLeader() throws InterruptedException {
-    for (int poll = 0; poll < LEADER_POLLS; poll++) {
-      Thread.sleep(450 + random().nextInt(100));
+    for (int poll = 0; poll < MAX_LEADER_POLLS; poll++) {
+      Thread.sleep(450 + random().nextInt(100)); // as in the course
       NavigableMap<Integer, List<Integer>> leaders = connectedByTerm(RaftState::isLeader);
       leaders.forEach((term, termLeaders) -> {
         if (termLeaders.size() > 1) {
-          CheckFailedError.unsafe("term %d has %d (>1) leaders", term, termLeaders.size());
+          throw CheckFailedError.unsafe("term %d has %d (>1) leaders", term, termLeaders.size());
         }
       });
       if (!leaders.isEmpty()) {
@@ -162,7 +168,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public void checkNoLeader() {
     for (int server : servers().connected()) {
       if (state(server).filter(RaftState::isLeader).isPresent()) {
-        CheckFailedError.fatal(
+        throw CheckFailedError.fatal(
             "expected no leader among connected servers, but %d claims to be leader", server);
       }
     }
@@ -173,7 +179,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public int checkTerms() {
     NavigableMap<Integer, List<Integer>> byTerm = connectedByTerm(_ -> true);
     if (byTerm.size() > 1) {
-      CheckFailedError.fatal("servers disagree on term: %s (term=servers)", byTerm);
+      throw CheckFailedError.fatal("servers disagree on term: %s (term=servers)", byTerm);
     }
     run().passed("the servers agree on term " + byTerm.firstKey());
     return byTerm.firstKey();
@@ -187,7 +193,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     if (state(leading.server())
         .filter(state -> state.isLeader() && state.term() == leading.term())
         .isPresent()) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "server %d rejected a command, although it is still the leader of term %d",
           leading.server(), leading.term());
     }
@@ -196,9 +202,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   // ---- agreement
 
   /**
-   * Reaches agreement on a command by giving it to a leader and waiting up to 2 s for it to be
-   * applied. If the leader loses the command, this retries for up to 10 s, so the command may be
-   * committed more than once.
+   * The course's one(): reaches agreement on a command by giving it to a leader and waiting up to 2
+   * s for it to be applied. If the leader loses the command, this retries for up to 10 s, so the
+   * command may be committed more than once.
    *
    * @param expectedServers how many servers must apply the command
    * @return the command's index
@@ -246,9 +252,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
     long pauseMs = 10;
-    for (int poll = 0; poll < COMMIT_POLLS && applied.count(index) < expectedServers; poll++) {
+    for (int poll = 0; poll < MAX_COMMIT_POLLS && applied.count(index) < expectedServers; poll++) {
       Thread.sleep(pauseMs);
-      pauseMs = Math.min(2 * pauseMs, 1280);
+      pauseMs = Math.min(2 * pauseMs, 1280); // the course's exponential backoff
       if (servers().all().stream()
           .flatMap(server -> state(server).stream())
           .anyMatch(state -> state.term() > term)) {
@@ -257,7 +263,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     }
     int servers = applied.count(index);
     if (servers < expectedServers) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
     }
     return Optional.of(applied.command(index));

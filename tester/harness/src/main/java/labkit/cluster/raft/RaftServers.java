@@ -34,8 +34,8 @@ import raft.StartResult;
 abstract class RaftServers {
 
   private final RaftPeer.Factory factory;
-  private final SnapshotPlan plan;
-  private final IntFunction<Duration> pause;
+  private final SnapshotPlan snapshotPlan;
+  private final IntFunction<Duration> commandDelay;
   private final AtomicReferenceArray<RaftService> services;
 
   /** The server that has accepted commands in each term. No other server may (§5.2). */
@@ -45,25 +45,26 @@ abstract class RaftServers {
   final AppliedLog applied;
 
   /**
-   * @param plan when the services take snapshots
-   * @param pause how long each server's service takes per command
+   * @param snapshotPlan when the services take snapshots
+   * @param commandDelay how long each server's service takes per command
    */
   RaftServers(
       int size,
       Cluster.Net net,
       RaftPeer.Factory factory,
-      SnapshotPlan plan,
-      IntFunction<Duration> pause) {
+      SnapshotPlan snapshotPlan,
+      IntFunction<Duration> commandDelay) {
     this.factory = ServerPrograms.servers(RaftPeer.Factory.class, factory, size);
-    this.plan = plan;
-    this.pause = pause;
+    this.snapshotPlan = snapshotPlan;
+    this.commandDelay = commandDelay;
     applied = new AppliedLog(size);
     services = new AtomicReferenceArray<>(size);
     cluster = new Cluster(size, net, this::startServer);
   }
 
   private ServerFactory.Replica startServer(List<ClientEnd> peers, int me, Persister disk) {
-    RaftService service = new RaftService(factory, peers, me, disk, applied, plan, pause.apply(me));
+    RaftService service =
+        new RaftService(factory, peers, me, disk, applied, snapshotPlan, commandDelay.apply(me));
     services.set(me, service);
     RaftPeer raft = service.raft();
     return new ServerFactory.Replica(List.of(Service.of("Raft", raft)), raft, raft::kill);
@@ -110,6 +111,7 @@ abstract class RaftServers {
 
   /** The state that a server's Raft reports, or empty if the server is not running. */
   public Optional<RaftState> state(int server) {
+    // answered() fails the test if the result is null.
     Optional<RaftState> state =
         servers()
             .ask(
@@ -154,8 +156,8 @@ abstract class RaftServers {
   }
 
   /** Cuts servers off from all the others. They keep running. */
-  public void disconnect(int... which) {
-    IntStream.of(which).forEach(servers()::disconnect);
+  public void disconnect(int... numbers) {
+    IntStream.of(numbers).forEach(servers()::disconnect);
   }
 
   public void disconnectAll() {
@@ -163,17 +165,17 @@ abstract class RaftServers {
   }
 
   /** Connects servers to all connected ones. */
-  public void connect(int... which) {
-    IntStream.of(which).forEach(servers()::connect);
+  public void connect(int... numbers) {
+    IntStream.of(numbers).forEach(servers()::connect);
   }
 
-  public void crash(int... which) {
-    IntStream.of(which).forEach(servers()::crash);
+  public void crash(int... numbers) {
+    IntStream.of(numbers).forEach(servers()::crash);
   }
 
   /** Restarts crashed servers from their disks, and connects them. */
-  public void restart(int... which) {
-    IntStream.of(which).forEach(servers()::start);
+  public void restart(int... numbers) {
+    IntStream.of(numbers).forEach(servers()::start);
   }
 
   /** Crashes all servers, and only then restarts them. */
@@ -200,18 +202,18 @@ abstract class RaftServers {
       return result;
     }
     if (result.index() < 1) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "start() on server %d returned index %d, but the first index is 1",
           server, result.index());
     }
     if (result.index() > applied.startCount()) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "start() on server %d returned index %d, but only %s submitted",
           server, result.index(), Counted.of(applied.startCount(), "command was", "commands were"));
     }
     int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
     if (first != server) {
-      CheckFailedError.unsafe(
+      throw CheckFailedError.unsafe(
           "start() on server %d accepted a command as the leader of term %d, but"
               + " server %d had already done so in that term",
           server, result.term(), first);
@@ -253,6 +255,7 @@ abstract class RaftServers {
    * apply.
    */
   public void checkRefusesAfterKill(int server) {
+    // askTheDead() returns empty if the server's process has already exited.
     ServerGroup.askTheDead(() -> {
       raft(server).kill();
       return server;
@@ -260,7 +263,7 @@ abstract class RaftServers {
     if (ServerGroup.askTheDead(() -> raft(server).start("too late"))
         .filter(StartResult::isLeader)
         .isPresent()) {
-      CheckFailedError.fatal(
+      throw CheckFailedError.fatal(
           "server %d was killed, but its start() still accepted a command as leader", server);
     }
   }

@@ -32,9 +32,9 @@ final class RaftService {
   private record State(int lastIncludedIndex, @Nullable List<@Nullable Object> commands) {}
 
   private final int me;
-  private final AppliedLog applied;
+  private final AppliedLog appliedLog;
   private final RaftPeer raft;
-  private final Duration pause;
+  private final Duration commandDelay;
   private final ThreadOwner owner = ThreadOwner.current();
 
   private volatile int termOfSnapshot;
@@ -43,25 +43,26 @@ final class RaftService {
    * Starts a Raft peer and its service. Call this on one of the server's threads.
    *
    * @param plan when the service takes snapshots
-   * @param pause how long the service takes per command
+   * @param commandDelay how long the service takes per command
    */
   RaftService(
       RaftPeer.Factory factory,
       List<ClientEnd> peers,
       int me,
       Persister disk,
-      AppliedLog applied,
+      AppliedLog appliedLog,
       SnapshotPlan plan,
-      Duration pause) {
+      Duration commandDelay) {
     this.me = me;
-    this.pause = pause;
-    this.applied = applied;
-    applied.restart(me);
+    this.commandDelay = commandDelay;
+    this.appliedLog = appliedLog;
+    appliedLog.restart(me);
     byte[] snapshot = disk.readSnapshot();
     if (snapshot.length > 0) {
       restore(snapshot);
     }
     ApplyChannel channel = new ApplyChannel();
+    // answered() fails the test if the result is null.
     raft =
         CheckFailedError.answered(
             factory.make(peers, me, disk, channel), "the Raft factory for server %d", me);
@@ -91,7 +92,7 @@ final class RaftService {
 
   /** Takes a snapshot of everything applied so far, and returns its last index. */
   int takeSnapshot() {
-    int index = applied.lastApplied(me);
+    int index = appliedLog.lastApplied(me);
     if (index > 0) {
       takeSnapshot(index);
     }
@@ -99,7 +100,7 @@ final class RaftService {
   }
 
   private void takeSnapshot(int index) {
-    byte[] snapshot = Json.encode(new State(index, List.copyOf(applied.commandsUpTo(index))));
+    byte[] snapshot = Json.encode(new State(index, List.copyOf(appliedLog.commandsUpTo(index))));
     owner.testRun().events().add(new Event.SnapshotTaken(me, index, snapshot.length));
     raft.snapshot(index, snapshot);
   }
@@ -107,10 +108,10 @@ final class RaftService {
   private void apply(ApplyMsg message, SnapshotPlan plan) throws InterruptedException {
     switch (message) {
       case ApplyMsg.Command(Object command, int index) -> {
-        if (pause.isPositive()) {
-          Thread.sleep(pause);
+        if (commandDelay.isPositive()) {
+          Thread.sleep(commandDelay);
         }
-        applied.apply(owner, me, index, command);
+        appliedLog.apply(owner, me, index, command);
         if (plan.isDue(me, index)) {
           takeSnapshot(index);
         }
@@ -119,7 +120,7 @@ final class RaftService {
         termOfSnapshot = term;
         int lastIncludedIndex = restore(snapshot);
         if (lastIncludedIndex != index) {
-          CheckFailedError.fatal(
+          throw CheckFailedError.fatal(
               "server %d's Raft delivered a snapshot that claims to end at index %d but ends at index %d",
               me, index, lastIncludedIndex);
         }
@@ -137,7 +138,7 @@ final class RaftService {
       if (state == null || state.commands == null) {
         throw new IllegalArgumentException("it contains no commands");
       }
-      applied.install(owner, me, state.commands);
+      appliedLog.install(owner, me, state.commands);
       return state.lastIncludedIndex;
     } catch (IllegalArgumentException e) {
       throw CheckFailedError.fatal("server %d cannot decode its snapshot: %s", me, e);

@@ -6,7 +6,10 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import labkit.script.Action;
 
-/** Marks a test class that can run the script given in the {@link labkit.cluster.RunSettings}. */
+/**
+ * Marks a test class that can run the scenario script given in the {@link
+ * labkit.cluster.RunSettings}.
+ */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RunsScripts {

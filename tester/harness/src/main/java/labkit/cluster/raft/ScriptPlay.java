@@ -21,7 +21,10 @@ import labkit.script.Script.Role;
 import labkit.script.ScriptException;
 import org.opentest4j.TestAbortedException;
 
-/** Runs the current test's script, one line at a time. */
+/**
+ * Runs the current test's scenario script one line at a time. A line is an action, such as a crash,
+ * or a condition to wait for or check.
+ */
 public final class ScriptPlay {
 
   /** Executes a script's actions. */
@@ -39,9 +42,10 @@ public final class ScriptPlay {
   /** The script line locates the failure, so a stack trace would not help. */
   private static final StackTraceElement[] NO_FRAMES = {};
 
-  // The next line should follow a condition closely, but a long wait should stay cheap.
+  // Poll quickly at first, so that the script continues as soon as a condition holds, and then
+  // slowly, to keep long waits cheap.
   private static final Duration QUICK_POLL = Duration.ofMillis(1);
-  private static final Duration QUICK_POLL_PERIOD = Duration.ofMillis(500);
+  private static final Duration POLL_QUICKLY_FOR = Duration.ofMillis(500);
   private static final Duration SLOW_POLL = Duration.ofMillis(10);
 
   private final TestRun run = TestRun.current();
@@ -78,7 +82,7 @@ public final class ScriptPlay {
    * @param performer executes every action other than timing and network actions
    */
   public void run(NetworkActions network, Performer performer) throws InterruptedException {
-    Performer all =
+    Performer anyAction =
         action ->
             switch (action) {
               case Action.Setting _ -> Optional.empty(); // already applied at cluster creation
@@ -92,16 +96,16 @@ public final class ScriptPlay {
       if (line.role() == Role.ACTION) {
         network.forgetCalls();
       }
-      Optional<String> problem = perform(line, all);
+      Optional<String> problem = perform(line, anyAction);
       if (problem.isPresent() && !line.mayFail()) {
-        failOrSkip(line, problem.get(), network, all);
+        failOrSkip(line, problem.get(), network, anyAction);
         return;
       }
       problem.ifPresent(run::step);
     }
     for (Line line : script.lines()) {
       if (!line.mayFail() && network.isPending(line.action())) {
-        failOrSkip(line, "no such request was sent after this line", network, all);
+        failOrSkip(line, "no such request was sent after this line", network, anyAction);
         return;
       }
     }
@@ -115,7 +119,7 @@ public final class ScriptPlay {
     }
     long start = System.nanoTime();
     while (true) {
-      boolean isFinal = isAnswered(line.action(), performer);
+      boolean isFinal = hasCallReturned(line.action(), performer);
       Optional<String> problem = performer.perform(line.action());
       if (problem.isEmpty() || isFinal) {
         return problem;
@@ -126,14 +130,14 @@ public final class ScriptPlay {
             BigDecimal.valueOf(line.timeout().toMillis(), 3).stripTrailingZeros().toPlainString();
         return problem.map(found -> "%s after %s s".formatted(found, seconds));
       }
-      Thread.sleep(waited.compareTo(QUICK_POLL_PERIOD) < 0 ? QUICK_POLL : SLOW_POLL);
+      Thread.sleep(waited.compareTo(POLL_QUICKLY_FOR) < 0 ? QUICK_POLL : SLOW_POLL);
     }
   }
 
   /** Whether the condition is about a call that has returned, so waiting would change nothing. */
-  private static boolean isAnswered(Action condition, Performer performer)
+  private static boolean hasCallReturned(Action condition, Performer performer)
       throws InterruptedException {
-    Action isWaiting =
+    Action expectStillWaiting =
         switch (condition) {
           case ExpectAnswer expected -> new ExpectWaiting(expected.client());
           case ExpectEitherAnswer expected -> new ExpectWaiting(expected.client());
@@ -141,10 +145,13 @@ public final class ScriptPlay {
               new ExpectSubmit(expected.server(), expected.command(), Submitted.WAITS);
           default -> null;
         };
-    return isWaiting != null && performer.perform(isWaiting).isPresent();
+    return expectStillWaiting != null && performer.perform(expectStillWaiting).isPresent();
   }
 
-  /** Handles a failed line by failing the test or skipping the run. */
+  /**
+   * Fails the test, unless the script allows a skip and the line only sets up the scenario, or may
+   * have failed because a fault hit the wrong RPC.
+   */
   private void failOrSkip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
     if (script.setting(SkipIfUnreachable.class).isEmpty()) {
@@ -152,25 +159,29 @@ public final class ScriptPlay {
     }
     if (line.role() != Role.EXPECT) {
       skip(line, problem, network, performer);
-    } else if (mayHaveHitAnotherRequest(line, network) && isAnswered(line.action(), performer)) {
+    } else if (faultMayHaveHitWrongRpc(line, network)
+        && hasCallReturned(line.action(), performer)) {
       skip(line, problem + ", but the clerk's RPCs have custom names", network, performer);
     } else {
       throw failure(line, problem);
     }
   }
 
-  /** Whether an earlier fault targeted a clerk's request that could only be guessed. */
-  private boolean mayHaveHitAnotherRequest(Line line, NetworkActions network) {
+  /**
+   * Whether an earlier line aimed a fault at a clerk whose RPCs have custom names. The kit then had
+   * to guess which RPC the line meant.
+   */
+  private boolean faultMayHaveHitWrongRpc(Line line, NetworkActions network) {
     return network.messageKinds.hasCustomClientMethods()
         && script.lines().stream()
             .takeWhile(earlier -> earlier.number() < line.number())
             .anyMatch(
-                earlier -> earlier.action() instanceof Disturb rule && rule.from().isClient());
+                earlier -> earlier.action() instanceof Disturb fault && fault.from().isClient());
   }
 
   /**
-   * A stuck solution cannot reach any scenario, and must not escape failure that way. The run is
-   * therefore skipped only if the servers reach agreement once every fault is healed.
+   * Skips the run, but only if the servers reach agreement once every fault is healed. Otherwise a
+   * stuck solution, which can reach no scenario, would escape failure.
    */
   private void skip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
@@ -185,6 +196,7 @@ public final class ScriptPlay {
       }
       run.prefixFailures("");
     }
+    // Marks the run as skipped.
     run.events().doesNotApply("could not set up %s: %s".formatted(locationOf(line), problem));
   }
 

@@ -29,10 +29,10 @@ import labkit.script.Action.Resume;
 import labrpc.json.Json;
 import raft.RaftState;
 
-/** Executes a script's actions on servers that run Raft. */
+/** Executes a scenario script's actions on servers that run Raft. */
 public final class ServerActions {
 
-  private static final Optional<String> DONE = Optional.empty();
+  private static final Optional<String> DONE = Optional.empty(); // no error message
 
   private final Map<Integer, RaftGroup> groups = new TreeMap<>();
   private final NetworkActions network;
@@ -45,10 +45,10 @@ public final class ServerActions {
   }
 
   /** The same for several groups, each with its own Raft log. */
-  public ServerActions(List<? extends RaftGroup> targets, NetworkActions network) {
+  public ServerActions(List<? extends RaftGroup> raftGroups, NetworkActions network) {
     this.network = network;
-    targets.forEach(target -> groups.put(target.servers().number(), target));
-    network.messageKinds.watch(targets);
+    raftGroups.forEach(target -> groups.put(target.servers().number(), target));
+    network.messageKinds.watch(raftGroups);
   }
 
   /** Executes one script line. See {@link ScriptPlay.Performer}. */
@@ -60,7 +60,7 @@ public final class ServerActions {
       case Crash(var ids) ->
           ids.stream()
               .flatMap(id -> ifRunning(id, ServerGroup::crash).stream())
-              .reduce((first, _) -> first);
+              .reduce((first, _) -> first); // unlike findFirst(), this crashes them all
       case Restart(var ids) -> restart(ids);
       case Pause(int id) -> ifRunning(id, ServerGroup::pause);
       case Resume(int id) -> ifRunning(id, ServerGroup::resume);
@@ -73,7 +73,10 @@ public final class ServerActions {
     };
   }
 
-  /** Commands can be of any class, so in practice Raft persists them as JSON, with Codec. */
+  /**
+   * Searches the persisted state for the command as a JSON value, not a key. Commands can be of any
+   * class, so in practice every Raft persists them as JSON, with Codec.
+   */
   private Optional<String> expectPersisted(int id, String command) {
     byte[] state = groupOf(id).servers().copyOfDisk(ServerId.numberOf(id)).readRaftState();
     Pattern asValue =
@@ -87,7 +90,7 @@ public final class ServerActions {
     return Objects.requireNonNull(groups.get(ServerId.groupOf(id)), "a group of the script");
   }
 
-  private static List<Integer> numbers(List<Integer> ids) {
+  private static List<Integer> numbersInGroup(List<Integer> ids) {
     return ids.stream().map(ServerId::numberOf).toList();
   }
 
@@ -106,8 +109,8 @@ public final class ServerActions {
 
   private Optional<String> partition(List<List<Integer>> sides) {
     ServerGroup servers = groupOf(sides.getFirst().getFirst()).servers();
-    partitions.put(servers.number(), sides.stream().map(ServerActions::numbers).toList());
-    cutSides(servers);
+    partitions.put(servers.number(), sides.stream().map(ServerActions::numbersInGroup).toList());
+    applyPartition(servers);
     return DONE;
   }
 
@@ -117,7 +120,7 @@ public final class ServerActions {
   }
 
   /** Cuts each side off from the rest. */
-  private void cutSides(ServerGroup servers) {
+  private void applyPartition(ServerGroup servers) {
     List<Integer> rest = new ArrayList<>(servers.all());
     for (List<Integer> side : sides(servers)) {
       rest.removeAll(side);
@@ -144,9 +147,9 @@ public final class ServerActions {
         new TreeMap<>(ids.stream().collect(Collectors.groupingBy(ServerId::groupOf)));
     for (List<Integer> members : byGroup.values()) {
       ServerGroup servers = groupOf(members.getFirst()).servers();
-      numbers(members).forEach(servers::crash);
-      numbers(members).forEach(server -> servers.start(server, sideOf(servers, server)));
-      cutSides(servers);
+      numbersInGroup(members).forEach(servers::crash);
+      numbersInGroup(members).forEach(server -> servers.start(server, sideOf(servers, server)));
+      applyPartition(servers);
     }
     return DONE;
   }

@@ -5,9 +5,9 @@
  * labkit.cluster.raft.RaftService}, a simple service that runs on each Raft peer; and {@link
  * labkit.cluster.raft.AppliedLog}, which compares what the servers apply.
  *
- * <p>Faults at the worst moment: {@link labkit.cluster.raft.ClusterActions}, which the torture
- * tests extend, and {@link labkit.cluster.raft.Attacker}, which checks whether a violation can do
- * harm.
+ * <p>Faults at the worst moment: {@link labkit.cluster.raft.ClusterActions}, which the randomized
+ * torture tests extend, and {@link labkit.cluster.raft.Attacker}, which injects faults to turn a
+ * violated Raft invariant into a lost or conflicting entry.
  *
  * <p>Scripts: {@link labkit.cluster.raft.ScriptPlay} runs a script, and {@link
  * labkit.cluster.raft.ServerActions} and similar classes execute the lines that the labs have in

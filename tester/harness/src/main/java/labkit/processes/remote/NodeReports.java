@@ -14,8 +14,8 @@ import labkit.processes.Reports;
 import trace.Probe;
 
 /**
- * Handles a node's reports and misbehavior. The first fault fails the test with a message that
- * names the node, and later faults are ignored as consequences.
+ * Handles the reports and misbehavior of a node, a server's or clerk's process. The first fault
+ * fails the test with a message that names the node, and later faults are ignored as consequences.
  *
  * <p>Threading: any thread.
  */
@@ -24,21 +24,23 @@ final class NodeReports implements Reports {
   private final ThreadOwner owner;
   private final String name;
   private final NodeProcess process;
-  private final Consumer<Throwable> failures;
+  private final Consumer<Throwable> failTest;
   private final Probe probe = Probe.installed().ofThisServer();
+
+  /** Completes with the System.nanoTime() at which the node became ready. */
   final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
   /** Whether the node is expected to exit, in which case faults are ignored. */
-  private volatile boolean isEnding;
+  private volatile boolean isExitExpected;
 
   /** Used only by the thread that reads the frames. */
-  private boolean hasUncaught;
+  private boolean hasPrintedUncaught;
 
-  NodeReports(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failures) {
+  NodeReports(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failTest) {
     this.owner = owner;
     this.name = name;
     this.process = process;
-    this.failures = failures;
+    this.failTest = failTest;
   }
 
   @Override
@@ -80,25 +82,25 @@ final class NodeReports implements Reports {
 
   @Override
   public void died(String thread, RemoteThrowable thrown) {
-    if (isEnding || owner.isGone()) {
+    if (isExitExpected || owner.isGone()) {
       return;
     }
-    if (!hasUncaught) {
-      hasUncaught = true;
+    if (!hasPrintedUncaught) {
+      hasPrintedUncaught = true;
       String threadName = thread.contains(name) ? thread : thread + " of " + name;
       TestOutput.print("note: uncaught exception in thread " + threadName);
     }
-    failures.accept(thrown.toThrowable());
+    failTest.accept(thrown.toThrowable());
   }
 
   // ---- Faults
 
   void expectEnd() {
-    isEnding = true;
+    isExitExpected = true;
   }
 
   void onOutputClosed() {
-    if (isEnding) {
+    if (isExitExpected) {
       return;
     }
     OptionalInt status = process.awaitEnd();
@@ -106,6 +108,7 @@ final class NodeReports implements Reports {
       blame("closed its standard input or output, which the test needs");
     } else {
       int code = status.getAsInt();
+      // By convention, a status above 128 is 128 plus a signal number.
       blame(
           "exited unexpectedly: "
               + (code > 128 ? "killed by signal " + (code - 128) : "exit status " + code));
@@ -119,11 +122,11 @@ final class NodeReports implements Reports {
    * @param stack where the fault occurred in the code under test, if known
    */
   synchronized void blame(String what, StackTraceElement... stack) {
-    if (!isEnding && !owner.isGone()) {
-      isEnding = true;
-      String places = owner.testRun().places();
-      String test = places.isEmpty() ? "" : "; the test was" + places;
-      failures.accept(new CheckFailedError(name + " " + what + lastLines() + test, stack));
+    if (!isExitExpected && !owner.isGone()) {
+      isExitExpected = true;
+      String locations = owner.testRun().places();
+      String test = locations.isEmpty() ? "" : "; the test was" + locations;
+      failTest.accept(new CheckFailedError(name + " " + what + lastLines() + test, stack));
     }
     process.kill();
   }

@@ -37,8 +37,8 @@ import raft.RaftPeer;
 import rsm.SubmitResult;
 
 /**
- * The test's end of the connection to a node. Any protocol violation fails the test with a message
- * that names the node.
+ * The test's end of the connection to a {@link Node}. Any protocol violation fails the test with a
+ * message that names the node.
  *
  * <p>Threading: any thread. One thread reads frames, and it never waits for the node.
  */
@@ -47,13 +47,13 @@ final class RemoteNode extends Connection implements ProcessControl {
   /** Each call needs a thread here. A server whose peers are all cut off makes hundreds. */
   private static final int MAX_INCOMING_CALLS = 5_000;
 
-  private static final int DRAIN_MS = 2_000;
+  private static final int DRAIN_TIMEOUT_MS = 2_000;
 
   /** How long a JVM may take to start, even on a busy computer. */
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
   /** How long a submit() may stay blocked after kill(). */
-  private static final Duration RETURN_LIMIT = Duration.ofSeconds(1);
+  private static final Duration SUBMIT_RETURN_LIMIT = Duration.ofSeconds(1);
 
   private static final long POLL_NANOS = 5_000_000;
   private static final int MAX_LOAD_FACTOR = 3;
@@ -68,7 +68,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   private final NodeProcess process;
   private final NodeReports reports;
   private final Thread reader;
-  private final Node node = proxy(Node.class, 0);
+  private final Node node = proxy(Node.class, 0); // the node exports itself as object 0
 
   /** Maps an object's ID to the ID of the service that has its RPC handlers. */
   private final Map<Integer, Integer> services = new ConcurrentHashMap<>();
@@ -127,7 +127,10 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   // ---- Calls to the node
 
-  /** Any of a server's objects may have RPC handlers. */
+  /**
+   * A server's proxies also offer RPC handling and memory use. A client's (owned by the test) do
+   * not.
+   */
   @Override
   protected Class<?>[] proxyInterfaces(Class<?> contract) {
     return owner instanceof TestRun
@@ -138,31 +141,32 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   @Override
-  protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
+  protected @Nullable Object invoke(int objectId, Method method, @Nullable Object... arguments)
       throws Throwable {
     if (method.getDeclaringClass() == ServerMemory.class) {
       return node.usedMemory();
     }
     if (method.getDeclaringClass() == RemoteService.class) {
-      return callOrFallBack(services.computeIfAbsent(object, node::service), method, arguments);
+      return callOrFallBack(services.computeIfAbsent(objectId, node::service), method, arguments);
     }
     if (isKill(method)) {
-      return callKill(object, method);
+      return callKill(objectId, method);
     }
-    int submit = method.getReturnType() == SubmitResult.class ? 1 : 0;
-    pendingSubmits.addAndGet(submit);
+    int submitCount = method.getReturnType() == SubmitResult.class ? 1 : 0;
+    pendingSubmits.addAndGet(submitCount);
     try {
-      return callOrFallBack(object, method, arguments);
+      return callOrFallBack(objectId, method, arguments);
     } finally {
-      pendingSubmits.addAndGet(-submit);
+      pendingSubmits.addAndGet(-submitCount);
     }
   }
 
-  private @Nullable Object callOrFallBack(int object, Method method, @Nullable Object... arguments)
-      throws InterruptedException {
+  private @Nullable Object callOrFallBack(
+      int objectId, Method method, @Nullable Object... arguments) throws InterruptedException {
     try {
-      Object answer = call(object, method, arguments);
-      if (answer == null && object == 0 && method.getReturnType() != byte[].class) {
+      Object answer = call(objectId, method, arguments);
+      // Object 0 is the Node itself, which always returns a value.
+      if (answer == null && objectId == 0 && method.getReturnType() != byte[].class) {
         throw new BadFrameException("an empty reply to %s()".formatted(method.getName()));
       }
       return answer;
@@ -174,7 +178,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     return resultAfterExit(method);
   }
 
-  /** What a call returns once the node is gone, if the contract has a way to say so. */
+  /** What a call returns once the node is gone, if its interface has a way to say so. */
   private @Nullable Object resultAfterExit(Method method) {
     Class<?> type = method.getReturnType();
     if (owner instanceof TestRun) { // client processes exit only when the test is over
@@ -184,9 +188,8 @@ final class RemoteNode extends Connection implements ProcessControl {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
-      return type == String.class
-          ? "its process has exited"
-          : null; // for whyNoHandler() and handle()
+      // A reason for whyNoHandler(), or no reply for handle().
+      return type == String.class ? "its process has exited" : null;
     }
     if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
       return null; // kill() and snapshot() have nothing left to do
@@ -195,24 +198,24 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   /** Also checks that every blocked submit() returns after kill(). */
-  private @Nullable Object callKill(int object, Method kill) throws InterruptedException {
+  private @Nullable Object callKill(int objectId, Method kill) throws InterruptedException {
     reports.expectEnd();
-    Object answer = callOrFallBack(object, kill);
+    Object answer = callOrFallBack(objectId, kill);
     long begin = System.nanoTime();
-    while (pendingSubmits.get() > 0 && !hasRunFor(RETURN_LIMIT, begin)) {
+    while (pendingSubmits.get() > 0 && !hasRunFor(SUBMIT_RETURN_LIMIT, begin)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
-    int left = pendingSubmits.get();
-    if (left > 0) {
+    int stillBlocked = pendingSubmits.get();
+    if (stillBlocked > 0) {
       throw new IllegalStateException(
-          "%d submit() calls were still blocked after it returned".formatted(left));
+          "%d submit() calls were still blocked after it returned".formatted(stillBlocked));
     }
     return answer;
   }
 
   @Override
-  protected void onBadFrame(BadFrameException call) {
-    reports.blame("sent " + call.getMessage());
+  protected void onBadFrame(BadFrameException error) {
+    reports.blame("sent " + error.getMessage());
   }
 
   // ---- ProcessControl
@@ -264,7 +267,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     process.kill();
     boolean interrupted = Thread.interrupted();
     try {
-      reader.join(DRAIN_MS);
+      reader.join(DRAIN_TIMEOUT_MS);
     } catch (InterruptedException _) {
       interrupted = true;
     }

@@ -31,7 +31,9 @@ import raft.ApplyChannel;
  */
 public final class ServerPrograms {
 
+  /** In place of a serialized factory, tells a node to get the factory from the test class. */
   private static final byte[] FROM_TEST_CLASS = {};
+
   private static final AtomicBoolean DEBUGGER_ATTACHED = new AtomicBoolean();
 
   private ServerPrograms() {}
@@ -43,7 +45,8 @@ public final class ServerPrograms {
   // ---- Servers
 
   /**
-   * Returns a server factory: {@code own} itself, or one that runs each server in its own process.
+   * Returns a server factory: {@code local} itself, or one that runs each server in its own
+   * process.
    *
    * @param count the number of servers
    */
@@ -73,18 +76,18 @@ public final class ServerPrograms {
     RemoteNode node = new RemoteNode(owner, owner.toString(), process, owner.testRun()::fail);
     owner.setControl(node);
     node.awaitReady();
-    List<Object> all = arguments == null ? List.of() : List.of(arguments);
-    List<String> classes =
-        all.stream()
+    List<Object> argumentList = arguments == null ? List.of() : List.of(arguments);
+    List<String> argumentClasses =
+        argumentList.stream()
             .map(Object::getClass)
             .filter(type -> !type.isHidden()) // a lambda cannot be loaded by name
             .map(Class::getName)
             .toList();
     // Lab 3's service runs in this process, so it already sees what is applied.
-    boolean reportsApplied = all.stream().noneMatch(ApplyChannel.class::isInstance);
+    boolean reportsApplied = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
-      return method.invoke(node.load(factory, lambda, classes, reportsApplied), arguments);
+      return method.invoke(node.load(factory, lambda, argumentClasses, reportsApplied), arguments);
     } catch (InvocationTargetException thrown) {
       TestOutput.print("note: thrown while " + node + " was starting");
       throw thrown.getCause();
@@ -105,7 +108,7 @@ public final class ServerPrograms {
   // ---- Clients
 
   /**
-   * Returns a client factory: {@code own} itself, or one that uses separate processes if the
+   * Returns a client factory: {@code local} itself, or one that uses separate processes if the
    * servers do. See {@link Which}.
    */
   public static <F> F clients(Class<F> factory, F local) {
