@@ -15,8 +15,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Every variant passes the contract and script tests. The kit adds these to the course's tests, so
- * they are the most likely to demand too much. {@code make correct-variants} runs all tests.
+ * Every correct variation of the reference solution passes the contract and script tests. Those
+ * tests are the kit's own rather than the course's, so they are the most likely to reject a correct
+ * solution. {@code make correct-variants} runs all tests.
  */
 class CorrectVariantsTest {
 
@@ -52,6 +53,7 @@ class CorrectVariantsTest {
   @ParameterizedTest
   @MethodSource("completeVariants")
   void passesContractAndScriptTests(CorrectVariant variant) {
+    // Runs the labs that test the changed code, but not the later labs that build on it.
     LabSweep sweep =
         variant.run(variant.layer().directLabs(), CONTRACT_AND_SCRIPT_TESTS, LAST_SEED);
     assertThat(sweep.runs()).isGreaterThan(5 * LAST_SEED);

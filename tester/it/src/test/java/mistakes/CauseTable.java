@@ -10,9 +10,10 @@ import mistakes.MutantSearch.Detection;
 
 /**
  * {@code make causes}: prints a Markdown table of what a student reads when each mutant fails. It
- * shows the report's first line, that line's label, and the number of faults and delays before and
- * after minimization. Like a student's solution, each mutant lacks the parts after the one that
- * catches it.
+ * shows the report's first line, a label for how helpful that line is (it names the cause, is near
+ * it, or misleads), and the number of injected faults and delays before and after minimization.
+ * Like a student's solution, each mutant implements the lab only up to the part (such as 3B) whose
+ * test catches it.
  */
 final class CauseTable {
 
@@ -20,11 +21,12 @@ final class CauseTable {
       "| mutant | first line | label | faults | after minimization | CPU s |\n"
           + "| --- | --- | --- | ---: | ---: | ---: |";
 
-  private static final Pattern TOTAL_CHOICES = Pattern.compile("(?<= of )[0-9,]+(?= events)");
-  private static final Pattern REMAINING_CHOICES = Pattern.compile("[0-9,]+(?= of [0-9,]+ events)");
+  // The report counts injected faults and delays as "events", as in "needs only 2 of 340 events".
+  private static final Pattern FAULTS_BEFORE = Pattern.compile("(?<= of )[0-9,]+(?= events)");
+  private static final Pattern FAULTS_AFTER = Pattern.compile("[0-9,]+(?= of [0-9,]+ events)");
 
   /** Matches if minimization left few enough faults and delays to list them all. */
-  private static final Pattern FEW_CHOICES =
+  private static final Pattern FEW_FAULTS =
       Pattern.compile("^why: the failure (needs only|does not depend)");
 
   private CauseTable() {}
@@ -37,20 +39,20 @@ final class CauseTable {
     System.out.println(HEADER);
     List<MutantSearch> searches =
         options.printRows(
-            options.selectedMutants(), mutant -> search(mutant, options), CauseTable::row);
+            options.selectedMutants(), mutant -> findFailure(mutant, options), CauseTable::row);
     List<MutantSearch> failed =
         searches.stream().filter(search -> search.detection().isPresent()).toList();
     System.out.printf(
         "%n%d failures, %d minimized to five faults or fewer; labels: %s%n",
         failed.size(),
         failed.stream()
-            .filter(search -> findInMinimization(search.detection(), FEW_CHOICES).isPresent())
+            .filter(search -> findInMinimization(search.detection(), FEW_FAULTS).isPresent())
             .count(),
         failed.stream().collect(Collectors.groupingBy(MutantSearch::label, Collectors.counting())));
     return 0;
   }
 
-  private static MutantSearch search(PatchedSolution mutant, TableOptions options) {
+  private static MutantSearch findFailure(PatchedSolution mutant, TableOptions options) {
     return MutantSearch.run(
         options.useCompleteSolutions ? mutant : PartialSolutions.withoutLaterParts(mutant),
         new MutantSearch.Plan(
@@ -70,8 +72,8 @@ final class CauseTable {
                     search.mutant(),
                     found.firstLine().replace("|", "\\|"),
                     search.label(),
-                    findInMinimization(search.detection(), TOTAL_CHOICES).orElse(""),
-                    findInMinimization(search.detection(), REMAINING_CHOICES).orElse(""),
+                    findInMinimization(search.detection(), FAULTS_BEFORE).orElse(""),
+                    findInMinimization(search.detection(), FAULTS_AFTER).orElse(""),
                     MutantSearch.seconds(search.cpu())))
         .orElseGet(() -> "| `%s` | not caught | | | | |".formatted(search.mutant()));
   }

@@ -23,9 +23,10 @@ import labkit.runner.workers.WorkerSetup.Search;
  */
 public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, Duration cpu) {
 
-  private static final Path COPIES = Path.of("target", "correct");
+  /** Where each correct variant of the reference solution is written and compiled. */
+  private static final Path SOLUTION_COPIES = Path.of("target", "correct");
 
-  /** From this many seeds on, a lab takes minutes, so a better JIT compiler pays off. */
+  /** From this many seeds on, a lab takes minutes, so turning on the C2 compiler pays off. */
   private static final int MANY_SEEDS = 20;
 
   public LabSweep {
@@ -54,7 +55,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
    */
   public static LabSweep run(
       PatchedSolution solution, List<String> targets, Predicate<String> tests, int lastSeed) {
-    Path copy = COPIES.resolve(solution.title());
+    Path copy = SOLUTION_COPIES.resolve(solution.title());
     List<String> command =
         SimulationWorker.command(Optional.of(solution.compileIn(copy)), Races.IGNORED);
     int runs = 0;

@@ -37,20 +37,25 @@ class BrokenRaftTest {
     };
   }
 
-  private static void assertFatal(TestRun.Body test, String messagePattern) {
+  /** Asserts that one of the harness's checks fails the test. */
+  private static void assertHarnessFails(TestRun.Body test, String messagePattern) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.message()).matches(messagePattern);
     assertThat(outcome.failure().orElseThrow()).isInstanceOf(CheckFailedError.class);
   }
 
-  /** For messages that the kit adds to the course's. Any server may be the first to report. */
-  private static void assertFatalGolden(TestRun.Body test, String key) {
+  /**
+   * For failure messages that the original course's tests do not have; compares with the golden
+   * file. Server numbers are masked, because any server may be the first to report.
+   */
+  private static void assertHarnessFailsGolden(TestRun.Body test, String key) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
     GOLDEN.assertMatches(key, outcome.message().replaceAll("server \\d", "server N"));
   }
 
-  private static void assertFails(TestRun.Body test, String messagePattern) {
+  /** Asserts that an assertion in the test method itself fails. */
+  private static void assertTestFails(TestRun.Body test, String messagePattern) {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.message()).matches(messagePattern);
     assertThat(outcome.failure().orElseThrow()).isExactlyInstanceOf(AssertionError.class);
@@ -87,13 +92,13 @@ class BrokenRaftTest {
   @Test
   void catchesAMissingLeader() {
     FakeRafts rafts = withState((_, state) -> new RaftState(state.term(), false));
-    assertFatal(courseTests(rafts)::TestInitialElection3A, "expected one leader, got none");
+    assertHarnessFails(courseTests(rafts)::TestInitialElection3A, "expected one leader, got none");
   }
 
   @Test
   void catchesTwoLeadersInATerm() {
     FakeRafts rafts = withState((me, _) -> new RaftState(7, me < 2));
-    assertFatal(courseTests(rafts)::TestInitialElection3A, "term 7 has 2 \\(>1\\) leaders");
+    assertHarnessFails(courseTests(rafts)::TestInitialElection3A, "term 7 has 2 \\(>1\\) leaders");
   }
 
   @Test
@@ -108,7 +113,7 @@ class BrokenRaftTest {
   @Test
   void catchesDisagreementOnTheTerm() {
     FakeRafts rafts = withState((me, state) -> new RaftState(1 + me, state.isLeader()));
-    assertFatal(
+    assertHarnessFails(
         courseTests(rafts)::TestInitialElection3A,
         "servers disagree on term: \\{1=\\[0\\], 2=\\[1\\], 3=\\[2\\]\\} \\(term=servers\\)");
   }
@@ -116,7 +121,8 @@ class BrokenRaftTest {
   @Test
   void catchesALeaderInTerm0() {
     FakeRafts rafts = withState((_, state) -> new RaftState(0, state.isLeader()));
-    assertFails(courseTests(rafts)::TestInitialElection3A, "term is 0, but should be at least 1");
+    assertTestFails(
+        courseTests(rafts)::TestInitialElection3A, "term is 0, but should be at least 1");
   }
 
   /** A student's getMessage() could block forever, so the test's thread must not call it. */
@@ -146,7 +152,7 @@ class BrokenRaftTest {
 
   @Test
   void catchesALeaderWithoutAMajority() {
-    assertFatal(
+    assertHarnessFails(
         () -> new RaftCluster(3, RELIABLE, new FakeRafts()).checkNoLeader(),
         "expected no leader among connected servers, but 0 claims to be leader");
   }
@@ -173,7 +179,7 @@ class BrokenRaftTest {
     FakeRafts rafts =
         withMessages((me, index, command) ->
             List.of(new ApplyMsg.Command(command, me == 1 ? 3 - index : index)));
-    assertFatal(
+    assertHarnessFails(
         courseTests(rafts)::TestBasicAgree3B,
         "server 1 apply out of order, expected index 1, got 2");
   }
@@ -185,7 +191,7 @@ class BrokenRaftTest {
           ApplyMsg message = new ApplyMsg.Command(command, index);
           return List.of(message, message);
         });
-    assertFatal(
+    assertHarnessFails(
         courseTests(rafts)::TestBasicAgree3B,
         "server \\d apply out of order, expected index 2, got 1");
   }
@@ -195,7 +201,7 @@ class BrokenRaftTest {
     FakeRafts rafts =
         withMessages((me, index, command) ->
             List.of(new ApplyMsg.Command(me == 2 ? "another" : command, index)));
-    assertFatal(courseTests(rafts)::TestBasicAgree3B, "server 2 .*\"another\".* index 1,.*");
+    assertHarnessFails(courseTests(rafts)::TestBasicAgree3B, "server 2 .*\"another\".* index 1,.*");
   }
 
   /** Claims to equal every object. */
@@ -216,32 +222,33 @@ class BrokenRaftTest {
   void catchesAnObjectThatEqualsEveryCommand() {
     FakeRafts rafts =
         withMessages((_, index, _) -> List.of(new ApplyMsg.Command(new EqualToAll(), index)));
-    assertFatalGolden(courseTests(rafts)::TestBasicAgree3B, "foreign object");
+    assertHarnessFailsGolden(courseTests(rafts)::TestBasicAgree3B, "foreign object");
   }
 
   @Test
   void catchesANullCommand() {
     FakeRafts rafts = withMessages((_, index, _) -> List.of(new ApplyMsg.Command(null, index)));
-    assertFatalGolden(courseTests(rafts)::TestBasicAgree3B, "null command");
+    assertHarnessFailsGolden(courseTests(rafts)::TestBasicAgree3B, "null command");
   }
 
   @Test
   void catchesNullResults() {
-    assertFatalGolden(courseTests(withState((_, _) -> null))::TestInitialElection3A, "null state");
-    assertFatalGolden(
+    assertHarnessFailsGolden(
+        courseTests(withState((_, _) -> null))::TestInitialElection3A, "null state");
+    assertHarnessFailsGolden(
         courseTests(withStartResult(_ -> null))::TestBasicAgree3B, "null start result");
   }
 
   @Test
   void catchesIndex0() {
-    assertFatalGolden(
+    assertHarnessFailsGolden(
         courseTests(withStartResult(_ -> new StartResult(0, 1, true)))::TestBasicAgree3B,
         "index 0");
   }
 
   @Test
   void catchesAnImpossiblyHighIndex() {
-    assertFatalGolden(
+    assertHarnessFailsGolden(
         courseTests(
                 withStartResult(result ->
                     new StartResult(result.index() + 7, result.term(), result.isLeader())))
@@ -267,15 +274,18 @@ class BrokenRaftTest {
 
   @Test
   void catchesALeaderThatRejectsCommands() {
-    assertFatalGolden(
+    assertHarnessFailsGolden(
         courseTests(rejectingEveryFifthCommand())::TestConcurrentStarts3B,
         "rejected concurrent start");
-    assertFatalGolden(courseTests(rejectingEveryFifthCommand())::TestCount3B, "rejected start");
+    assertHarnessFailsGolden(
+        courseTests(rejectingEveryFifthCommand())::TestCount3B, "rejected start");
   }
 
   @Test
-  void startsAsManyCommandsAsTheCourse() {
+  void callsStartAsOftenAsTheOriginalTests() {
+    // One command to find the starting index, then the batch whose RPCs are counted.
     assertThat(commandsStartedBy(RaftTest::TestCount3B)).isEqualTo(1 + 11);
+    // A first command, enough more to trigger a snapshot, and one after each of two restarts.
     assertThat(commandsStartedBy(RaftTest::TestSnapshotInit3D)).isEqualTo(1 + 11 + 1 + 1);
   }
 
@@ -298,7 +308,8 @@ class BrokenRaftTest {
   @Test
   void catchesCommandsThatNeverCommit() {
     FakeRafts rafts = withMessages((_, _, _) -> List.of());
-    assertFatal(courseTests(rafts)::TestBasicAgree3B, "one\\(100\\) failed to reach agreement");
+    assertHarnessFails(
+        courseTests(rafts)::TestBasicAgree3B, "one\\(100\\) failed to reach agreement");
   }
 
   @Test
@@ -306,7 +317,8 @@ class BrokenRaftTest {
     FakeRafts rafts =
         withMessages((me, index, command) ->
             me == 1 ? List.of() : List.of(new ApplyMsg.Command(command, index)));
-    assertFatal(courseTests(rafts)::TestBasicAgree3B, "one\\(100\\) failed to reach agreement");
+    assertHarnessFails(
+        courseTests(rafts)::TestBasicAgree3B, "one\\(100\\) failed to reach agreement");
   }
 
   @Test
@@ -322,7 +334,7 @@ class BrokenRaftTest {
           }
           return rafts.make(ends, me, persister, channel);
         };
-    assertFatalGolden(courseTests(factory)::TestBasicAgree3B, "applied before start");
+    assertHarnessFailsGolden(courseTests(factory)::TestBasicAgree3B, "applied before start");
   }
 
   /** The channel is unbuffered, so once the second is received, the first has been applied. */
@@ -336,7 +348,8 @@ class BrokenRaftTest {
 
   @Test
   void catchesACommitWithoutAMajority() {
-    assertFails(courseTests(new FakeRafts())::TestFailNoAgree3B, "\\d committed but no majority");
+    assertTestFails(
+        courseTests(new FakeRafts())::TestFailNoAgree3B, "\\d committed but no majority");
   }
 
   @Test
@@ -350,7 +363,7 @@ class BrokenRaftTest {
             }
           }
         };
-    assertFails(
+    assertTestFails(
         courseTests(rafts)::TestRPCBytes3B, "too many RPC bytes; got 3\\d{5}, expected 150000");
   }
 
@@ -364,7 +377,7 @@ class BrokenRaftTest {
             leader.broadcast("entry again");
           }
         };
-    assertFails(courseTests(rafts)::TestCount3B, "too many RPCs \\(48\\) for 10 entries");
+    assertTestFails(courseTests(rafts)::TestCount3B, "too many RPCs \\(48\\) for 10 entries");
   }
 
   @Test
@@ -379,7 +392,7 @@ class BrokenRaftTest {
             }
           }
         };
-    assertFails(
+    assertTestFails(
         courseTests(rafts)::TestCount3B, "too many RPCs \\(\\d+\\) for 1 second of idleness");
   }
 
@@ -405,7 +418,7 @@ class BrokenRaftTest {
             return false;
           }
         };
-    assertFails(
+    assertTestFails(
         courseTests(rafts)::TestCount3B, "too many or few RPCs \\(0\\) to elect initial leader");
   }
 
@@ -420,7 +433,7 @@ class BrokenRaftTest {
             sharedLog.clear();
           }
         };
-    assertFatal(courseTests(rafts)::TestPersist13C, "server \\d .* 12 .*index 1,.* 11\\b.*");
+    assertHarnessFails(courseTests(rafts)::TestPersist13C, "server \\d .* 12 .*index 1,.* 11\\b.*");
   }
 
   @Test
@@ -430,7 +443,7 @@ class BrokenRaftTest {
           @Override
           void snapshot(Peer peer, int index, byte[] snapshot) {}
         };
-    assertFails(
+    assertTestFails(
         courseTests(rafts)::TestSnapshotBasic3D,
         "Log size too large \\(\\d+ bytes, the limit is 2000\\)(\nS\\d .*)+");
   }
@@ -439,13 +452,13 @@ class BrokenRaftTest {
   void catchesASnapshotWithTheWrongIndex() {
     FakeRafts rafts =
         withMessages((_, index, _) -> List.of(new ApplyMsg.Snapshot(emptySnapshot(), 1, index)));
-    assertFatalGolden(courseTests(rafts)::TestSnapshotBasic3D, "wrong snapshot index");
+    assertHarnessFailsGolden(courseTests(rafts)::TestSnapshotBasic3D, "wrong snapshot index");
   }
 
   @Test
   void catchesANullSnapshot() {
     FakeRafts rafts = withMessages((_, index, _) -> List.of(new ApplyMsg.Snapshot(null, 1, index)));
-    assertFatalGolden(courseTests(rafts)::TestSnapshotBasic3D, "null snapshot");
+    assertHarnessFailsGolden(courseTests(rafts)::TestSnapshotBasic3D, "null snapshot");
   }
 
   @Test
@@ -453,7 +466,7 @@ class BrokenRaftTest {
     FakeRafts rafts =
         withMessages(
             (_, index, _) -> List.of(new ApplyMsg.Snapshot("rubbish".getBytes(UTF_8), 1, index)));
-    assertFatal(
+    assertHarnessFails(
         courseTests(rafts)::TestSnapshotBasic3D,
         "(?s)server \\d .*IllegalArgumentException.*rubbish");
   }

@@ -52,18 +52,18 @@ class SimulatedRunTest {
   void printsTheFailingSeedAndReplayCommand() {
     Child child = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
 
-    String test = " RUN=\"-run '^TestFailsInSomeSeeds$'\" rsm1\n";
+    String commandSuffix = " RUN=\"-run '^TestFailsInSomeSeeds$'\" rsm1\n";
     assertThat(child.rawOut())
         .containsSubsequence(
             "seed 7: Fatal: server 7 lost an entry\n",
             "Seeded.java:22\n",
             "why: ",
-            "replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none" + test,
-            ": make SIM=1 FAULTS=pause,one-way SEED=7" + test,
+            "replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none" + commandSuffix,
+            ": make SIM=1 FAULTS=pause,one-way SEED=7" + commandSuffix,
             "--- FAIL: TestFailsInSomeSeeds (0.00s)\n")
         .contains("    seed 7: Seeded.java:31: expected 0 instead of 1\n")
         .contains("--- PASS: TestHangsInSomeSeeds (0.00s)\n")
-        .doesNotContain("hunt:");
+        .doesNotContain("hunt:"); // only a real-time failure suggests a search for a failing seed
     assertThat(child.status()).isEqualTo(1);
   }
 
@@ -94,7 +94,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
-  void printsTheSameEventsAndTheSameReportAsInRealTime(@TempDir Path folder) {
+  void writesXmlAndJsonWithVirtualDurationsAndRealTimestamps(@TempDir Path folder) {
     Path xml = folder.resolve("report.xml");
     Instant start = Instant.now();
     Child child = run("-run", "Minute", "-json", "-xml", xml.toString());
@@ -161,7 +161,7 @@ class SimulatedRunTest {
   /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
   @Test
   @Tag("long")
-  void whyCountsTheSeedsThatFailWithNothingInjected() {
+  void whyFlagCountsSeedsThatFailWithoutInjectedFaults() {
     run("-run", "FailsInSome", "-seed", "7", "-why")
         .assertFails()
         .containsPattern("why: .*\n +5 of 20 ");
@@ -249,6 +249,8 @@ class SimulatedRunTest {
         .hasLineCount(1);
     child.assertExitsWith(2).isEmpty();
   }
+
+  // ---- Simulation in the runner's own JVM
 
   @Tag("long")
   @Test

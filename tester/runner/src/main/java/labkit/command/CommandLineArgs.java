@@ -16,7 +16,7 @@ import labkit.runner.Flags;
  */
 record CommandLineArgs(Map<String, String> variables, List<String> targets, List<String> flags) {
 
-  private static final Pattern VARIABLE = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*=(?s:.*)");
+  private static final Pattern ASSIGNMENT = Pattern.compile("[A-Za-z_][A-Za-z0-9_]*=(?s:.*)");
 
   static CommandLineArgs parse(List<String> words) {
     CommandLineArgs args =
@@ -25,11 +25,12 @@ record CommandLineArgs(Map<String, String> variables, List<String> targets, List
       String word = words.get(i);
       if (word.startsWith("-")) {
         args.flags.add(word);
+        // The runner does not know -watch, and assumes that an unknown flag takes a value.
         if (!word.endsWith(LabCommand.WATCH) && Flags.needsValue(word) && i + 1 < words.size()) {
           i++;
           args.flags.add(words.get(i));
         }
-      } else if (VARIABLE.matcher(word).matches()) {
+      } else if (ASSIGNMENT.matcher(word).matches()) {
         String[] parts = word.split("=", 2);
         args.variables.put(parts[0], parts[1]);
       } else {

@@ -24,7 +24,7 @@ final class CurrentSolution {
   // Guarded by this.
   private int version;
   private List<String> errors = List.of("Compiling your solution...");
-  private List<Syntax> forms = List.of();
+  private List<Syntax> syntax = List.of();
 
   /**
    * The result of a script.
@@ -33,7 +33,7 @@ final class CurrentSolution {
    */
   record VersionedResult(int version, Result result) {}
 
-  /** Switches to a new version of the solution that compiled. */
+  /** Switches to a newly compiled solution, given the player that runs scripts on it. */
   void replacePlayer(ScriptPlayer next) {
     synchronized (playerLock) {
       if (player != null) {
@@ -42,19 +42,19 @@ final class CurrentSolution {
       player = next;
     }
     synchronized (this) {
-      forms = next.forms();
+      syntax = next.forms();
       publish(List.of());
     }
   }
 
   /** The script syntax that the lab supports; empty until the solution first compiles. */
   synchronized List<Syntax> forms() {
-    return forms;
+    return syntax;
   }
 
   /** Announces a new version with its compile errors, if any, and wakes up waiting browsers. */
-  synchronized void publish(List<String> messages) {
-    errors = List.copyOf(messages);
+  synchronized void publish(List<String> compileErrors) {
+    errors = List.copyOf(compileErrors);
     version++;
     notifyAll();
   }
@@ -62,19 +62,20 @@ final class CurrentSolution {
   /** Runs a script on the newest solution. */
   VersionedResult play(ScriptFile script) throws IOException {
     synchronized (playerLock) {
-      int current;
-      List<String> messages;
+      int currentVersion;
+      List<String> currentErrors;
       synchronized (this) {
-        current = version;
-        messages = errors;
+        currentVersion = version;
+        currentErrors = errors;
       }
-      if (!messages.isEmpty() || player == null) {
-        return new VersionedResult(current, Result.notRun(messages));
+      if (!currentErrors.isEmpty() || player == null) {
+        return new VersionedResult(currentVersion, Result.notRun(currentErrors));
       }
       try {
-        return new VersionedResult(current, player.play(script));
+        return new VersionedResult(currentVersion, player.play(script));
       } catch (Worker.NotStartedException e) {
-        return new VersionedResult(current, Result.notRun(List.of(String.valueOf(e.getMessage()))));
+        return new VersionedResult(
+            currentVersion, Result.notRun(List.of(String.valueOf(e.getMessage()))));
       }
     }
   }

@@ -16,11 +16,14 @@ import labkit.script.ScriptFile;
 
 /**
  * Scripts that the user has edited in the playground but perhaps not saved. They are kept in files
- * because the browser's storage belongs to a port, and each start of the playground has a new one.
+ * because the browser's storage belongs to a port, and the playground gets a new port each time it
+ * starts.
  */
 final class Drafts {
 
-  /** A script that is too large to run is still kept, so that the user can shorten it later. */
+  /**
+   * Exceeds the limit for running a script, so that the user can shorten an oversized draft later.
+   */
   static final int MAX_BYTES = 2_000_000;
 
   private static final int MAX_LISTED = 20;

@@ -28,22 +28,22 @@ import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * Records the caches that make JVMs start faster: the AOT caches (JEP 483) and the classes
- * rewritten for simulation. They depend on the JDK, so each machine records its own after the first
- * run.
+ * Records the caches that make JVMs start faster: the ahead-of-time (AOT) caches (JEP 483) and the
+ * classes rewritten for simulation. They depend on the JDK, so each machine records its own after
+ * the first run.
  */
 final class JvmCaches {
 
   private static final Path TARGET = ProjectLayout.CURRENT.target();
 
-  /** A temporary folder that doubles as a lock. A stale one is deleted after a timeout. */
-  private static final Path RECORDING = TARGET.resolve("recording");
+  /** A temporary folder that doubles as a lock. It is deleted if it outlives the timeout. */
+  private static final Path RECORDING_FOLDER = TARGET.resolve("recording");
 
   private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
   private JvmCaches() {}
 
-  /** The command that runs this program again, with its cache if there is one. */
+  /** The command that starts another {@link LabCommand}, using its AOT cache if there is one. */
   static List<String> labCommand(List<String> arguments) {
     return labCommand(Cache.LAB.options(), arguments);
   }
@@ -55,11 +55,11 @@ final class JvmCaches {
                 ? List.of("-jar", KitJar.path().toString())
                 : List.of("-cp", kitClassPath(), LabCommand.class.getName()));
     program.addAll(arguments);
-    return Jvm.command(withScriptOptions(options), program);
+    return Jvm.command(withLauncherOptions(options), program);
   }
 
-  /** Adds the {@code lab} script's options, because a cache works only with matching options. */
-  private static List<String> withScriptOptions(List<String> options) {
+  /** Adds the {@code lab} shell script's JVM options, since a cache requires matching options. */
+  private static List<String> withLauncherOptions(List<String> options) {
     return Stream.concat(
             Stream.of(
                 "-Dstdout.encoding=" + System.getProperty("stdout.encoding"),
@@ -76,10 +76,13 @@ final class JvmCaches {
   }
 
   private static Path temporaryFile(Cache cache) {
-    return RECORDING.resolve(cache.file().getFileName());
+    return RECORDING_FOLDER.resolve(cache.file().getFileName());
   }
 
-  /** Records missing caches in a low-priority process that outlives this one. */
+  /**
+   * Records missing caches in a low-priority process that outlives this one. Setting {@code AOT=}
+   * to an empty value turns this off.
+   */
   static void recordInBackground(Variables variables) {
     if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
@@ -132,11 +135,11 @@ final class JvmCaches {
     }
     try {
       run(labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train")));
-      List<String> node =
-          Jvm.command(withScriptOptions(List.of()), kitClassPath(), NodeCommand.class);
-      node.addAll(
-          recordingOptions(temporaryFile(Cache.NODE))); // passed on to the server that it starts
-      run(node);
+      List<String> nodeCommand =
+          Jvm.command(withLauncherOptions(List.of()), kitClassPath(), NodeCommand.class);
+      // NodeCommand passes its arguments on to the server JVM that it starts.
+      nodeCommand.addAll(recordingOptions(temporaryFile(Cache.NODE)));
+      run(nodeCommand);
       for (Cache cache : Cache.values()) {
         Path recorded = temporaryFile(cache);
         if (!Files.exists(recorded)) {
@@ -146,19 +149,19 @@ final class JvmCaches {
       }
       RewrittenClasses.ensureCached();
     } finally {
-      FileTree.delete(RECORDING);
+      FileTree.delete(RECORDING_FOLDER);
     }
   }
 
   private static boolean tryLock() throws IOException {
-    if (Files.exists(RECORDING)
-        && Files.getLastModifiedTime(RECORDING)
+    if (Files.exists(RECORDING_FOLDER)
+        && Files.getLastModifiedTime(RECORDING_FOLDER)
             .toInstant()
             .isBefore(Instant.now().minus(RECORDING_TIMEOUT))) {
-      FileTree.delete(RECORDING);
+      FileTree.delete(RECORDING_FOLDER);
     }
     try {
-      Files.createDirectory(RECORDING);
+      Files.createDirectory(RECORDING_FOLDER);
       return true;
     } catch (FileAlreadyExistsException _) {
       return false;
@@ -173,18 +176,21 @@ final class JvmCaches {
         .waitFor();
   }
 
-  /** The workload for recording: compiles a solution, and runs a passing and a failing test. */
+  /**
+   * The training run whose classes end up in the caches: compiles a solution, and runs a passing
+   * and a failing test.
+   */
   static int train() throws IOException, InterruptedException {
     Lab lab = Lab.all().getFirst();
     try {
-      SolutionBuild.of(Map.of(), lab, RECORDING.resolve("build")).compile();
+      SolutionBuild.of(Map.of(), lab, RECORDING_FOLDER.resolve("build")).compile();
     } catch (SolutionRejectedException _) {
       // Most of the compiler has been loaded anyway.
     }
     Locale.setDefault(Locale.US);
     return Main.run(
         Flags.parse(
-            Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
+            Map.of("VIS_FILE", RECORDING_FOLDER.resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),
             Launch.of(kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
         Main.Hooks.NONE);

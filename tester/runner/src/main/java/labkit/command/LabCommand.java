@@ -35,7 +35,10 @@ public final class LabCommand {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_USAGE = 2;
 
-  /** Precedes the arguments of a replay command, and asks for a thorough minimization. */
+  /**
+   * {@code why ARGS} replays a failure, and searches thoroughly for the fewest injected faults and
+   * delays that still cause it.
+   */
   private static final String WHY = "why";
 
   /** Starts the playground, for the given lab or a default one. */
@@ -48,8 +51,8 @@ public final class LabCommand {
   private static final String TORTURE = "torture";
   private static final String LAB_4_TORTURE = "torture4";
 
-  /** The ways in which a {@code -run} pattern can select parts of Lab 4. */
-  private static final List<String> LAB_4_PARTS = List.of("4A", "4B", "4C", "4[");
+  /** What a {@code -run} pattern for Lab 4 contains; the last entry covers {@code 4[AB]}. */
+  private static final List<String> LAB_4_PATTERN_FRAGMENTS = List.of("4A", "4B", "4C", "4[");
 
   private final ProjectLayout project;
   private final UserShell shell;
@@ -70,8 +73,8 @@ public final class LabCommand {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
-    // WSL 2 relays only IPv4 sockets to Windows, so the playground needs one. The JDK reads this
-    // property once, when the first file or socket channel is opened, so it must come first.
+    // WSL 2 relays only IPv4 sockets to Windows, so the playground must use IPv4. The JDK reads
+    // this property once, when the first file or socket channel is opened, so set it first.
     System.setProperty("java.net.preferIPv4Stack", "true");
     Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac may speak the user's language
     if (List.of(arguments).contains("--version") || List.of(arguments).contains("-version")) {
@@ -107,7 +110,7 @@ public final class LabCommand {
     }
   }
 
-  /** After one {@code sudo make}, some or all of its folders can belong to another user. */
+  /** After a {@code sudo make}, the target folder or its subfolders can belong to another user. */
   private static boolean isWritable(Path target) throws IOException {
     try {
       Files.createDirectories(target);
@@ -124,8 +127,8 @@ public final class LabCommand {
 
   private int run() throws IOException, InterruptedException, SolutionRejectedException {
     List<String> targets = new ArrayList<>(args.targets());
-    boolean wantsWhy = targets.remove(WHY);
-    if (wantsWhy && targets.isEmpty()) {
+    boolean minimizesThoroughly = targets.remove(WHY);
+    if (minimizesThoroughly && targets.isEmpty()) {
       throw new UsageException(
           "'why' needs the arguments of a replay line: why SIM=1 SEED=... RUN=\"...\" raft1");
     }
@@ -147,20 +150,22 @@ public final class LabCommand {
     if (targets.getFirst().equals(CLASS_PATH)) {
       return printClassPath(targets.subList(1, targets.size()));
     }
-    if (targets.size() > 1 || isAggregate(targets.getFirst())) {
+    if (targets.size() > 1 || runsAllLabs(targets.getFirst())) {
       return new MultiTargetRun(project, args, variables).run(targets, labs);
     }
     String target = targets.getFirst();
     Optional<Lab> lab = resolveLab(target);
     if (wantsPlayground) {
-      Lab played = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
-      new Playground(new LabRun(forScripts(played), variables, args.flags(), shell, false)).run();
+      Lab playLab = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
+      new Playground(new LabRun(forScripts(playLab), variables, args.flags(), shell, false)).run();
     }
     if (lab.isPresent()) {
       variables.notes().forEach(System.err::println);
       List<String> flags = new ArrayList<>(args.flags());
       boolean isWatched = flags.remove(WATCH) || variables.isOn("WATCH");
-      LabRun run = new LabRun(selectTestClass(lab.get()), variables, flags, shell, wantsWhy);
+      LabRun run =
+          new LabRun(
+              withRequestedTestClass(lab.get()), variables, flags, shell, minimizesThoroughly);
       if (isWatched) {
         new Watch(run).run();
       }
@@ -169,8 +174,11 @@ public final class LabCommand {
     return runUtility(target);
   }
 
-  /** The lab with the test class that FOLDER or SCRIPT requires, if either is set. */
-  private Lab selectTestClass(Lab lab) {
+  /**
+   * A copy of the lab whose test class runs the solution on the input files in FOLDER, or runs
+   * SCRIPT. If neither variable is set, the lab itself.
+   */
+  private Lab withRequestedTestClass(Lab lab) {
     if (variables.get(LabRun.FOLDER).isPresent()) {
       return lab.forFolder()
           .orElseThrow(() -> new UsageException(lab.name() + " does not support FOLDER"));
@@ -182,7 +190,7 @@ public final class LabCommand {
     return labs.stream().filter(lab -> !lab.isTorture() && lab.forScripts().isPresent());
   }
 
-  /** The lab with its script-running test class; a usage error if it has none. */
+  /** A copy of the lab whose test class runs scripts; a usage error if there is no such class. */
   private Lab forScripts(Lab lab) {
     String others = labsWithScripts().map(Lab::name).collect(Collectors.joining(", "));
     return lab.forScripts()
@@ -193,7 +201,8 @@ public final class LabCommand {
                     + (others.isEmpty() ? "" : "; try one of these labs: " + others)));
   }
 
-  private static boolean isAggregate(String target) {
+  /** In the kit's own repository, {@code test} is a Makefile target for the kit's tests instead. */
+  private static boolean runsAllLabs(String target) {
     return target.equals("all") || (target.equals("test") && KitJar.isInHandout());
   }
 
@@ -202,7 +211,8 @@ public final class LabCommand {
     for (String name : names) {
       Lab lab = find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(
-          new LabRun(selectTestClass(lab), variables, List.of(), shell, false).compiledClassPath());
+          new LabRun(withRequestedTestClass(lab), variables, List.of(), shell, false)
+              .compiledClassPath());
     }
     return 0;
   }
@@ -213,9 +223,10 @@ public final class LabCommand {
     if (!name.equals(TORTURE) || lab4Torture.isEmpty()) {
       return lab;
     }
-    // In release 4575b3f this target covered Labs 3 and 4, and its old commands must still work.
+    // The torture target once covered both Labs 3 and 4, and old commands must still work. Choose
+    // Lab 4 if the command names one of its parts, or if the handout provides Raft precompiled.
     String flags = variables.get("RUN").orElse("") + args.flags();
-    if (LAB_4_PARTS.stream().anyMatch(flags::contains)
+    if (LAB_4_PATTERN_FRAGMENTS.stream().anyMatch(flags::contains)
         || GivenPackages.usedBy(project, variables.values()).containsKey("raft")) {
       return lab4Torture;
     }
@@ -239,7 +250,7 @@ public final class LabCommand {
       }
       case "clean" -> FileTree.delete(project.target());
       case "record-caches" -> JvmCaches.record();
-      case "train" -> {
+      case "train" -> { // the workload that record-caches runs in a child JVM
         return JvmCaches.train();
       }
       default -> {
@@ -257,7 +268,7 @@ public final class LabCommand {
     return 0;
   }
 
-  /** The {@code lab} script prints the same text when there is no JDK. */
+  /** Prints build/usage, which the {@code lab} shell script also prints when there is no JDK. */
   private void printHelp() throws IOException {
     for (String line : Files.readAllLines(project.buildFile("usage"))) {
       if (line.equals("@labs")) {

@@ -27,7 +27,7 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * Compiles a solution for one lab and runs the lab's tests.
  *
- * @param wantsWhy whether the user asked for a thorough minimization of failures
+ * @param wantsWhy whether to search thoroughly for the fewest injected faults that cause a failure
  */
 record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell, boolean wantsWhy) {
 
@@ -43,13 +43,14 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
     Map<String, String> values = new HashMap<>(variables.values());
     List<String> workerOptions = new ArrayList<>();
     int port = debugPort();
-    boolean isServerDebugged = variables.isOn("PROCESS");
-    if (port != 0 && !isServerDebugged) {
+    boolean serversAreProcesses = variables.isOn("PROCESS");
+    // The debugger attaches to the JVM that runs the solution: a server's, or else the worker's.
+    if (port != 0 && !serversAreProcesses) {
       workerOptions.add(
           "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
     }
     Optional<Path> folder = folder();
-    if (folder.isPresent()) { // real work needs several cores, so run servers as processes
+    if (folder.isPresent()) { // real input needs several cores, so run servers as processes
       values.putAll(Map.of("PROCESS", "1", "VIS_ENABLE", "always"));
       workerOptions.add("-Dlab.folder=" + folder.get());
       workerOptions.add(
@@ -61,10 +62,10 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
             classPath(build),
             shell.isTerminal(),
             folder.isPresent(),
-            isServerDebugged ? port : 0,
+            serversAreProcesses ? port : 0,
             workerOptions);
     return Main.run(
-        parse(values, launch),
+        parseFlags(values, launch),
         new Main.Hooks() {
           @Override
           public int build() throws IOException {
@@ -84,7 +85,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
         });
   }
 
-  private Flags parse(Map<String, String> values, Launch launch) {
+  private Flags parseFlags(Map<String, String> values, Launch launch) {
     List<String> arguments =
         new ArrayList<>(List.of(lab.testClass(), "-target", variables.replayPrefix() + lab.name()));
     if (wantsWhy) {
@@ -102,9 +103,11 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
     Map<String, String> values = new HashMap<>(variables.values());
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
     values.put("SIM", "1");
-    return parse(values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
+    return parseFlags(
+        values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
   }
 
+  /** Sets up the solution's build, without compiling anything yet. */
   SolutionBuild build() throws SolutionRejectedException, IOException {
     return SolutionBuild.of(variables.values(), lab, lab.project().target().resolve(lab.name()));
   }

@@ -14,7 +14,7 @@ import labkit.ProjectLayout;
 /** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
 final class MultiTargetRun {
 
-  /** Ctrl-C also reaches the child, which may need this long to print its result. */
+  /** Ctrl-C also reaches the child process, which may need this long to print its result. */
   private static final int GRACE_SECONDS = 5;
 
   private static final String DEFAULT_SEEDS = "1-20";
@@ -32,11 +32,12 @@ final class MultiTargetRun {
 
   /** Runs the targets until one fails, as make does. Returns the highest exit status. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
-    Set<String> given = GivenPackages.usedBy(project, variables.values()).keySet();
+    // Labs whose package the handout provides precompiled are not the student's work.
+    Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
     List<Lab> studentLabs =
         labs.stream()
             .filter(lab -> !lab.isTorture())
-            .filter(lab -> !given.contains(lab.testPackage()))
+            .filter(lab -> !providedPackages.contains(lab.testPackage()))
             .filter(this::isInSolution)
             .toList();
     for (String target : targets) {
@@ -51,6 +52,7 @@ final class MultiTargetRun {
         case "test" -> {
           String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
           for (Lab lab : studentLabs) {
+            // The empty assignments clear the user's SEED and RUN.
             run("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
           }
         }
@@ -77,10 +79,10 @@ final class MultiTargetRun {
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {
-    List<String> all = assignments();
-    all.addAll(List.of(arguments)); // these come later, so they override the user's values
-    all.addAll(args.flags());
-    Process process = new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
+    List<String> childArguments = assignments();
+    childArguments.addAll(List.of(arguments)); // these come later, so they take precedence
+    childArguments.addAll(args.flags());
+    Process process = new ProcessBuilder(JvmCaches.labCommand(childArguments)).inheritIO().start();
     Thread shutdownHook = new Thread(() -> awaitExit(process));
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     worstStatus = Math.max(worstStatus, process.waitFor());

@@ -21,14 +21,14 @@ record PathResolver(Path userFolder) {
   /** Set by the {@code lab} script if the user's folder is not the project folder. */
   static final String USER_FOLDER_VARIABLE = "LAB_FROM";
 
-  CommandLineArgs resolve(CommandLineArgs given) {
-    Map<String, String> variables = new LinkedHashMap<>(given.variables());
+  CommandLineArgs resolve(CommandLineArgs original) {
+    Map<String, String> variables = new LinkedHashMap<>(original.variables());
     variables.replaceAll(
         (name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
-    // Unlike the others, FOLDER is never a list, so a colon in it is part of a name.
+    // Unlike other path variables, FOLDER is never a list, so it must not be split at colons.
     variables.computeIfPresent(
         LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));
-    List<String> flags = new ArrayList<>(given.flags());
+    List<String> flags = new ArrayList<>(original.flags());
     for (int i = 0; i < flags.size(); i++) {
       String[] parts = flags.get(i).split("=", 2);
       String flag = parts[0].replaceFirst("^--", "-");
@@ -40,7 +40,7 @@ record PathResolver(Path userFolder) {
         }
       }
     }
-    return new CommandLineArgs(variables, given.targets(), flags);
+    return new CommandLineArgs(variables, original.targets(), flags);
   }
 
   private static boolean holdsPaths(Optional<Variable> variable) {
@@ -48,10 +48,10 @@ record PathResolver(Path userFolder) {
   }
 
   /** Some shells, such as zsh, pass the tilde in {@code FOLDER=~/books} on as it is. */
-  static Path expandHome(String given) {
-    return given.equals("~") || given.startsWith("~/")
-        ? Path.of(System.getProperty("user.home"), given.substring(1))
-        : Path.of(given);
+  static Path expandHome(String original) {
+    return original.equals("~") || original.startsWith("~/")
+        ? Path.of(System.getProperty("user.home"), original.substring(1))
+        : Path.of(original);
   }
 
   private String resolve(String value) {
@@ -61,10 +61,10 @@ record PathResolver(Path userFolder) {
   }
 
   /** Falls back on the project folder, against which earlier releases resolved all paths. */
-  private String resolveOne(String given) {
-    Path resolved = userFolder.resolve(given);
-    return given.isEmpty() || (Files.exists(Path.of(given)) && !Files.exists(resolved))
-        ? given
+  private String resolveOne(String original) {
+    Path resolved = userFolder.resolve(original);
+    return original.isEmpty() || (Files.exists(Path.of(original)) && !Files.exists(resolved))
+        ? original
         : resolved.toString();
   }
 }

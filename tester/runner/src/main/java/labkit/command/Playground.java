@@ -16,29 +16,31 @@ import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code ./lab play raft1}: serves the playground, a web page on which students build a script by
- * clicking. Whenever a source file changes, it recompiles and the page reruns the script.
+ * {@code ./lab play raft1}: serves the playground, a web page on which students build a script (a
+ * scenario of faults and client requests) by clicking. Whenever a source file changes, it
+ * recompiles and the page reruns the script.
  */
 final class Playground {
 
-  private final LabRun run;
+  private final LabRun labRun;
   private final ProjectLayout project;
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
-  /** The run's lab must have its script-running test class selected. */
-  Playground(LabRun run) {
-    this.run = run;
-    project = run.lab().project();
-    files = new WatchedFiles(project, run.variables());
+  /** The lab's test class must be the one that runs scripts. */
+  Playground(LabRun labRun) {
+    this.labRun = labRun;
+    project = labRun.lab().project();
+    files = new WatchedFiles(project, labRun.variables());
   }
 
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
-    Path folder = project.scripts().resolve(run.lab().testPackage());
+    Path folder = project.scripts().resolve(labRun.lab().testPackage());
     ScriptFolder scripts =
-        new ScriptFolder(run.lab().name(), folder, run.shell().program(), initialScript());
-    Drafts drafts = new Drafts(project.target().resolve("drafts").resolve(run.lab().testPackage()));
+        new ScriptFolder(labRun.lab().name(), folder, labRun.shell().program(), initialScript());
+    Drafts drafts =
+        new Drafts(project.target().resolve("drafts").resolve(labRun.lab().testPackage()));
     try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
@@ -53,11 +55,13 @@ final class Playground {
 
   /** The contents of the script that SCRIPT names, or an empty string. */
   private String initialScript() {
-    Optional<String> typed = run.variables().get("SCRIPT");
+    Optional<String> scriptName = labRun.variables().get("SCRIPT");
     try {
-      return typed.isEmpty()
+      return scriptName.isEmpty()
           ? ""
-          : ScriptFile.find(Path.of(typed.get()), run.lab().testPackage()).getFirst().text();
+          : ScriptFile.find(Path.of(scriptName.get()), labRun.lab().testPackage())
+              .getFirst()
+              .text();
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
@@ -65,8 +69,8 @@ final class Playground {
 
   private void compile() throws IOException {
     try {
-      SolutionBuild build = run.build().inNewFolder();
-      ScriptPlayer player = new ScriptPlayer(run.simulatedFlags(build), project.target());
+      SolutionBuild build = labRun.build().inNewFolder();
+      ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
         player.open();
@@ -86,7 +90,7 @@ final class Playground {
 
     boolean isWindows = system.startsWith("windows");
     boolean isMac = system.startsWith("mac");
-    if (!isWindows && !isMac && !run.shell().hasDisplay()) {
+    if (!isWindows && !isMac && !labRun.shell().hasDisplay()) {
       return;
     }
     String page = address.toString();

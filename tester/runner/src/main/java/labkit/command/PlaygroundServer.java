@@ -36,12 +36,15 @@ final class PlaygroundServer implements AutoCloseable {
   private static final int SECRET_CHARACTERS = 24;
   private static final String LOOPBACK = "127.0.0.1";
   private static final long LONG_POLL_MILLIS = 20_000;
-  private static final Pattern VERSION = Pattern.compile("[0-9]{1,9}");
+  private static final Pattern VERSION_NUMBER = Pattern.compile("[0-9]{1,9}");
 
-  /** The page carries the rest of its policy itself, but this directive works only in a header. */
-  private static final String PAGE_POLICY = "frame-ancestors 'none'";
+  /**
+   * The HTML declares the rest of its Content Security Policy (CSP) itself, but this directive
+   * works only in a header.
+   */
+  private static final String HTML_CSP = "frame-ancestors 'none'";
 
-  private static final String POLICY = "default-src 'none'; " + PAGE_POLICY;
+  private static final String DEFAULT_CSP = "default-src 'none'; " + HTML_CSP;
 
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
@@ -126,7 +129,8 @@ final class PlaygroundServer implements AutoCloseable {
       headers.set("Cache-Control", "no-store");
       headers.set("X-Content-Type-Options", "nosniff");
       headers.set("Referrer-Policy", "no-referrer");
-      headers.set("Content-Security-Policy", reply.type.equals("text/html") ? PAGE_POLICY : POLICY);
+      headers.set(
+          "Content-Security-Policy", reply.type.equals("text/html") ? HTML_CSP : DEFAULT_CSP);
       exchange.sendResponseHeaders(reply.status, bytes.length);
       exchange.getResponseBody().write(bytes);
     } catch (InterruptedException _) {
@@ -147,7 +151,7 @@ final class PlaygroundServer implements AutoCloseable {
     try {
       return handler == null ? error(NOT_FOUND, "Page not found.") : handler.handle(exchange);
     } catch (IOException | RuntimeException e) {
-      // Without a reply, the playground would report that the command has ended.
+      // Without a reply, the web page would report that the server has stopped.
       return error(INTERNAL_ERROR, "The request failed: " + e);
     }
   }
@@ -156,7 +160,7 @@ final class PlaygroundServer implements AutoCloseable {
     return _ -> new Reply(OK, type, resource(name));
   }
 
-  /** Passes on the whole script or refuses it: a truncated one could pass, or be saved, wrongly. */
+  /** Accepts only a POST, and refuses an oversized script rather than truncating it. */
   private static Handler postOnly(int maxBytes, ScriptHandler handler) {
     return request -> {
       if (!request.getRequestMethod().equals("POST")) {
@@ -216,7 +220,7 @@ final class PlaygroundServer implements AutoCloseable {
   /** A long poll that returns when the solution's version differs from the browser's. */
   private Reply awaitSolution(HttpExchange request) throws InterruptedException {
     String known = query(request);
-    return VERSION.matcher(known).matches()
+    return VERSION_NUMBER.matcher(known).matches()
         ? json(solution.awaitNewVersion(Integer.parseInt(known), LONG_POLL_MILLIS))
         : error(BAD_REQUEST, "The request must include a version number.");
   }
@@ -231,7 +235,13 @@ final class PlaygroundServer implements AutoCloseable {
     return json(result.message());
   }
 
-  /** The reply to a run, apart from the timeline data, which is already JSON. */
+  /**
+   * The reply to a {@code run} request, except for the timeline data.
+   *
+   * @param version the version of the solution that ran the script
+   * @param problem why the script failed or could not run; empty if it passed
+   * @param printed the solution's output
+   */
   private record Result(int version, List<String> problem, List<String> printed) {}
 
   private Reply run(String script) throws IOException {
@@ -240,6 +250,7 @@ final class PlaygroundServer implements AutoCloseable {
     String result =
         GSON.toJson(
             new Result(played.version(), played.result().problem(), played.result().printed()));
+    // The timeline data is already JSON, so splice it in before the closing brace.
     return new Reply(
         OK,
         "application/json",

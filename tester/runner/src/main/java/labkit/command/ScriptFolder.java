@@ -29,7 +29,8 @@ final class ScriptFolder {
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
 
   /** Windows treats these names as devices, whatever the extension, and discards the contents. */
-  private static final Pattern DEVICE = Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
+  private static final Pattern WINDOWS_DEVICE =
+      Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
 
   private final String lab;
   private final String program;
@@ -43,13 +44,13 @@ final class ScriptFolder {
    * Opens a lab's folder, which need not exist yet.
    *
    * @param program how the user invokes the kit, such as {@code make}
-   * @param first the script with which the playground opens; may be empty
+   * @param initialScript the script with which the playground opens; may be empty
    */
-  ScriptFolder(String lab, Path folder, String program, String first) {
+  ScriptFolder(String lab, Path folder, String program, String initialScript) {
     this.lab = lab;
     this.program = program;
     this.folder = folder;
-    this.initialScript = first;
+    this.initialScript = initialScript;
   }
 
   /**
@@ -69,9 +70,9 @@ final class ScriptFolder {
       String first) {}
 
   /** Reads each script on its own, so that one bad file does not hide the others. */
-  Catalog catalog(List<Syntax> lines) {
+  Catalog catalog(List<Syntax> syntax) {
     Map<String, String> forms = new LinkedHashMap<>();
-    lines.forEach(line -> forms.put(line.form(), line.example()));
+    syntax.forEach(line -> forms.put(line.form(), line.example()));
     List<ScriptFile> scripts = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     for (Path file : scriptFiles(problems)) {
@@ -112,17 +113,17 @@ final class ScriptFolder {
   /**
    * Saves a script, unless that would overwrite text that the caller has not seen.
    *
-   * @param knownRevision the only revision that may be replaced; if the caller does not say, the
-   *     one that was last saved under this name
+   * @param knownRevision the only revision that may be replaced; if empty, the revision that was
+   *     last saved under this name
    */
-  synchronized SaveResult save(String typedName, String text, Optional<String> knownRevision) {
-    String name = Strings.CS.removeEnd(typedName, ScriptFile.EXTENSION);
+  synchronized SaveResult save(String requestedName, String text, Optional<String> knownRevision) {
+    String name = Strings.CS.removeEnd(requestedName, ScriptFile.EXTENSION);
     if (!NAME.matcher(name).matches()) {
       return SaveResult.refused(
           "the name must start with a letter or digit, and may contain up to 61 ASCII"
               + " letters, digits, hyphens and underscores.");
     }
-    if (DEVICE.matcher(name).matches()) {
+    if (WINDOWS_DEVICE.matcher(name).matches()) {
       return SaveResult.refused(
           "%s is a reserved name on Windows. Choose another name.".formatted(name));
     }
@@ -142,7 +143,7 @@ final class ScriptFolder {
       return SaveResult.refused("cannot write %s: %s".formatted(file, e));
     }
     lastSaved.put(name, revision);
-    // SCRIPT=lab would refer to the file of that name in the project.
+    // SCRIPT=name prefers a project file of that name, such as lab, so give the path in that case.
     String argument = Files.exists(Path.of(name)) ? file.toString() : name;
     return new SaveResult(
         "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, argument, lab),

@@ -25,10 +25,10 @@ record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
         environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY"));
   }
 
-  /** Prefers the {@code lab} script's answer, because Java cannot check stderr itself. */
-  private static boolean isTerminal(@Nullable String scriptAnswer) {
-    if (scriptAnswer != null) {
-      return scriptAnswer.equals("1");
+  /** Prefers the {@code lab} shell script's answer, because Java cannot check stderr itself. */
+  private static boolean isTerminal(@Nullable String launcherAnswer) {
+    if (launcherAnswer != null) {
+      return launcherAnswer.equals("1");
     }
     Console console = System.console();
     return console != null && console.isTerminal();

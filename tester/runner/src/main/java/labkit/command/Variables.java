@@ -52,8 +52,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
    * Rejects unknown names on the command line with a {@link UsageException}. If they were ignored,
    * a test could pass without checking what the user asked for.
    */
-  static Variables of(Map<String, String> typed, Map<String, String> environment) {
-    Map<String, String> all = new HashMap<>(typed);
+  static Variables of(Map<String, String> commandLine, Map<String, String> environment) {
+    Map<String, String> all = new HashMap<>(commandLine);
     for (String name : StringUtils.split(environment.getOrDefault(MAKE_VARIABLE_NAMES, ""))) {
       all.putIfAbsent(name, environment.getOrDefault(name, ""));
     }
@@ -74,7 +74,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
       } else if (isMeantForKit(known, variable.getValue())
           && (known != Variable.ONLY || isSimulated(all, environment))) {
         all.put(name, variable.getValue());
-      } else if (deservesNote(known)) {
+      } else if (warnsIfIgnored(known)) {
         notes.add(
             ("note: ignoring environment variable %s=%s: the value is not in a format the"
                     + " kit accepts")
@@ -99,11 +99,14 @@ public record Variables(Map<String, String> values, List<String> notes) {
                 : Flags.isValidValue(variable, value.strip())));
   }
 
-  private static boolean deservesNote(Variable variable) {
+  private static boolean warnsIfIgnored(Variable variable) {
     return !variable.has(Trait.TYPED_ONLY) && !variable.has(Trait.COMMON);
   }
 
-  /** An exported ONLY is used only for simulated runs. */
+  /**
+   * Whether the command simulates. ONLY limits the injected faults, so its value in the environment
+   * is ignored otherwise.
+   */
   private static boolean isSimulated(Map<String, String> all, Map<String, String> environment) {
     return SIMULATION_VARIABLES.stream()
         .map(name -> all.getOrDefault(name, environment.getOrDefault(name, "")))
@@ -133,7 +136,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
    */
   private static Optional<String> intendedName(String name) {
     return FLAG_VARIABLES.stream()
-        .filter(known -> deservesNote(Variable.valueOf(known)))
+        .filter(known -> warnsIfIgnored(Variable.valueOf(known)))
         .filter(known ->
             known.equalsIgnoreCase(name) || name.equals(known + "S") || known.equals(name + "S"))
         .min(String::compareTo);
@@ -157,7 +160,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
         : '"' + value + '"';
   }
 
-  /** The variables that select the code under test, formatted for a replay command. */
+  /** The variables that select the code under test, for the command that reruns a failure. */
   String replayPrefix() {
     StringBuilder prefix = new StringBuilder();
     for (Variable variable : Variable.values()) {

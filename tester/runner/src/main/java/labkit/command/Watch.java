@@ -21,25 +21,25 @@ final class Watch {
 
   private static final String DEFAULT_SEEDS = "1-3";
 
-  private final LabRun run;
+  private final LabRun labRun;
   private final String seeds;
   private final WatchedFiles files;
   private final WatchScreen screen;
   private Map<String, Long> failedSeeds = Map.of();
-  private @Nullable Prepared next;
+  private @Nullable PreparedRound next;
 
   /**
    * The next round, whose worker JVM boots while the student is still editing.
    *
    * @param build compiles into a folder that is already on that worker's class path
    */
-  private record Prepared(SolutionBuild build, WatchRound round) {}
+  private record PreparedRound(SolutionBuild build, WatchRound round) {}
 
-  Watch(LabRun run) {
-    this.run = run;
-    seeds = run.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
-    files = new WatchedFiles(run.lab().project(), run.variables());
-    screen = new WatchScreen(run.lab().name());
+  Watch(LabRun labRun) {
+    this.labRun = labRun;
+    seeds = labRun.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
+    files = new WatchedFiles(labRun.lab().project(), labRun.variables());
+    screen = new WatchScreen(labRun.lab().name());
   }
 
   /** Runs until the user ends the process. */
@@ -67,7 +67,7 @@ final class Watch {
           Worker.NotStartedException {
     screen.begin();
     if (next == null) {
-      next = prepare(run.build());
+      next = prepare(labRun.build());
     }
     String problems = compile(next.build);
     if (!problems.isEmpty()) {
@@ -85,11 +85,11 @@ final class Watch {
     next = prepare(next.build);
   }
 
-  private Prepared prepare(SolutionBuild last)
+  private PreparedRound prepare(SolutionBuild previousBuild)
       throws IOException, SolutionRejectedException, Worker.NotStartedException {
-    SolutionBuild build = last.inNewFolder();
-    return new Prepared(
-        build, new WatchRound(run.simulatedFlags(build), seeds, failedSeeds, screen));
+    SolutionBuild build = previousBuild.inNewFolder();
+    return new PreparedRound(
+        build, new WatchRound(labRun.simulatedFlags(build), seeds, failedSeeds, screen));
   }
 
   /** Compiles, and returns the compiler's error messages; empty on success. */
@@ -98,6 +98,7 @@ final class Watch {
     ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
     System.setErr(new PrintStream(diagnostics, true, StandardCharsets.UTF_8));
     try {
+      // Picks up the current sources, but keeps the output folder that the worker already uses.
       build.inSameFolder().compile();
       return "";
     } catch (SolutionRejectedException e) {

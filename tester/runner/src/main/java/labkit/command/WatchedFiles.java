@@ -57,6 +57,7 @@ final class WatchedFiles {
     }
   }
 
+  /** The modification time and size of each source file. */
   private Map<Path, String> scan() {
     Map<Path, String> states = new HashMap<>();
     for (Path folder : folders) {

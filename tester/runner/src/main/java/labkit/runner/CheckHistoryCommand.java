@@ -24,7 +24,7 @@ import org.apache.commons.lang3.StringUtils;
 public final class CheckHistoryCommand {
 
   private static final int EXIT_NOT_LINEARIZABLE = 1;
-  private static final int EXIT_UNDECIDED = 2;
+  private static final int EXIT_CANNOT_CHECK = 2;
   private static final int MAX_ERROR_LENGTH = 400;
 
   private final PrintStream out;
@@ -48,31 +48,31 @@ public final class CheckHistoryCommand {
   /** Checks the history in a file, prints the result, and returns the exit status. */
   int checkFile(String... arguments) {
     if (arguments.length != 1 || arguments[0].isBlank()) {
-      return reportUndecided("no history file given; run make check HISTORY=file.jsonl");
+      return reportCannotCheck("no history file given; run make check HISTORY=file.jsonl");
     }
     Path file = Path.of(arguments[0]);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      return reportUndecided(file + ": the file does not exist or is not readable");
+      return reportCannotCheck(file + ": the file does not exist or is not readable");
     }
     try {
       return check(HistoryFile.read(file));
     } catch (IOException e) {
-      return reportUndecided(file + ": " + e.getMessage());
+      return reportCannotCheck(file + ": " + e.getMessage());
     } catch (OutOfMemoryError _) {
-      return reportUndecided(file + ": the history is too large to fit in memory");
+      return reportCannotCheck(file + ": the history is too large to fit in memory");
     } catch (RuntimeException | Error e) {
       // The checker crashed, so the exit status must not claim a violation.
-      return reportUndecided(file + ": the checker failed: " + e);
+      return reportCannotCheck(file + ": the checker failed: " + e);
     }
   }
 
   private int check(List<Operation<KvInput, KvOutput>> history) {
     if (history.isEmpty()) {
-      return reportUndecided("the history is empty, so there is nothing to check");
+      return reportCannotCheck("the history is empty, so there is nothing to check");
     }
     OverlappingCalls.warning(history).ifPresent(warning -> err.println("warning: " + warning));
     if (history.stream().allMatch(Operation::isPending)) {
-      return reportUndecided(
+      return reportCannotCheck(
           "no operation ever returned (operations: %d), so there is nothing to check"
               .formatted(history.size()));
     }
@@ -89,9 +89,9 @@ public final class CheckHistoryCommand {
     };
   }
 
-  private int reportUndecided(String problem) {
+  private int reportCannotCheck(String problem) {
     String line = problem.replaceAll("\\p{Cntrl}", "?");
     err.println(StringUtils.abbreviate(line, MAX_ERROR_LENGTH));
-    return EXIT_UNDECIDED;
+    return EXIT_CANNOT_CHECK;
   }
 }

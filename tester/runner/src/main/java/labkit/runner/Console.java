@@ -21,11 +21,11 @@ final class Console {
   private static final int BROKEN_PIPE = 141;
 
   private final String packageName;
-  private final @Nullable Gson json;
+  private final @Nullable Gson json; // null for plain text
 
   // Guarded by this.
   private final OutputStream out;
-  private @Nullable String test;
+  private @Nullable String currentTest;
   private @Nullable Thread onlyWriter;
 
   Console(OutputStream out, String packageName, Format format) {
@@ -63,37 +63,37 @@ final class Console {
 
   /** Starts a test, and attributes further output to it. */
   synchronized void testStarted(String name) {
-    test = name;
+    currentTest = name;
     writeEvent("run", null, null);
   }
 
   /** Starts a test whose output will follow later, after {@link #testResumed}. */
   synchronized void concurrentTestStarted(String name) {
     testStarted(name);
-    test = null;
+    currentTest = null;
   }
 
   /** Attributes further output to a test that started earlier. */
   synchronized void testResumed(String name) {
-    test = name;
+    currentTest = name;
   }
 
   /** Ends the current test with the action pass, fail or skip. */
   synchronized void testEnded(String action, double elapsedSeconds) {
     writeEvent(action, elapsedSeconds, null);
-    test = null;
+    currentTest = null;
   }
 
-  /** Reports a failing seed of a sweep as a subtest. */
+  /** Reports one failing seed of a multi-seed test as a subtest; prints nothing without -json. */
   synchronized void seedFailed(String name, long seed, double elapsedSeconds, List<String> lines) {
-    String outer = test;
-    test = name + "/seed=" + seed;
+    String enclosingTest = currentTest;
+    currentTest = name + "/seed=" + seed;
     writeEvent("run", null, null);
     for (String line : json == null ? List.<String>of() : lines) {
       writeEvent("output", null, line + "\n");
     }
     writeEvent("fail", elapsedSeconds, null);
-    test = outer;
+    currentTest = enclosingTest;
   }
 
   /** Prints the overall result. */
@@ -110,7 +110,7 @@ final class Console {
   private void summarize(Result result, double elapsedSeconds) {
     println(
         String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
-    test = null;
+    currentTest = null;
     writeEvent(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
   }
 
@@ -135,7 +135,7 @@ final class Console {
   private void writeEvent(String action, @Nullable Double elapsedSeconds, @Nullable String output) {
     if (json != null) {
       String now = Instant.now().toString();
-      write(json.toJson(new Event(now, action, packageName, test, elapsedSeconds, output)));
+      write(json.toJson(new Event(now, action, packageName, currentTest, elapsedSeconds, output)));
     }
   }
 

@@ -20,23 +20,23 @@ final class FailureAbbreviator {
   /** Marks the continuation lines of a message. Stack frames are indented less. */
   private static final String CONTINUATION_INDENT = " ".repeat(8);
 
-  private final Set<String> explained = new HashSet<>();
-  private int failures;
-  private int shortened;
+  private final Set<String> keysShownInFull = new HashSet<>();
+  private int failureCount;
+  private int abbreviatedCount;
 
   /**
-   * Counts a failure and returns whether to print it in full, as it always is if the worker died.
+   * Counts a failure and returns whether to print it in full. A worker's death always qualifies.
    */
   boolean admitInFull(TaskResult result) {
-    failures++;
+    failureCount++;
     boolean isInFull =
         result.kind() == TaskResult.Kind.ENDED
-            || (explained.size() < MAX_IN_FULL
-                && !explained.contains(result.requireFailure().groupingKey()));
+            || (keysShownInFull.size() < MAX_IN_FULL
+                && !keysShownInFull.contains(result.requireFailure().groupingKey()));
     if (isInFull) {
-      explained.add(result.requireFailure().groupingKey());
+      keysShownInFull.add(result.requireFailure().groupingKey());
     } else {
-      shortened++;
+      abbreviatedCount++;
     }
     return isInFull;
   }
@@ -57,10 +57,10 @@ final class FailureAbbreviator {
 
   /** A closing note if any failures were abbreviated. */
   List<String> note() {
-    return shortened == 0
+    return abbreviatedCount == 0
         ? List.of()
         : List.of(
             ("note: %d of %d failures are shown in brief; replay one to see it" + " in full")
-                .formatted(shortened, failures));
+                .formatted(abbreviatedCount, failureCount));
   }
 }

@@ -69,7 +69,7 @@ record FlagRules(Flags flags) {
     };
   }
 
-  /** Accepts only values that {@link ChoiceList} can parse. */
+  /** Validates the value of -only: the faults and delays to inject (see {@link ChoiceList}). */
   static final class ChoicesConverter implements ITypeConverter<String> {
 
     @Override
@@ -139,6 +139,7 @@ record FlagRules(Flags flags) {
         "-vis-file: " + flags.visFile + " is a folder; specify a file");
   }
 
+  /** The extra checks for a sweep, which simulates each test with a range of seeds. */
   void checkSweep(boolean isSeedGiven) {
     rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
     rejectIf(flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");

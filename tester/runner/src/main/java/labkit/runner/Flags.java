@@ -55,7 +55,7 @@ public final class Flags {
   TestSelection run = new TestSelection("");
 
   @Option(names = "-skip", paramLabel = "REGEX")
-  TestSelection skip = new TestSelection("(?!)");
+  TestSelection skip = new TestSelection("(?!)"); // matches nothing
 
   /** Lists the matching tests instead of running them. */
   @Option(names = "-list", paramLabel = "REGEX")
@@ -73,11 +73,11 @@ public final class Flags {
   @Option(names = "-json")
   boolean json;
 
-  /** For the whole run; zero means none. Each test has its own limit. */
+  /** The time limit for the whole command; zero means none. Each test also has its own limit. */
   @Option(names = "-timeout", paramLabel = "DURATION")
   Duration timeout = Duration.ZERO;
 
-  /** The seed of the first repetition; each later repetition adds one. */
+  /** The seed of the first {@code -count} repetition; each later repetition adds one. */
   @Option(names = "-seed", paramLabel = "N")
   long seed = ThreadLocalRandom.current().nextInt(1, MAX_RANDOM_SEED + 1);
 
@@ -88,11 +88,14 @@ public final class Flags {
   @Option(names = "-sim", arity = "0..1", fallbackValue = "true")
   boolean sim;
 
-  /** The seeds of a sweep, which simulates each test once per seed; null if this is not one. */
+  /** The seeds of a sweep, which simulates each test once per seed; null if this is not a sweep. */
   @Option(names = "-seeds", paramLabel = "A-B")
   @Nullable SeedRange seeds;
 
-  /** How many seeds or real-time tests run at once; null: a seed per core, or a single test. */
+  /**
+   * How many seeds or real-time tests run at once. If null, a sweep runs one seed per core, and
+   * real-time tests run one at a time.
+   */
   @Option(names = "-j", paramLabel = "N")
   @Nullable Integer jobs;
 
@@ -116,7 +119,7 @@ public final class Flags {
   @Option(names = "-trace", paramLabel = "TOPIC,...")
   String trace = "";
 
-  /** Which runs get a timeline. */
+  /** Which runs get a timeline, the HTML visualization of their events. */
   @Option(names = "-vis", paramLabel = "always|never")
   Timelines timelines = Timelines.FAILED;
 
@@ -132,7 +135,10 @@ public final class Flags {
   @Option(names = "-debug-server", hidden = true)
   int debugServer;
 
-  /** The end of a replay command: the variables that select the code under test, and the lab. */
+  /**
+   * How the command that reruns a failure ends, such as {@code SOLUTION=mine rsm1}: the variables
+   * that select the code under test, then the lab.
+   */
   @Option(names = "-target", hidden = true)
   @Nullable String target;
 
@@ -150,7 +156,7 @@ public final class Flags {
   }
 
   /** Holds the flags' specifications, so that they are built on first use. */
-  private static final class Options {
+  private static final class OptionSpecs {
 
     static final Map<String, OptionSpec> BY_NAME =
         parser(new Flags(Map.of(), Launch.DIRECT)).getCommandSpec().optionsMap();
@@ -164,7 +170,7 @@ public final class Flags {
 
   /** Whether the next word is the value of this flag. */
   public static boolean needsValue(String flag) {
-    OptionSpec option = Options.BY_NAME.get(flag.replaceFirst("^--", "-"));
+    OptionSpec option = OptionSpecs.BY_NAME.get(flag.replaceFirst("^--", "-"));
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
   }
 
@@ -178,7 +184,7 @@ public final class Flags {
 
   /** Whether the kit accepts this value. If not, the variable may belong to another program. */
   public static boolean isValidValue(Variable variable, String value) {
-    OptionSpec option = variable.flag == null ? null : Options.BY_NAME.get(variable.flag);
+    OptionSpec option = variable.flag == null ? null : OptionSpecs.BY_NAME.get(variable.flag);
     if (option == null) {
       return variable != Variable.RUN || value.startsWith("-");
     }
@@ -186,6 +192,7 @@ public final class Flags {
       return Variable.isOn(value) || Variable.isOff(value);
     }
     try {
+      // The parser requires a test class, but any name will do.
       parser(new Flags(Map.of(), Launch.DIRECT)).parseArgs(option.longestName(), value, "a.Test");
       return true;
     } catch (CommandLine.ParameterException _) {
@@ -244,7 +251,7 @@ public final class Flags {
     return flags;
   }
 
-  /** Unless a seed is given, scripts run with nothing injected, which is easiest to follow. */
+  /** Unless a seed is given, scripts run without injected faults, which is easiest to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = List.copyOf(ScriptFile.find(file, packageName()));
@@ -289,7 +296,7 @@ public final class Flags {
   }
 
   private static List<String> visibleFlagNames() {
-    return Options.BY_NAME.values().stream()
+    return OptionSpecs.BY_NAME.values().stream()
         .filter(option -> !option.hidden())
         .map(OptionSpec::longestName)
         .toList();
@@ -350,7 +357,7 @@ public final class Flags {
     return !sim && !launch.isRealTimeOnly() && jobs != null && jobs > 1;
   }
 
-  /** A note if J is set but another option forces tests to run one at a time. */
+  /** A note if {@code -j} is set but another option forces tests to run one at a time. */
   Optional<String> whyNotParallel() {
     boolean isDebugged = launch.debugPort() != 0 || !launch.workerOptions().isEmpty();
     return wantsParallel() && (isDebugged || visFile != null)

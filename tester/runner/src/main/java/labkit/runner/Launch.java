@@ -5,8 +5,8 @@ import java.util.List;
 /**
  * The settings that come from how the runner was launched rather than from flags.
  *
- * @param program how the user invoked the kit, for replay commands
- * @param classPath the workers' class path
+ * @param program how the user invoked the kit, for the commands that rerun a failure
+ * @param classPath the class path of the worker processes that run the tests
  * @param isTerminal whether stderr is a terminal that can redraw a progress line
  * @param isRealTimeOnly whether the tests cannot be simulated
  * @param debugPort where a server that runs as a process waits for a debugger; 0 for none

@@ -18,20 +18,21 @@ final class MachineLoad {
   private static final int CAPACITY_PER_GUARANTEED_TEST = 4;
 
   /** Above this load, more tests would only take CPU time from the running ones. */
-  private static final double BUSY = 0.85;
+  private static final double BUSY_LOAD = 0.85;
 
-  private static final double SATURATED = 0.95;
+  private static final double SATURATED_LOAD = 0.95;
 
-  /** The share of saturated samples that counts as overload. A JVM's start alone is shorter. */
-  private static final double OVERLOADED = 0.75;
+  /** The share of saturated samples that counts as overload. A JVM's startup stays below it. */
+  private static final double OVERLOAD_SHARE = 0.75;
 
   /** A thread that wakes up this late can miss a heartbeat. */
-  private static final Duration STALL = Duration.ofMillis(100);
+  private static final Duration MIN_STALL = Duration.ofMillis(100);
 
   /**
-   * The tests' deadlines are about 10 s, and writing the timeline of a failure takes a few more.
+   * How long samples are kept. It covers a test's deadline of about 10 s, plus the few seconds that
+   * it takes to write a failure's timeline.
    */
-  private static final Duration HISTORY = Duration.ofSeconds(15);
+  private static final Duration SAMPLE_WINDOW = Duration.ofSeconds(15);
 
   /** Reads the load of the whole machine, or of the container that this process runs in. */
   static final class Meter {
@@ -52,54 +53,54 @@ final class MachineLoad {
 
   private record Sample(long nanos, double load, boolean isStalled) {}
 
-  private final int limit;
-  private final int guaranteed;
+  private final int maxTests;
+  private final int guaranteedTests;
   private final Deque<Sample> samples = new ArrayDeque<>();
 
   /** How many more tests may start before the next sample shows their effect. */
-  private int spare;
+  private int spareSlots;
 
   private boolean isHoldingBack;
 
   /**
-   * Admits at most {@code limit} tests at once.
+   * Admits at most {@code maxTests} tests at once.
    *
    * @param capacity how many tests the machine's cores sustain if the tests mostly sleep
    */
-  MachineLoad(int limit, int capacity) {
-    this.limit = limit;
-    this.guaranteed = Math.max(1, capacity / CAPACITY_PER_GUARANTEED_TEST);
+  MachineLoad(int maxTests, int capacity) {
+    this.maxTests = maxTests;
+    this.guaranteedTests = Math.max(1, capacity / CAPACITY_PER_GUARANTEED_TEST);
   }
 
   /** Adds the load since the last sample, and how late the sampling thread woke up. */
   void add(long nanos, double load, Duration lateness) {
     double previous = samples.isEmpty() ? load : samples.getLast().load;
-    samples.add(new Sample(nanos, load, lateness.compareTo(STALL) >= 0));
-    samples.removeIf(sample -> nanos - sample.nanos > HISTORY.toNanos());
+    samples.add(new Sample(nanos, load, lateness.compareTo(MIN_STALL) >= 0));
+    samples.removeIf(sample -> nanos - sample.nanos > SAMPLE_WINDOW.toNanos());
     double recent = (previous + load) / 2;
-    spare = recent < BUSY ? (int) Math.ceil((BUSY - recent) * guaranteed) : 0;
+    spareSlots = recent < BUSY_LOAD ? (int) Math.ceil((BUSY_LOAD - recent) * guaranteedTests) : 0;
   }
 
-  /** Whether one more test may start beside the running ones. If so, it is counted. */
+  /** Whether one more test may start beside the running ones. If so, it takes a spare slot. */
   boolean tryAdmit(int running) {
-    isHoldingBack = running < limit && running >= guaranteed && spare == 0;
-    if (running >= limit || isHoldingBack) {
+    isHoldingBack = running < maxTests && running >= guaranteedTests && spareSlots == 0;
+    if (running >= maxTests || isHoldingBack) {
       return false;
     }
-    spare = Math.max(0, spare - 1);
+    spareSlots = Math.max(0, spareSlots - 1);
     return true;
   }
 
   /** Whether the last test was refused only because the CPU is busy. */
   boolean isHoldingBack() {
-    return isHoldingBack && !samples.isEmpty() && samples.getLast().load >= BUSY;
+    return isHoldingBack && !samples.isEmpty() && samples.getLast().load >= BUSY_LOAD;
   }
 
   /** Whether the machine stalled, or was mostly saturated, in the last seconds of a test. */
   boolean wasOverloadedSince(long startNanos) {
     List<Sample> during = samples.stream().filter(it -> it.nanos - startNanos > 0).toList();
-    long saturated = during.stream().filter(it -> it.load >= SATURATED).count();
+    long saturated = during.stream().filter(it -> it.load >= SATURATED_LOAD).count();
     return during.stream().anyMatch(Sample::isStalled)
-        || (saturated > 0 && saturated >= OVERLOADED * during.size());
+        || (saturated > 0 && saturated >= OVERLOAD_SHARE * during.size());
   }
 }

@@ -9,8 +9,8 @@ import labkit.runner.workers.TaskResult;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds back the output of concurrent tests, and reports each test whole once all tests before it
- * in the {@link RunList} have been reported. Not thread-safe.
+ * Holds back the output of concurrent tests, and reports each test in one piece once all tests
+ * before it in the {@link RunList} have been reported. Not thread-safe.
  */
 final class OrderedOutput {
 
@@ -33,14 +33,16 @@ final class OrderedOutput {
   private final TestProgress reporter;
   private final NavigableMap<Long, Finished> finished = new TreeMap<>();
   private long nextIndex;
-  private @Nullable Pending live;
+
+  /** The run whose output is printed as it arrives, if any. */
+  private @Nullable Pending liveRun;
 
   OrderedOutput(TestProgress reporter) {
     this.reporter = reporter;
   }
 
   void printed(Pending pending, String line) {
-    if (pending == live) {
+    if (pending == liveRun) {
       reporter.printed(line);
     } else {
       pending.lines.add(line);
@@ -54,7 +56,7 @@ final class OrderedOutput {
       nextIndex++;
       print(next);
     }
-    if (pending == live) {
+    if (pending == liveRun) {
       printFinished();
     }
   }
@@ -69,7 +71,7 @@ final class OrderedOutput {
   /** Stops holding back the lines of this run, which must be the last one to be reported. */
   void printLive(Pending pending) {
     printStart(pending);
-    live = pending;
+    liveRun = pending;
   }
 
   private void print(Finished done) {
@@ -78,7 +80,7 @@ final class OrderedOutput {
   }
 
   private void printStart(Pending pending) {
-    if (pending != live) {
+    if (pending != liveRun) {
       reporter.started(pending.run, pending.startNanos);
       pending.lines.forEach(reporter::printed);
     }

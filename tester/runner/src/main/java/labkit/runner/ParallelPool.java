@@ -21,14 +21,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class ParallelPool implements TestPool {
 
-  private static final Duration TICK = Duration.ofMillis(200);
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private final Flags flags;
   private final TestProgress reporter;
   private final List<String> command;
   private final WorkerSlot first;
 
-  // Guarded by this, which is locked before the reporter.
+  // Guarded by this. Lock order: this, then the reporter.
   private final OrderedOutput output;
   private final MachineLoad load;
   private final TestTimes times;
@@ -38,8 +38,8 @@ final class ParallelPool implements TestPool {
   private final List<Lane> busy = new ArrayList<>();
 
   private boolean isStopped;
-  private long finished;
-  private long failures;
+  private long finishedRuns;
+  private long failedRuns;
 
   ParallelPool(Flags flags, TestProgress reporter) {
     this.flags = flags;
@@ -68,10 +68,11 @@ final class ParallelPool implements TestPool {
       while (!isStopped && order.hasNext() && tryAdmit(order.peek())) {
         start(order.next(), runs.size());
       }
-      TimeUnit.NANOSECONDS.timedWait(this, sampledNanos + TICK.toNanos() - System.nanoTime());
+      TimeUnit.NANOSECONDS.timedWait(
+          this, sampledNanos + SAMPLE_INTERVAL.toNanos() - System.nanoTime());
       long now = System.nanoTime();
-      if (now - sampledNanos >= TICK.toNanos()) {
-        load.add(now, meter.read(), Duration.ofNanos(now - sampledNanos).minus(TICK));
+      if (now - sampledNanos >= SAMPLE_INTERVAL.toNanos()) {
+        load.add(now, meter.read(), Duration.ofNanos(now - sampledNanos).minus(SAMPLE_INTERVAL));
         sampledNanos = now;
         showProgress(runs.size(), Reporter.secondsSince(startNanos));
       }
@@ -93,13 +94,13 @@ final class ParallelPool implements TestPool {
     lane.pending = pending;
     lane.runsAlone = entry.runsAlone();
     busy.add(lane);
-    if (total == 1) { // as in a replay: there is no other output to keep it apart from
+    if (total == 1) { // a single run has no other output to interleave with
       output.printLive(pending);
     }
     Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(lane, pending));
   }
 
-  // Any exception fails the command, which would otherwise look as if everything had run.
+  // Any exception must fail the command, or it would look as if every test had run.
   private void work(Lane lane, Pending pending) {
     TaskResult result;
     try {
@@ -118,8 +119,8 @@ final class ParallelPool implements TestPool {
     }
     lane.pending = null;
     idle.add(lane);
-    finished++;
-    failures += result.isFailure() ? 1 : 0;
+    finishedRuns++;
+    failedRuns += result.isFailure() ? 1 : 0;
     if (result.kind() == TaskResult.Kind.PASSED) {
       times.record(pending.run.test(), result.time());
     }
@@ -138,8 +139,8 @@ final class ParallelPool implements TestPool {
   }
 
   /**
-   * Asks only the test that has run longest for a report. It is the likeliest to be stuck, and
-   * thread dumps of all tests would not fit on a screen.
+   * Stops all tests, but asks only the longest-running test for a report. It is the likeliest to be
+   * stuck, and thread dumps of all tests would not fit on a screen.
    */
   @Override
   public synchronized boolean stop(Failure reason, boolean wantsThreadDump) {
@@ -175,9 +176,9 @@ final class ParallelPool implements TestPool {
           String.format(
               Locale.ROOT,
               "%d of %d tests done%s, %d running%s (%.0f s)",
-              finished,
+              finishedRuns,
               total,
-              failures == 0 ? "" : ", " + failures + " failed",
+              failedRuns == 0 ? "" : ", " + failedRuns + " failed",
               busy.size(),
               load.isHoldingBack() ? ", limited by CPU load" : "",
               seconds));

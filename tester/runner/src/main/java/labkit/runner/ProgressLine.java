@@ -17,14 +17,14 @@ final class ProgressLine {
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
   private final OutputStream err;
-  private final boolean isInPlace;
+  private final boolean redrawsInPlace;
   private final Duration minInterval;
-  private int length;
-  private long lastNanos = System.nanoTime();
+  private int shownLength;
+  private long lastOutputNanos = System.nanoTime();
 
-  ProgressLine(OutputStream err, boolean isInPlace, Duration minInterval) {
+  ProgressLine(OutputStream err, boolean redrawsInPlace, Duration minInterval) {
     this.err = err;
-    this.isInPlace = isInPlace;
+    this.redrawsInPlace = redrawsInPlace;
     this.minInterval = minInterval;
   }
 
@@ -38,13 +38,13 @@ final class ProgressLine {
   /** Shows the progress, unless it was shown a short time ago. */
   void show(String text) {
     long now = System.nanoTime();
-    if (now - lastNanos < minInterval.toNanos()) {
+    if (now - lastOutputNanos < minInterval.toNanos()) {
       return;
     }
-    lastNanos = now;
-    if (isInPlace) {
-      print("\r" + text + " ".repeat(Math.max(0, length - text.length())));
-      length = text.length();
+    lastOutputNanos = now;
+    if (redrawsInPlace) {
+      print("\r" + text + " ".repeat(Math.max(0, shownLength - text.length())));
+      shownLength = text.length();
     } else {
       print(text + "\n");
     }
@@ -52,10 +52,10 @@ final class ProgressLine {
 
   /** Erases the progress line, so that regular output can be printed. */
   void clear() {
-    lastNanos = System.nanoTime();
-    if (length > 0) {
-      print("\r" + " ".repeat(length) + "\r");
-      length = 0;
+    lastOutputNanos = System.nanoTime();
+    if (shownLength > 0) {
+      print("\r" + " ".repeat(shownLength) + "\r");
+      shownLength = 0;
     }
   }
 

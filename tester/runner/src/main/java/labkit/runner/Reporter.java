@@ -7,8 +7,8 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 
 /**
- * Prints a command's results. {@link TestProgress} reports every run, and {@link SweepReport}
- * summarizes each test's seeds. Thread-safe.
+ * Prints a command's results. A <i>run</i> is one test with one seed. {@link TestProgress} reports
+ * every run, and {@link SweepReport} summarizes each test's seeds. Thread-safe.
  */
 abstract sealed class Reporter implements Worker.Listener permits TestProgress, SweepReport {
 
@@ -22,7 +22,10 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   boolean failed;
   boolean hasPassed;
 
-  /** Whether a test ran and found that it does not apply, as opposed to being disabled. */
+  /**
+   * Whether a test ran and found that it does not apply to this solution, as opposed to being
+   * disabled.
+   */
   boolean hasInapplicableRun;
 
   Reporter(Flags flags, Console console) {

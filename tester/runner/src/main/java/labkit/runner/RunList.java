@@ -36,12 +36,12 @@ record RunList(List<SeededTest> tests, int repetitions) {
    */
   Run get(long index) {
     long repetition = index / runsPerRepetition();
-    long rest = index % runsPerRepetition();
+    long offset = index % runsPerRepetition();
     for (SeededTest entry : tests) {
-      if (rest < entry.seeds.count()) {
-        return new Run(entry.test, entry.seeds.first() + rest + repetition);
+      if (offset < entry.seeds.count()) {
+        return new Run(entry.test, entry.seeds.first() + offset + repetition);
       }
-      rest -= entry.seeds.count();
+      offset -= entry.seeds.count();
     }
     throw new IndexOutOfBoundsException(index);
   }

@@ -28,7 +28,7 @@ final class RunShutdown implements ExitDetector.Listener {
   /** The exit status after Ctrl-C. */
   private static final int EXIT_INTERRUPTED = 130;
 
-  private static final Duration GRACE = Duration.ofSeconds(5);
+  private static final Duration REPORT_GRACE_PERIOD = Duration.ofSeconds(5);
 
   private final Reporter reporter;
   private final Stopper stopper;
@@ -86,7 +86,7 @@ final class RunShutdown implements ExitDetector.Listener {
 
   private int finish(int status) {
     reporter.runEnded();
-    if (status <= EXIT_TIMEOUT) {
+    if (status <= EXIT_TIMEOUT) { // higher statuses mean a signal
       beforeExit.run();
     }
     return status != 0 ? status : reporter.failed() ? EXIT_FAILED : 0;
@@ -98,7 +98,7 @@ final class RunShutdown implements ExitDetector.Listener {
       return;
     }
     if (stopper.stop(next.reason, wantsThreadDump)) {
-      ThreadUtils.sleepQuietly(GRACE);
+      ThreadUtils.sleepQuietly(REPORT_GRACE_PERIOD);
     }
     claimShutdown();
     reporter.aborted(next.reason);
@@ -128,7 +128,7 @@ final class RunShutdown implements ExitDetector.Listener {
       haltNow(stopped);
     }
     stop(new Stop(Failure.of(Failure.Kind.STOPPED, "signal: " + name), status), false);
-    while (true) {
+    while (true) { // returning would exit before the result is printed
       LockSupport.park(this);
     }
   }

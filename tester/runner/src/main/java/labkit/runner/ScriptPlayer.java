@@ -40,7 +40,7 @@ public final class ScriptPlayer implements AutoCloseable {
    *
    * @param problem why the script failed or could not run; empty if it passed
    * @param printed the solution's output
-   * @param data the JSON for {@link RunPage}; empty if there is none
+   * @param data the timeline's JSON, for {@link RunPage}; empty if there is none
    */
   public record Result(List<String> problem, List<String> printed, String data) {
 
@@ -55,10 +55,10 @@ public final class ScriptPlayer implements AutoCloseable {
   }
 
   private final Flags flags;
-  private final Path dataFile;
+  private final Path timelineFile;
   private final List<String> printed = new ArrayList<>();
   private final WorkerSlot slot;
-  private Grammar forms = Grammar.ALL_LABS;
+  private Grammar grammar = Grammar.ALL_LABS;
 
   /**
    * Starts the worker, which can boot while the solution is still compiling.
@@ -68,27 +68,28 @@ public final class ScriptPlayer implements AutoCloseable {
    */
   public ScriptPlayer(Flags flags, Path folder) throws Worker.NotStartedException {
     this.flags = flags;
-    dataFile = folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
-    dataFile.toFile().deleteOnExit();
+    timelineFile =
+        folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
+    timelineFile.toFile().deleteOnExit();
     List<String> command = WorkerCommand.single(flags.setup(), flags.launch.classPath(), List.of());
     slot =
         new WorkerSlot(
-            flags, command, flags.setup().forPlayground(dataFile, HANG_TIMEOUT), new Output());
+            flags, command, flags.setup().forPlayground(timelineFile, HANG_TIMEOUT), new Output());
     slot.prestart();
   }
 
   /** Prepares to run scripts. Call it once the solution has been compiled. */
   public void open() throws IOException, Worker.NotStartedException {
-    forms = formsOf(flags);
+    grammar = loadGrammar(flags);
     slot.ensureWorker();
   }
 
   /** The script syntax that this lab supports. */
   public List<Syntax> forms() {
-    return forms.all();
+    return grammar.all();
   }
 
-  private static Grammar formsOf(Flags flags) throws IOException {
+  private static Grammar loadGrammar(Flags flags) throws IOException {
     List<URL> urls = new ArrayList<>();
     for (String entry : StringUtils.split(flags.launch.classPath(), File.pathSeparator)) {
       urls.add(Path.of(entry).toUri().toURL());
@@ -102,10 +103,13 @@ public final class ScriptPlayer implements AutoCloseable {
     }
   }
 
-  /** Runs a script with seed 1 and nothing injected, so an edit never affects earlier lines. */
+  /**
+   * Runs a script with seed 1 and no injected faults, so that editing a line never changes what the
+   * earlier lines do.
+   */
   public Result play(ScriptFile script) throws IOException, Worker.NotStartedException {
     try {
-      Script _ = Script.parse(script, forms);
+      Script _ = Script.parse(script, grammar);
     } catch (ScriptException e) {
       return Result.notRun(List.of(String.valueOf(e.getMessage())));
     }
@@ -113,13 +117,13 @@ public final class ScriptPlayer implements AutoCloseable {
     synchronized (printed) {
       printed.clear();
     }
-    Files.deleteIfExists(dataFile);
+    Files.deleteIfExists(timelineFile);
     Failure failure = slot.run(new Run(script.testName(), 1), script).failure();
     synchronized (printed) {
       return new Result(
           failure == null ? List.of() : failure.lines(),
           printed,
-          Files.exists(dataFile) ? Files.readString(dataFile) : "");
+          Files.exists(timelineFile) ? Files.readString(timelineFile) : "");
     }
   }
 

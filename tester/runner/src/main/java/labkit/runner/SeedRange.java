@@ -38,13 +38,13 @@ record SeedRange(long first, long last) {
     if (!contains(seed)) {
       return List.of(this);
     }
-    List<SeedRange> left = new ArrayList<>();
+    List<SeedRange> remaining = new ArrayList<>();
     if (first < seed) {
-      left.add(new SeedRange(first, seed - 1));
+      remaining.add(new SeedRange(first, seed - 1));
     }
     if (seed < last) {
-      left.add(new SeedRange(seed + 1, last));
+      remaining.add(new SeedRange(seed + 1, last));
     }
-    return left;
+    return remaining;
   }
 }

@@ -16,8 +16,8 @@ import labkit.simulator.Fault;
 import picocli.CommandLine.Option;
 
 /**
- * The {@link Flags} that only simulated runs have: their rules, how a replay command repeats them,
- * and how they reach the worker.
+ * The {@link Flags} that apply only to simulation. This class also validates them, formats them for
+ * the command that reruns a failure, and converts them for the worker.
  */
 final class SimulationFlags {
 
@@ -37,29 +37,29 @@ final class SimulationFlags {
   @Option(names = "-faults", paramLabel = "NAME,...", split = ",")
   List<Fault> faults = List.of();
 
-  /** Which of the seed's faults and delays are injected, as {@link ChoiceList} reads it. */
+  /** Restricts the faults and delays that are injected; see {@link ChoiceList} for the syntax. */
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
       converter = FlagRules.ChoicesConverter.class)
   String only = "";
 
-  /** Spends longer on minimizing a failure. */
+  /** Searches thoroughly for the fewest injected faults and delays that cause a failure. */
   @Option(names = "-why")
   boolean why;
 
-  /** A run that makes no step for this much real time counts as hung. */
+  /** A simulation that makes no progress for this much real time counts as hung. */
   @Option(names = "-patience", hidden = true)
   Duration patience = Duration.ofSeconds(20);
 
   void check(boolean isSimulated) {
-    boolean isReal = !isSimulated;
-    rejectIf(isReal && twice, "-twice requires simulation: add -sim or -seeds");
-    rejectIf(isReal && race, "-race requires simulation: add -sim or -seeds");
-    rejectIf(isReal && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
+    boolean isRealTime = !isSimulated;
+    rejectIf(isRealTime && twice, "-twice requires simulation: add -sim or -seeds");
+    rejectIf(isRealTime && race, "-race requires simulation: add -sim or -seeds");
+    rejectIf(isRealTime && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
     rejectIf(stale && !race, "-stale requires race detection: add -race");
-    rejectIf(isReal && why, "-why requires simulation: add -sim");
-    rejectIf(isReal && !only.isEmpty(), "-only requires simulation: add -sim");
+    rejectIf(isRealTime && why, "-why requires simulation: add -sim");
+    rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add -sim");
   }
 
   /** The variables of a replay command. Scripts are always simulated, so they need no SIM. */
@@ -85,10 +85,10 @@ final class SimulationFlags {
   SimulationSetup setup(Flags flags) {
     Runs runs = twice ? Runs.TWICE : Runs.ONCE;
     return new SimulationSetup(
-        Set.copyOf(faults), races(), runs, patience.toMillis(), only, search(flags));
+        Set.copyOf(faults), races(), runs, patience.toMillis(), only, minimization(flags));
   }
 
-  private Search search(Flags flags) {
+  private Search minimization(Flags flags) {
     if (why && !flags.scripts.isEmpty()) {
       return Search.ASKED;
     }

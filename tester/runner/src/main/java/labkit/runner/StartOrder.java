@@ -7,9 +7,9 @@ import labkit.runner.RunList.Run;
 import labkit.runner.execution.TestMethod;
 
 /**
- * The order in which parallel runs start. Repetitions follow each other, so that output keeps
- * coming. Each begins with the tests that run alone, and continues with the longest, so that no
- * long test is left running by itself at the end.
+ * The order in which parallel runs start. One {@code -count} repetition starts after another, so
+ * that output keeps coming. Within a repetition, the tests that must run alone come first, and then
+ * the longest, so that no long test is left running by itself at the end.
  */
 final class StartOrder {
 
@@ -18,8 +18,8 @@ final class StartOrder {
 
   private final RunList runs;
   private final List<TestMethod> tests;
-  private final List<Integer> order;
-  private long started;
+  private final List<Integer> testIndexes;
+  private long started; // the number of runs
 
   /** Each repetition of {@code runs} must consist of exactly these tests. */
   StartOrder(RunList runs, List<TestMethod> tests, TestTimes times) {
@@ -28,7 +28,7 @@ final class StartOrder {
     Comparator<TestMethod> priority =
         Comparator.comparing(TestMethod::measuresSpeed)
             .thenComparing(test -> times.expected(test.name()));
-    order =
+    testIndexes =
         IntStream.range(0, tests.size())
             .boxed()
             .sorted(Comparator.comparing(tests::get, priority.reversed()))
@@ -41,7 +41,7 @@ final class StartOrder {
 
   Entry peek() {
     int position = (int) (started % tests.size());
-    int test = order.get(position);
+    int test = testIndexes.get(position);
     long index = started - position + test;
     return new Entry(index, runs.get(index), tests.get(test).measuresSpeed());
   }

@@ -15,12 +15,12 @@ final class SuggestedCommands {
 
   private final Flags flags;
 
-  /** Found once, because that reads files, and every run of a sweep carries a replay line. */
-  private final @Nullable ScriptCommand scripts;
+  /** Computed once, because that reads files and every run needs it; null if there is none. */
+  private final @Nullable ScriptCommand scriptCommand;
 
   SuggestedCommands(Flags flags) {
     this.flags = flags;
-    this.scripts = findScripts(flags);
+    this.scriptCommand = findScriptCommand(flags);
   }
 
   /** The command that reruns a test in the same mode. The caller supplies the seed. */
@@ -32,11 +32,19 @@ final class SuggestedCommands {
           case NONE -> flags.simulation.replayVariables(flags.sim && flags.scripts.isEmpty());
         };
     return new ReplayLine(
-        flags.launch.program(), flags.target, scripts, flags.testClass, variables, runFlags(test));
+        flags.launch.program(),
+        flags.target,
+        scriptCommand,
+        flags.testClass,
+        variables,
+        runFlags(test));
   }
 
-  /** How to run a script on this solution. It needs the lab's name, even after a torture test. */
-  private static @Nullable ScriptCommand findScripts(Flags flags) {
+  /**
+   * How to run a script on this solution. The command names the regular lab, because a torture
+   * target cannot run scripts.
+   */
+  private static @Nullable ScriptCommand findScriptCommand(Flags flags) {
     if (flags.target == null) {
       return null;
     }
@@ -54,12 +62,12 @@ final class SuggestedCommands {
     }
   }
 
-  /** The replay command for a seed, with the current ONLY setting. */
+  /** The command that reruns a seed, with the current restriction on injected faults (ONLY). */
   String replay(String test, long seed) {
     return replay(test).with(seed, flags.simulation.only);
   }
 
-  /** A sweep that looks for a seed that reproduces a real-time failure. */
+  /** The command that simulates many seeds, to hunt for one that reproduces a real-time failure. */
   String hunt(String test) {
     String run = "-failfast " + runFlags(test); // one failing seed is enough
     return new ReplayLine(

@@ -45,7 +45,10 @@ record Suite(
     return new Suite(suite.testClass, all, suite.selected, notes);
   }
 
-  /** Script tests ignore the files in scripts/, which surprises anyone who has just edited one. */
+  /**
+   * Script tests run the kit's bundled copy of a script rather than the file in scripts/, which
+   * surprises anyone who has just edited that file.
+   */
   private Stream<String> editedScriptNotes() {
     return selected.stream()
         .filter(test -> Lab.isScriptTest(test.name()))
@@ -59,16 +62,17 @@ record Suite(
   }
 
   /**
-   * Skips the tests of precompiled packages unless {@code -run} or the target names them. They take
-   * most of the time, and check nothing that the student wrote.
+   * Skips the tests of packages that the handout provides precompiled, unless {@code -run} is set
+   * or the package is the lab's own. Those tests take most of the time, and check nothing that the
+   * student wrote.
    */
-  static Suite of(Flags flags, List<TestMethod> all, Set<String> given) {
+  static Suite of(Flags flags, List<TestMethod> all, Set<String> providedPackages) {
     List<TestMethod> matching =
         all.stream().filter(test -> isSelected(flags, test.name())).toList();
     if (!flags.run.toString().isEmpty()) {
       return new Suite(flags.testClass, all, matching, List.of());
     }
-    Set<String> omitted = new TreeSet<>(given);
+    Set<String> omitted = new TreeSet<>(providedPackages);
     omitted.remove(flags.packageName());
     Predicate<TestMethod> isOmitted = test -> omitted.contains(test.packageName());
     return new Suite(
@@ -98,6 +102,7 @@ record Suite(
         && (flags.seeds == null || !seeds(flags, flags.seeds, name).isEmpty());
   }
 
+  /** The seeds in {@code all} that {@code -run} and {@code -skip} select for a test. */
   static List<SeedRange> seeds(Flags flags, SeedRange all, String test) {
     List<SeedRange> selected =
         flags.run.matchesAllSeeds(test)
@@ -117,6 +122,7 @@ record Suite(
     if (all.stream().map(TestMethod::name).anyMatch(flags.run::matches)) {
       return NO_TESTS; // -run matched, but -skip or the seeds excluded everything
     }
+    // Reduces the pattern to a plain name, without its seed or regex syntax.
     String wanted = flags.run.toString().replaceAll("/.*|\\W", "");
     Optional<String> similar =
         all.stream()

@@ -18,8 +18,8 @@ import labkit.runner.workers.TaskResult;
  */
 final class SweepReport extends Reporter {
 
-  /** This many failing tests show every kind of failure; later ones show only their first. */
-  private static final int FULL_REPORTS = 3;
+  /** The first few failing tests list each kind of failure; later tests list only one kind. */
+  private static final int MAX_FULL_REPORTS = 3;
 
   /** The tests that have not been reported yet, in order. Guarded by this. */
   private final SequencedMap<String, TestTally> pending = new LinkedHashMap<>();
@@ -29,7 +29,7 @@ final class SweepReport extends Reporter {
   private boolean isFinished;
   private int nameWidth;
   private int failedTests;
-  private int shortened;
+  private int abbreviatedTests;
 
   SweepReport(Flags flags, Console console) {
     super(flags, console);
@@ -45,7 +45,7 @@ final class SweepReport extends Reporter {
       pending.put(test.name(), new TestTally(test, count));
       nameWidth = Math.max(nameWidth, test.name().length());
     }
-    reportComplete();
+    reportCompletedTests();
   }
 
   @Override
@@ -76,7 +76,7 @@ final class SweepReport extends Reporter {
       console.seedFailed(
           run.test(), run.seed(), secondsSince(start), result.requireFailure().lines());
     }
-    reportComplete();
+    reportCompletedTests();
     showProgress();
   }
 
@@ -84,7 +84,7 @@ final class SweepReport extends Reporter {
     return Objects.requireNonNull(pending.get(run.test()), "all its seeds had ended");
   }
 
-  private void reportComplete() {
+  private void reportCompletedTests() {
     while (!pending.isEmpty() && pending.firstEntry().getValue().isComplete()) {
       report(pending.pollFirstEntry().getValue());
     }
@@ -109,10 +109,10 @@ final class SweepReport extends Reporter {
 
   private List<String> failureLines(TestTally tally) {
     failedTests += tally.failed > 0 ? 1 : 0;
-    if (flags.json || failedTests <= FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
+    if (flags.json || failedTests <= MAX_FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
       return tally.failureLines(commands);
     }
-    shortened++;
+    abbreviatedTests++;
     return tally.failureLines(commands, 1);
   }
 
@@ -167,12 +167,12 @@ final class SweepReport extends Reporter {
             || !(hasPassed || hasInapplicableRun); // a test that never ran did not pass
     reportPending();
     progressLine.clear();
-    if (shortened > 0) {
+    if (abbreviatedTests > 0) {
       console.println(
-          shortened == 1
+          abbreviatedTests == 1
               ? "note: one test shows only its first failure; run it on its own to see the rest"
               : "note: %d tests show only their first failure; run one on its own to see the rest"
-                  .formatted(shortened));
+                  .formatted(abbreviatedTests));
     }
     printResult(secondsSince(startNanos));
   }

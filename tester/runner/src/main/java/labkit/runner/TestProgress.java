@@ -24,18 +24,21 @@ final class TestProgress extends Reporter {
   private static final int MAX_BUFFERED_LINES = 1000;
 
   static final String REPLAY = "    replay: ";
-  private static final String HUNT = "    hunt: ";
-  private static final String OVERLOADED =
+
+  /** Precedes a command that simulates many seeds to reproduce a real-time failure. */
+  private static final String HUNT_PREFIX = "    hunt: ";
+
+  private static final String OVERLOAD_NOTE =
       "    note: the machine was overloaded, which can make correct code fail this check; replay"
           + " the test on its own, or use a smaller J";
-  private static final String SLOW =
+  private static final String SLOW_CPU_NOTE =
       "    note: the test was slowed by high CPU load, which simulations do not"
           + " model; press Ctrl-C during a replay to see where your code spends its time";
 
   // Guarded by this.
   private final Deque<String> buffered = new ArrayDeque<>();
   private final FailureAbbreviator abbreviator = new FailureAbbreviator();
-  private final Set<String> disabled = new HashSet<>();
+  private final Set<String> disabledTests = new HashSet<>();
   private @Nullable XmlReport xml;
   private @Nullable Run running;
   private long runningSinceNanos;
@@ -50,7 +53,7 @@ final class TestProgress extends Reporter {
     super.runStarted(suite);
     suite.selected().stream()
         .filter(test -> test.disabled() != null)
-        .forEach(test -> disabled.add(test.name()));
+        .forEach(test -> disabledTests.add(test.name()));
     xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
   }
 
@@ -116,7 +119,10 @@ final class TestProgress extends Reporter {
     ended(run, result, false);
   }
 
-  /** An inconclusive failure still fails the command, but is not blamed on the solution. */
+  /**
+   * A failure is inconclusive if the machine was overloaded. It still fails the command, but is not
+   * blamed on the solution.
+   */
   synchronized void ended(Run run, TaskResult result, boolean isInconclusive) {
     if (xml != null) {
       xml.ended(run.test(), isInconclusive ? withOverloadNote(result) : result);
@@ -129,15 +135,18 @@ final class TestProgress extends Reporter {
     return result.failedWith(failure.withLines(overloadLines(failure)));
   }
 
-  /** Leaves out the monitors' suspicions, which a starved but correct server raises, too. */
+  /**
+   * The failure's reason and the overload note. Suspected invariant violations are left out,
+   * because a correct server that is starved of CPU triggers them too.
+   */
   private static List<String> overloadLines(Failure failure) {
     List<String> lines =
         new ArrayList<>(FailureAbbreviator.reasonLines(failure.kind(), failure.lines()));
-    lines.add(OVERLOADED);
+    lines.add(OVERLOAD_NOTE);
     return lines;
   }
 
-  private void print(Run ended, TaskResult result, boolean isInconclusive) {
+  private void print(Run endedRun, TaskResult result, boolean isInconclusive) {
     progressLine.clear();
     boolean ranToCompletion = result.kind() != TaskResult.Kind.ENDED;
     double seconds =
@@ -151,10 +160,10 @@ final class TestProgress extends Reporter {
             yield "PASS";
           }
           case SKIPPED -> {
-            boolean isInapplicable = !disabled.contains(ended.test());
+            boolean isInapplicable = !disabledTests.contains(endedRun.test());
             hasInapplicableRun |= isInapplicable;
             if (isInapplicable) {
-              String test = flags.verbose ? "" : ended.test() + " ";
+              String test = flags.verbose ? "" : endedRun.test() + " ";
               console.println("    %sdoes not apply: %s".formatted(test, result.skipped()));
             } else if (flags.verbose && !StringUtils.isEmpty(result.skipped())) {
               console.println("    " + result.skipped());
@@ -165,14 +174,14 @@ final class TestProgress extends Reporter {
           case FAILED, ENDED -> {
             failed = true;
             buffered.forEach(console::println);
-            (isInconclusive ? inconclusiveLines(ended, result) : failureLines(ended, result))
+            (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
                 .forEach(console::println);
             yield "FAIL";
           }
         };
     if (flags.verbose || result.isFailure()) {
       console.println(
-          String.format(Locale.ROOT, "--- %s: %s (%.2fs)", verdict, ended.test(), seconds));
+          String.format(Locale.ROOT, "--- %s: %s (%.2fs)", verdict, endedRun.test(), seconds));
     }
     console.testEnded(verdict.toLowerCase(Locale.ROOT), seconds);
     running = null;
@@ -209,62 +218,62 @@ final class TestProgress extends Reporter {
     printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
   }
 
-  private List<String> inconclusiveLines(Run ended, TaskResult result) {
+  private List<String> inconclusiveLines(Run endedRun, TaskResult result) {
     List<String> lines = overloadLines(result.requireFailure());
-    lines.add(REPLAY + replay(ended, null));
+    lines.add(REPLAY + replay(endedRun, null));
     if (!result.details().isSlow()) {
-      lines.add(HUNT + commands.hunt(ended.test()));
+      lines.add(HUNT_PREFIX + commands.hunt(endedRun.test()));
     }
     lines.addAll(result.details().files());
     return lines;
   }
 
   /** With -json nothing is abbreviated, because a program reads the output. */
-  private List<String> failureLines(Run ended, TaskResult result) {
+  private List<String> failureLines(Run endedRun, TaskResult result) {
     Failure failure = result.requireFailure();
-    NeededChoices choices = result.details().choices();
-    long seed = choices == null ? ended.seed() : choices.seed();
+    NeededChoices minimized = result.details().choices();
+    long seed = minimized == null ? endedRun.seed() : minimized.seed();
     List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
     if (!abbreviator.admitInFull(result) && !flags.json) {
       List<String> lines = FailureAbbreviator.reasonLines(failure.kind(), reason);
-      lines.add(REPLAY + replay(ended, choices));
+      lines.add(REPLAY + replay(endedRun, minimized));
       return lines;
     }
     List<String> lines = new ArrayList<>(result.details().explanation());
     lines.addAll(reason);
-    if (choices != null) {
-      choices.lines().forEach(line -> lines.add("    " + line));
+    if (minimized != null) {
+      minimized.lines().forEach(line -> lines.add("    " + line));
     }
     lines.addAll(result.details().summary());
-    lines.addAll(commandLines(ended, result));
+    lines.addAll(commandLines(endedRun, result));
     lines.addAll(result.details().files());
     return lines;
   }
 
   // In real time a seed fixes the network's behavior but not the thread schedule. Replaying a
-  // blocked test would probably just block again, so in that case the sweep is suggested first.
-  private List<String> commandLines(Run ended, TaskResult result) {
-    NeededChoices choices = result.details().choices();
-    String replay = REPLAY + replay(ended, choices);
-    if (choices != null && !choices.only().isEmpty()) {
-      String original = commands.replay(ended.test(), ended.seed());
+  // blocked test would probably just block again, so in that case the hunt command comes first.
+  private List<String> commandLines(Run endedRun, TaskResult result) {
+    NeededChoices minimized = result.details().choices();
+    String replay = REPLAY + replay(endedRun, minimized);
+    if (minimized != null && !minimized.only().isEmpty()) {
+      String original = commands.replay(endedRun.test(), endedRun.seed());
       return List.of(replay, "    original run: " + original);
     }
     if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);
     }
     if (result.details().isSlow()) {
-      return List.of(replay, SLOW);
+      return List.of(replay, SLOW_CPU_NOTE);
     }
-    String hunt = HUNT + commands.hunt(ended.test());
+    String hunt = HUNT_PREFIX + commands.hunt(endedRun.test());
     return result.requireFailure().kind() == Failure.Kind.STANDSTILL
         ? List.of(hunt, replay)
         : List.of(replay, hunt);
   }
 
-  private String replay(Run ended, @Nullable NeededChoices choices) {
-    return choices == null || choices.only().isEmpty()
-        ? commands.replay(ended.test(), ended.seed())
-        : commands.replay(ended.test()).with(choices.seed(), choices.only());
+  private String replay(Run endedRun, @Nullable NeededChoices minimized) {
+    return minimized == null || minimized.only().isEmpty()
+        ? commands.replay(endedRun.test(), endedRun.seed())
+        : commands.replay(endedRun.test()).with(minimized.seed(), minimized.only());
   }
 }

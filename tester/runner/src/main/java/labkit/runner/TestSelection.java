@@ -82,6 +82,7 @@ final class TestSelection {
     return alternatives.stream().anyMatch(it -> it.seed == null && it.test.matcher(test).find());
   }
 
+  /** The seeds that the pattern names explicitly for this test. */
   SortedSet<Long> seeds(String test) {
     return seeds(alternative -> alternative.test.matcher(test).find());
   }
@@ -90,9 +91,9 @@ final class TestSelection {
     return seeds(_ -> true);
   }
 
-  private SortedSet<Long> seeds(Predicate<Alternative> which) {
+  private SortedSet<Long> seeds(Predicate<Alternative> filter) {
     return alternatives.stream()
-        .filter(which)
+        .filter(filter)
         .map(Alternative::seed)
         .filter(Objects::nonNull)
         .collect(Collectors.toCollection(TreeSet::new));

@@ -18,11 +18,12 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 
 /**
- * One test's results in a sweep, with similar failures grouped. Guarded by its {@link SweepReport}.
+ * One test's results across the seeds of a sweep, with similar failures grouped. Guarded by its
+ * {@link SweepReport}.
  */
 final class TestTally {
 
-  /** Further kinds of failures are counted together. */
+  /** Limits the number of groups; failures of further kinds are only counted. */
   private static final int MAX_KINDS = 100;
 
   private static final int MAX_KINDS_SHOWN = 5;
@@ -32,7 +33,7 @@ final class TestTally {
   private static final int MAX_NOTE_LENGTH = 240;
 
   /** Prefixes a warning that may be harmless. */
-  private static final String NOTE = "note: ";
+  private static final String NOTE_PREFIX = "note: ";
 
   final TestMethod test;
   private final long seeds;
@@ -51,12 +52,13 @@ final class TestTally {
   long failed;
   private long startNanos;
 
-  /** A disabled test is complete without its seeds. */
+  /** A disabled test runs no seeds, so its tally is complete at once. */
   TestTally(TestMethod test, long seeds) {
     this.test = test;
     this.seeds = test.disabled() == null ? seeds : 0;
   }
 
+  /** The seeds with similar messages: their count, the lowest few, and the lowest seed's lines. */
   private static final class Group {
 
     private List<String> lines = List.of();
@@ -119,7 +121,10 @@ final class TestTally {
         failed++;
         Failure failure = result.requireFailure();
         Group.add(failures, failure.groupingKey(), seed, failure.headlines());
-        add(result.warnings().stream().filter(line -> line.startsWith(NOTE)), seed, failureNotes);
+        add(
+            result.warnings().stream().filter(line -> line.startsWith(NOTE_PREFIX)),
+            seed,
+            failureNotes);
       }
     }
   }
@@ -201,7 +206,7 @@ final class TestTally {
     }
     failureNotes.values().stream()
         .filter(group -> group.count == failed)
-        .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE))
+        .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE_PREFIX))
         .sorted()
         .limit(MAX_WARNINGS_SHOWN)
         .forEach(note ->
@@ -238,10 +243,10 @@ final class TestTally {
           lines.add(
               "    %s for %s: %s"
                   .formatted(
-                      line.startsWith(NOTE) ? "note" : "warning",
+                      line.startsWith(NOTE_PREFIX) ? "note" : "warning",
                       describeSeeds(group),
                       StringUtils.abbreviate(
-                          Strings.CS.removeStart(line, NOTE), MAX_WARNING_LENGTH)));
+                          Strings.CS.removeStart(line, NOTE_PREFIX), MAX_WARNING_LENGTH)));
         });
     if (warnings.size() > MAX_WARNINGS_SHOWN) {
       lines.add("    and other warnings");

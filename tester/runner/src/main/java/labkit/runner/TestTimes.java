@@ -12,9 +12,9 @@ import labkit.ProjectLayout;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**
- * How long a lab's tests are expected to take in real time: as long as when they last passed in a
- * parallel run, or else as long as with the reference solution. The times only decide the {@link
- * StartOrder}, so a missing or damaged file is ignored. Not thread-safe.
+ * How long a lab's tests are expected to take in real time: their duration when they last passed in
+ * a parallel run, or else their duration with the reference solution. The times only decide the
+ * {@link StartOrder}, so a missing or damaged file is ignored. Not thread-safe.
  */
 final class TestTimes {
 

@@ -7,22 +7,29 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The table of all variables, such as {@code SEEDS=1-20}, and the flags for which they stand. */
+/**
+ * The variables that a command accepts, such as {@code SEEDS=1-20}, each with its equivalent flag,
+ * if any. docs/command-line.md describes them.
+ */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
   SOLUTION(null, Trait.PATHS, Trait.REPLAYED),
   RAFT(null, Trait.PATHS, Trait.REPLAYED),
   LIBS(null, Trait.PATHS, Trait.REPLAYED, Trait.COMMON),
   SCRIPT("-script", Trait.PATHS, Trait.REPLAYED, Trait.TYPED_ONLY),
+  /** A folder of input files to run the solution on, instead of the tests. */
   FOLDER(null, Trait.REPLAYED, Trait.TYPED_ONLY),
+  /** Flags for the test runner. */
   RUN(null),
   SIM("-sim"),
   SEED("-seed"),
   SEEDS("-seeds"),
+  /** The seeds for the {@code test} target. */
   SOME_SEEDS(null),
   J("-j", Trait.COMMON),
   RACE("-race"),
   FAULTS("-faults"),
+  /** Restricts the faults and delays that the simulator injects. */
   ONLY("-only"),
   PROCESS("-process", Trait.COMMON),
   TRACE("-trace"),
@@ -32,19 +39,24 @@ public enum Variable {
   DEBUG_SERVER("-debug-server"),
   WATCH(null, Trait.TYPED_ONLY),
   HISTORY(null, Trait.PATHS),
+  /** If set to an empty value, no JVM startup caches are recorded. */
   AOT(null),
   JAVA_HOME(null),
+  /** Set by the launcher scripts to the libraries that Maven resolved for the solution. */
   LIBS_OF_POM(null);
 
   /** How a variable differs from most. */
   public enum Trait {
     /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /** Selects what is tested, so replay commands repeat it, in the order of this table. */
+    /**
+     * Selects what is tested, so the command that reruns a failure repeats it, in this enum's
+     * order.
+     */
     REPLAYED,
-    /** Other programs export it so often that a note about an invalid value would be a nuisance. */
+    /** Other programs use the same name, so an invalid value in the environment gets no note. */
     COMMON,
-    /** Other programs export it even with valid values, so it counts only on the command line. */
+    /** Ignored in the environment, because other programs set it to values that look valid. */
     TYPED_ONLY
   }
 

@@ -35,9 +35,9 @@ public final class WatchRound {
   private volatile boolean isStopped;
 
   /** Formats the running test's report into a buffer. */
-  private @Nullable TestProgress progress;
+  private @Nullable TestProgress report;
 
-  private String running = "";
+  private String runningTest = "";
   private long startNanos;
 
   /**
@@ -116,20 +116,20 @@ public final class WatchRound {
 
   private void run(Run run) throws Worker.NotStartedException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    progress = new TestProgress(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
-    progress.started(run);
-    running = run.test();
+    report = new TestProgress(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
+    report.started(run);
+    runningTest = run.test();
     startNanos = System.nanoTime();
     TaskResult result = slot.run(run);
     if (isStopped) {
       return;
     }
-    progress.ended(run, result);
+    report.ended(run, result);
     if (!result.isFailure()) {
       passed.add(run.test());
       return;
     }
-    if (failed.isEmpty()) { // only the first failure is explained, which takes time
+    if (failed.isEmpty()) { // explaining a failure takes time, so do it only for the first
       slot.close();
       slot = newSlot(flags.setup().resultsOnly());
     }
@@ -159,15 +159,15 @@ public final class WatchRound {
 
     @Override
     public void printed(String line) {
-      if (progress != null) {
-        progress.printed(line);
+      if (report != null) {
+        report.printed(line);
       }
     }
 
     @Override
     public void stillRunning(String activity) {
       screen.showActivity(
-          TestProgress.progressText(running, activity, Reporter.secondsSince(startNanos)));
+          TestProgress.progressText(runningTest, activity, Reporter.secondsSince(startNanos)));
     }
 
     @Override

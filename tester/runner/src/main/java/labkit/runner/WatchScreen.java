@@ -17,10 +17,10 @@ import java.util.Optional;
  */
 public final class WatchScreen {
 
-  private static final String CLEAR = "\033[H\033[2J\033[3J";
+  private static final String CLEAR_SCREEN = "\033[H\033[2J\033[3J";
   private static final String CLEAR_LINE = "\r\033[K";
   private static final int DEFAULT_HEIGHT = 40;
-  private static final int MAX_NAMES = 3;
+  private static final int MAX_FAILED_NAMES = 3;
   private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
   /** For the header, the status and the cursor. */
@@ -28,7 +28,7 @@ public final class WatchScreen {
 
   private final String lab;
   private final boolean isTerminal;
-  private final List<String> failed = new ArrayList<>();
+  private final List<String> failedTests = new ArrayList<>();
   private long startNanos;
   private int finishedRuns;
   private int totalRuns;
@@ -42,11 +42,11 @@ public final class WatchScreen {
   }
 
   public void begin() {
-    failed.clear();
+    failedTests.clear();
     startNanos = System.nanoTime();
     finishedRuns = 0;
     String now = LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss"));
-    print((isTerminal ? CLEAR : "\n") + "watching " + lab + ", " + now + "\n");
+    print((isTerminal ? CLEAR_SCREEN : "\n") + "watching " + lab + ", " + now + "\n");
   }
 
   public void showCompileErrors(String problems) {
@@ -56,11 +56,11 @@ public final class WatchScreen {
 
   /** Records a failed test, and prints its report if it is the round's first failure. */
   synchronized void showFailure(String test, List<String> lines) {
-    if (failed.isEmpty()) {
+    if (failedTests.isEmpty()) {
       showStatus("");
       show(lines);
     }
-    failed.add(test);
+    failedTests.add(test);
   }
 
   /** Shows a problem other than a test failure. */
@@ -111,19 +111,21 @@ public final class WatchScreen {
         String.format(
             Locale.ROOT,
             "%s: %d tests passed%s (%.1f s). Waiting for the next save.\n",
-            failed.isEmpty() ? "PASS" : "FAIL",
+            failedTests.isEmpty() ? "PASS" : "FAIL",
             passed,
-            failed.isEmpty()
+            failedTests.isEmpty()
                 ? ""
-                : ", %d failed: %s".formatted(failed.size(), String.join(", ", failed)),
+                : ", %d failed: %s".formatted(failedTests.size(), String.join(", ", failedTests)),
             seconds));
   }
 
   private String failedSuffix() {
-    List<String> few = failed.subList(0, Math.min(MAX_NAMES, failed.size()));
+    List<String> few = failedTests.subList(0, Math.min(MAX_FAILED_NAMES, failedTests.size()));
     String more =
-        failed.size() > MAX_NAMES ? " and %d more".formatted(failed.size() - MAX_NAMES) : "";
-    return failed.isEmpty() ? "" : "; failed: " + String.join(", ", few) + more;
+        failedTests.size() > MAX_FAILED_NAMES
+            ? " and %d more".formatted(failedTests.size() - MAX_FAILED_NAMES)
+            : "";
+    return failedTests.isEmpty() ? "" : "; failed: " + String.join(", ", few) + more;
   }
 
   private void showStatus(String text) {

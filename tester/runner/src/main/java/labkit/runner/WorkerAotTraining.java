@@ -10,8 +10,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /**
- * The workload for recording a worker's AOT cache. One test passes and one fails, so that the
- * classes of both paths are cached.
+ * The workload for recording the ahead-of-time (AOT) cache that speeds up a worker JVM's startup.
+ * One test passes and one fails, so that the classes of both paths are cached.
  */
 @LabTest
 public final class WorkerAotTraining {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hands runs to workers in {@link RunList} order, and reports each result as it arrives. A sweep
- * has several workers, so one test can start while the last seeds of another are still running.
- * Other commands have one worker.
+ * (many seeds per test) has several workers, so one test can start while the last seeds of another
+ * are still running. Other commands have one worker.
  */
 final class WorkerPool implements TestPool {
 
@@ -49,7 +49,7 @@ final class WorkerPool implements TestPool {
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
     Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.workers()) : Jit.QUICK;
-    boolean isFirstReused = jit == Jit.QUICK; // it started before the number of runs was known
+    boolean isFirstReused = jit == Jit.QUICK; // the first worker was started with QUICK
     if (!isFirstReused) {
       first.close();
     }
@@ -74,16 +74,16 @@ final class WorkerPool implements TestPool {
     }
   }
 
-  // Any exception fails the command, which would otherwise look as if everything had run.
+  // Any exception must fail the command, or it would look as if every test had run.
   private void work(WorkerSlot slot, RunList runs) {
     try {
-      WorkerSlot other = flags.simulation.twice ? slotForComparison() : null;
+      WorkerSlot comparisonSlot = flags.simulation.twice ? slotForComparison() : null;
       for (Run run = startNext(runs); run != null; run = startNext(runs)) {
         TaskResult result = slot.run(run);
         if (flags.isSweep() && slot.mayHaveDiedFromEarlierRun()) {
           result = slot.run(run);
         }
-        ended(run, other == null ? result : checkDeterminism(run, result, other));
+        ended(run, comparisonSlot == null ? result : checkDeterminism(run, result, comparisonSlot));
       }
     } catch (Worker.NotStartedException e) {
       abort(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
@@ -106,9 +106,9 @@ final class WorkerPool implements TestPool {
    * Fails a result if the run differs in a second process. This catches external inputs, such as a
    * file's timestamp, that can stay the same for two runs in one process.
    */
-  private static TaskResult checkDeterminism(Run run, TaskResult result, WorkerSlot other)
+  private static TaskResult checkDeterminism(Run run, TaskResult result, WorkerSlot comparisonSlot)
       throws Worker.NotStartedException {
-    if (result.hash() == null || result.hash().equals(other.run(run).hash())) {
+    if (result.hash() == null || result.hash().equals(comparisonSlot.run(run).hash())) {
       return result;
     }
     return result.failedWith(

@@ -35,7 +35,7 @@ final class WorkerSlot implements AutoCloseable {
   private volatile @Nullable Worker worker;
   private volatile boolean isClosed;
   private boolean hasDied;
-  private long tasks;
+  private long taskCount;
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
     this.commands = new SuggestedCommands(flags);
@@ -84,15 +84,15 @@ final class WorkerSlot implements AutoCloseable {
   /** Runs a test, or a script that is not in the setup. If the worker dies, the run fails. */
   TaskResult run(Run run, @Nullable ScriptFile script) throws NotStartedException {
     Worker current = ensureWorker();
-    Task task = new Task(++tasks, run.test(), run.seed(), commands.replay(run.test()), script);
+    Task task = new Task(++taskCount, run.test(), run.seed(), commands.replay(run.test()), script);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
     return result.orElseGet(() -> TaskResult.ended(task.number(), current.causeOfDeath()));
   }
 
-  /** Whether the worker died in the last run after earlier runs, which may be the real cause. */
+  /** Whether the worker died in its last run, and an earlier run in this slot may be to blame. */
   boolean mayHaveDiedFromEarlierRun() {
-    return hasDied && tasks > 1 && !isClosed;
+    return hasDied && taskCount > 1 && !isClosed;
   }
 
   /** Asks the worker to stop its test; returns whether there is a worker. */

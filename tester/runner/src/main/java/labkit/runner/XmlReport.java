@@ -50,7 +50,10 @@ final class XmlReport {
   /** Each test's result if the run were to end now. */
   private Map<String, TaskResult> results = new LinkedHashMap<>();
 
-  /** Keyed by seed, because after an interrupt a parallel test can report for an earlier one. */
+  /**
+   * The results of each {@code -count} repetition, by seed. They are all kept, because after Ctrl-C
+   * a parallel test can report a result for an earlier seed.
+   */
   private final Map<Long, Map<String, TaskResult>> repetitions = new HashMap<>();
 
   /** Each repetition gets its own file, such as {@code report-2.xml} for the second. */
@@ -87,7 +90,7 @@ final class XmlReport {
     if (run.seed() != seed) {
       beginRepetition(run.seed());
     }
-    ended(run.test(), ABORTED);
+    ended(run.test(), ABORTED); // stands until the test ends
   }
 
   void ended(String test, TaskResult result) {

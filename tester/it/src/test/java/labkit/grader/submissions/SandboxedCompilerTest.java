@@ -32,14 +32,15 @@ class SandboxedCompilerTest {
     }
   }
 
-  private Path source(String file, String text) throws IOException {
+  /** Writes a source file, and returns the source folder. */
+  private Path writeSource(String file, String text) throws IOException {
     return TestArchives.put(folder, "src", Map.of(file, TestArchives.bytes(text)));
   }
 
   /** The compile errors for a file in package raft with this body. */
   private String compileErrors(String text) throws IOException {
     Optional<String> errors =
-        compile(Isolation.NONE, source("raft/Raft.java", "package raft;\n" + text));
+        compile(Isolation.NONE, writeSource("raft/Raft.java", "package raft;\n" + text));
     assertThat(classes()).doesNotExist();
     return errors.orElseThrow();
   }
@@ -67,15 +68,15 @@ class SandboxedCompilerTest {
 
   @Test
   void runsNoAnnotationProcessor() throws IOException {
-    source("META-INF/services/javax.annotation.processing.Processor", "raft.Evil");
-    Path sources = source("raft/Raft.java", "package raft; @Deprecated class Raft {}");
+    writeSource("META-INF/services/javax.annotation.processing.Processor", "raft.Evil");
+    Path sources = writeSource("raft/Raft.java", "package raft; @Deprecated class Raft {}");
     assertThat(compile(Isolation.NONE, sources)).isEmpty();
   }
 
   @Test
   void treatsOptionLikeNamesAsFiles() throws IOException {
-    source("raft/-version.java", "package raft; class A {}");
-    Path sources = source("raft/@x \"y.java", "package raft; class B {}");
+    writeSource("raft/-version.java", "package raft; class A {}");
+    Path sources = writeSource("raft/@x \"y.java", "package raft; class B {}");
     assertThat(compile(Isolation.NONE, sources)).isEmpty();
     assertThat(classes().resolve("raft/A.class")).isRegularFile();
     assertThat(classes().resolve("raft/B.class")).isRegularFile();
@@ -122,7 +123,7 @@ class SandboxedCompilerTest {
     try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
       assertThat(
               new SandboxedCompiler(sandbox, Duration.ofMillis(10))
-                  .compile(source("raft/Raft.java", "package raft; class Raft {}"), classes()))
+                  .compile(writeSource("raft/Raft.java", "package raft; class Raft {}"), classes()))
           .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
     }
   }

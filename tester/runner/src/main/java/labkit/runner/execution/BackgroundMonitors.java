@@ -46,6 +46,7 @@ final class BackgroundMonitors implements EventListener {
   }
 
   static void install() {
+    // STEADY: real-time tests inject no long pauses, so monitors with timeouts can run.
     EventLog.watchWith(() ->
         new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY, RunNotes::add)));
   }
@@ -61,7 +62,7 @@ final class BackgroundMonitors implements EventListener {
   }
 
   /**
-   * The violations so far. An aborted test never calls {@link #onEnd}, so this can't wait for it.
+   * The violations so far. It does not wait for {@link #onEnd}, which an aborted test never calls.
    */
   @Override
   public List<Violation> violations() {
@@ -75,7 +76,7 @@ final class BackgroundMonitors implements EventListener {
 
   @Override
   public Optional<String> describeBlockedClient() {
-    return query(monitors::describeBlockedClient).flatMap(waits -> waits);
+    return query(monitors::describeBlockedClient).flatMap(description -> description);
   }
 
   /** Queries the monitors once they have caught up with the events; empty on timeout. */

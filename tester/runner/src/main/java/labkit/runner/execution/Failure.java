@@ -12,9 +12,9 @@ import org.apache.commons.lang3.StringUtils;
  *
  * @param reason one line, without the kind's prefix
  * @param place the file and line in the user's code; empty if there is none
- * @param lines the full report, at most one screen
+ * @param lines the full report, at most one screenful
  * @param firstWrong the first invariant violation, in a few words; empty if none is known
- * @param cause which time limit the test exceeded, if any
+ * @param cause whether the test was too slow, ran out of time, or failed for another reason
  */
 public record Failure(
     Kind kind, String reason, String place, List<String> lines, String firstWrong, Cause cause) {
@@ -59,8 +59,8 @@ public record Failure(
   }
 
   /**
-   * Inserts the first violation below the reason, and the first difference in a server's state
-   * across a restart.
+   * A copy whose report shows, below the reason, the first invariant violation and the first sign
+   * that a restart changed a server's state.
    *
    * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
    */
@@ -69,18 +69,19 @@ public record Failure(
       return this;
     }
     Violation first = violations.getFirst();
-    List<String> more = new ArrayList<>(lines);
+    List<String> newLines = new ArrayList<>(lines);
+    // The violation replaces the linearizability checker's guess at the cause.
     if (first.explainsWrongAnswer()) {
-      more.removeIf(line -> line.strip().startsWith(CheckResult.COMMON_CAUSE_PREFIX));
+      newLines.removeIf(line -> line.strip().startsWith(CheckResult.COMMON_CAUSE_PREFIX));
     }
-    List<String> found = new ArrayList<>(List.of(INDENT + first.line()));
+    List<String> violationLines = new ArrayList<>(List.of(INDENT + first.line()));
     violations.stream()
         .skip(1)
         .filter(Violation::isAboutRestart)
         .limit(1)
-        .forEach(difference -> found.add(INDENT + "also: " + difference.text()));
-    more.addAll(Math.min(1, more.size()), found);
-    return new Failure(kind, reason, place, more, first.title(), cause);
+        .forEach(difference -> violationLines.add(INDENT + "also: " + difference.text()));
+    newLines.addAll(Math.min(1, newLines.size()), violationLines);
+    return new Failure(kind, reason, place, newLines, first.title(), cause);
   }
 
   /** A one-line summary, which includes the source location where that helps. */
@@ -96,7 +97,9 @@ public record Failure(
     return StringUtils.abbreviate(text, MAX_SUMMARY_LENGTH);
   }
 
-  /** The lines for a sweep's report: the first violation if one is known, and the summary. */
+  /**
+   * The short form for a multi-seed report: the first violation if one is known, and the summary.
+   */
   public List<String> headlines() {
     return firstWrong.isEmpty() ? List.of(summary()) : List.of(firstWrong, summary());
   }

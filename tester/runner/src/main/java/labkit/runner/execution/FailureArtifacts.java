@@ -19,11 +19,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Produces the debugging aids for a finished test: the servers' state, the last events and the
- * timeline. An error here is reported in one line and never changes the verdict.
+ * timeline, an HTML visualization of the run. An error here is reported in one line and never
+ * changes the verdict.
  *
  * @param drawn which runs get a timeline
  * @param file the timeline's file; null for one file per test
- * @param messages whether the log abbreviates RPCs that are not in the Raft paper
+ * @param messages how fully the log shows RPCs that are not in the Raft paper
  */
 public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages messages) {
 
@@ -45,10 +46,14 @@ public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages 
     return drawn == Timelines.ALL || drawn == Timelines.DATA;
   }
 
-  /** The table of servers and the last relevant events, to print below a failure. */
-  public List<String> summary(int printedLines) {
+  /**
+   * The table of servers and the last relevant events, to print below a failure.
+   *
+   * @param linesAlreadyPrinted the length of the failure's report, with which this shares a screen
+   */
+  public List<String> summary(int linesAlreadyPrinted) {
     try {
-      return recording().map(run -> FailureSummary.of(run, printedLines)).orElse(List.of());
+      return recording().map(run -> FailureSummary.of(run, linesAlreadyPrinted)).orElse(List.of());
     } catch (RuntimeException e) {
       return List.of("    cannot show the servers' state: " + e);
     }
@@ -59,7 +64,11 @@ public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages 
     return RecordedRun.latest().filter(latest -> latest.log().hasServers());
   }
 
-  /** Writes the timeline and the log if they are wanted, and returns lines that say where. */
+  /**
+   * Writes the timeline and the log if they are wanted, and returns lines that say where.
+   *
+   * @param similarRun a nearly identical run that passes, for the timeline to compare against
+   */
   public List<String> write(RunSummary summary, Optional<SimilarRun> similarRun) {
     boolean hasFailed =
         summary.result() == RunSummary.Result.FAILED
@@ -75,19 +84,20 @@ public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages 
         RunPage.writeData(recording.get(), summary, Path.of(Objects.requireNonNull(file)));
         return List.of();
       }
-      RunFiles.Place place =
+      RunFiles.Place destination =
           new RunFiles.Place(RunFiles.FOLDER, Optional.ofNullable(file).map(Path::of));
-      RunFiles.Files files = RunFiles.write(recording.get(), summary, place, messages, similarRun);
+      RunFiles.Files files =
+          RunFiles.write(recording.get(), summary, destination, messages, similarRun);
       List<String> lines = new ArrayList<>();
       lines.add("info: wrote history visualization to " + files.page());
       lines.add(
           "info: wrote the log to %s and a Perfetto trace to %s"
               .formatted(files.log(), files.trace()));
-      ScriptCommand scripts = summary.scripts();
-      if (scripts != null && files.script().isPresent()) {
+      ScriptCommand scriptCommand = summary.scripts();
+      if (scriptCommand != null && files.script().isPresent()) {
         lines.add(
             "info: saved this scenario as a script; run it with: "
-                + scripts.run(files.script().get()));
+                + scriptCommand.run(files.script().get()));
       }
       return lines;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {

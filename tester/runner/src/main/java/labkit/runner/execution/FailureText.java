@@ -127,8 +127,8 @@ public final class FailureText {
   }
 
   /**
-   * Where it was thrown, plus the first caller in another file, because the top frame is often in a
-   * widely used helper such as the log.
+   * The location of the throw, plus the first caller in another file, because the top frame is
+   * often in a widely used helper such as the Raft log.
    */
   private static String placeAndCaller(Throwable thrown) {
     String where = firstPlace(thrown);
@@ -157,7 +157,7 @@ public final class FailureText {
         .distinct();
   }
 
-  /** The frames whose source the user has, if there are any. */
+  /** The user's stack frames, preferring those whose source files the user has. */
   private static Stream<StackTraceElement> framesWithSource(Throwable thrown) {
     return UserCode.withSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
   }

@@ -79,13 +79,13 @@ public final class JUnitTestExecutor implements TestExecutor {
 
   private static final class Collector implements TestExecutionListener {
 
-    private @Nullable String skipped;
+    private @Nullable String skipReason;
     private @Nullable Throwable failure;
     private boolean hasPassed;
 
     @Override
     public void executionSkipped(TestIdentifier identifier, String reason) {
-      skipped = skipped == null ? reason : skipped;
+      skipReason = skipReason == null ? reason : skipReason;
     }
 
     // A failed assumption counts as a failure. Otherwise a solution could throw the same exception
@@ -100,10 +100,10 @@ public final class JUnitTestExecutor implements TestExecutor {
     }
 
     TestOutcome outcome(Duration time) {
-      if (failure == null && skipped == null && !hasPassed) {
+      if (failure == null && skipReason == null && !hasPassed) {
         failure = new AssertionError("JUnit did not run any test");
       }
-      return new TestOutcome(failure == null ? skipped : null, failure, time, null);
+      return new TestOutcome(failure == null ? skipReason : null, failure, time, null);
     }
   }
 }

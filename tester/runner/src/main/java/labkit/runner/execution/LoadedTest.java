@@ -11,7 +11,11 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/** A test in a worker, and what its annotations say. It runs as part of the class {@code owner}. */
+/**
+ * A test method whose class has been loaded, and what its annotations say.
+ *
+ * @param owner the test class that runs the method, which may inherit or enclose it
+ */
 record LoadedTest(Class<?> owner, Method method) {
 
   static LoadedTest of(TestFinder.Found<Class<?>> test) {

@@ -8,7 +8,7 @@ final class RunNotes {
 
   private RunNotes() {}
 
-  /** Prints the note, and adds it to the warnings that a sweep counts. */
+  /** Prints the note, and adds it to the warnings that a multi-seed report summarizes. */
   static void add(String note) {
     RecordedRun.latest().ifPresent(run -> run.log().warn(note));
     TestOutput.printNote(note);

@@ -29,6 +29,6 @@ public final class ScriptSupport {
   private static boolean isSupported(Action action, Class<?> testClass) {
     return action instanceof Action.OfNetwork
         || Arrays.stream(testClass.getAnnotation(RunsScripts.class).value())
-            .anyMatch(group -> group.isInstance(action));
+            .anyMatch(actionType -> actionType.isInstance(action));
   }
 }

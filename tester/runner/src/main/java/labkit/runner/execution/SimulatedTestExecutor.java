@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 /** Runs tests under the simulator, one at a time, because a process has only one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
 
+  /** How often each seed is run. */
   public enum Runs {
     ONCE,
     /** Runs each seed twice, and fails if the runs differ. */
@@ -52,7 +53,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
     EventLog.watchWith(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
-  /** Faults and scripts can delay servers, and the monitors must not blame the solution. */
+  /**
+   * Tells the invariant monitors whether faults or a script may pause servers, so that they do not
+   * blame the solution for the delay.
+   */
   private MonitorRunner.Pace pace() {
     return Simulation.faults().isEmpty() && !scriptHasPause
         ? MonitorRunner.Pace.STEADY
@@ -106,7 +110,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     return isRepetition;
   }
 
-  // Prepares only once: if a class cannot be initialized, no test can ever run here.
+  // Initializes the test classes, only once: if that fails, no test can ever run in this JVM.
   private void prepare() {
     if (isPrepared) {
       return;
@@ -207,13 +211,13 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private Simulation.Outcome simulateTwice(
       long seed, SimulationOptions runOptions, Simulation.Body body) {
     isRepetition = true;
-    boolean[] first = {true};
+    boolean[] isFirstRun = {true};
     return Simulation.runTwice(
         seed,
         runOptions,
         () -> {
-          isRepetition = first[0];
-          first[0] = false;
+          isRepetition = isFirstRun[0]; // only the second run prints its output
+          isFirstRun[0] = false;
           body.run();
         });
   }

@@ -20,8 +20,9 @@ import org.junit.jupiter.api.Tags;
 import org.junit.jupiter.api.Test;
 
 /**
- * Finds what a simulation would have to skip. Simulated tests run without JUnit, so a class that
- * needs JUnit is refused; otherwise it could fail in real time and pass when simulated.
+ * Finds the JUnit features in a test class that simulation does not support. Simulated tests run
+ * without JUnit, so such a class is refused; otherwise it could fail in real time and pass when
+ * simulated.
  */
 final class SimulationLimits {
 
@@ -33,7 +34,7 @@ final class SimulationLimits {
 
   private SimulationLimits() {}
 
-  /** The first reason why a class, or one that runs with it, cannot be simulated. */
+  /** The first reason why a class, or a class that it includes, cannot be simulated. */
   static Optional<String> firstViolation(Class<?> testClass) {
     List<LoadedTest> tests = TestFinder.load(testClass);
     return TestFinder.withIncluded(testClass).stream()
@@ -48,7 +49,7 @@ final class SimulationLimits {
     return TestFinder.<Class<?>>hierarchy(testClass, ClassOutline::of)
         .flatMap(SimulationLimits::elements)
         .flatMap(element ->
-            annotationsOf(element).stream()
+            unsupportedAnnotationsOf(element).stream()
                 .filter(type -> type.getName().startsWith(JUNIT))
                 .map(type -> "%s has @%s".formatted(nameOf(element), type.getSimpleName())));
   }
@@ -62,8 +63,8 @@ final class SimulationLimits {
         .flatMap(Arrays::stream);
   }
 
-  /** All but the supported ones, including those that a composed annotation stands for. */
-  private static Set<Class<?>> annotationsOf(AnnotatedElement element) {
+  /** An element's unsupported annotations, including meta-annotations. */
+  private static Set<Class<?>> unsupportedAnnotationsOf(AnnotatedElement element) {
     Set<Class<?>> found = new LinkedHashSet<>();
     addAnnotations(element, found);
     return found;

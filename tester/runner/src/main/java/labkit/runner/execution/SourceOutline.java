@@ -30,7 +30,9 @@ import org.junit.jupiter.api.Test;
 final class SourceOutline extends TreeScanner<Void, Void> {
 
   private final List<Member> tests = new ArrayList<>();
-  private final List<String> included = new ArrayList<>();
+
+  /** The test classes that {@code @LabTest(with = ...)} names. */
+  private final List<String> includedClassNames = new ArrayList<>();
 
   private SourceOutline() {}
 
@@ -43,9 +45,9 @@ final class SourceOutline extends TreeScanner<Void, Void> {
       CompilationUnitTree unit = task.parse().iterator().next();
       SourceOutline source = new SourceOutline();
       source.scan(unit, null);
-      List<Path> included =
-          source.included.stream().flatMap(name -> resolve(project, unit, name)).toList();
-      return new ClassOutline<>(List.of(), included, List.of(), source.tests);
+      List<Path> includedSources =
+          source.includedClassNames.stream().flatMap(name -> resolve(project, unit, name)).toList();
+      return new ClassOutline<>(List.of(), includedSources, List.of(), source.tests);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -68,7 +70,8 @@ final class SourceOutline extends TreeScanner<Void, Void> {
   @Override
   public Void visitClass(ClassTree type, Void unused) {
     annotations(type.getModifiers(), LabTest.class)
-        .forEach(annotation -> new ClassLiterals().scan(annotation.getArguments(), included));
+        .forEach(
+            annotation -> new ClassLiterals().scan(annotation.getArguments(), includedClassNames));
     return super.visitClass(type, null);
   }
 

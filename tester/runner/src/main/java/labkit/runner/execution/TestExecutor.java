@@ -7,12 +7,18 @@ public interface TestExecutor {
 
   TestOutcome execute(String test, RunSettings settings);
 
-  /** Whether a test runs a bundled script that fails if it cannot set up its scenario. */
+  /**
+   * Whether a test runs a bundled script that fails, rather than being skipped, if the cluster
+   * never reaches the state that the script needs.
+   */
   default boolean playsStrictScript(String test) {
     return false;
   }
 
-  /** Whether the current run is a repetition, whose output is not printed. */
+  /**
+   * Whether the current run is an internal rerun, whose output is not printed: to record traces, to
+   * minimize a failure, or to check determinism.
+   */
   default boolean isRepetition() {
     return false;
   }

@@ -37,14 +37,14 @@ public final class TestFinder {
 
   private TestFinder() {}
 
-  private static <C> List<Found<C>> find(C root, Function<C, ClassOutline<C>> read) {
+  private static <C> List<Found<C>> find(C root, Function<C, ClassOutline<C>> outlineOf) {
     List<Found<C>> nested = new ArrayList<>();
     List<Found<C>> plain = new ArrayList<>();
-    Function<C, Stream<C>> inner =
-        type -> hierarchy(type, read).flatMap(it -> read.apply(it).nested().stream());
-    for (C owner : reachable(root, type -> read.apply(type).included().stream())) {
-      for (C type : reachable(owner, inner)) {
-        testsOf(owner, type, read).forEach(type.equals(owner) ? plain::add : nested::add);
+    Function<C, Stream<C>> nestedClassesOf =
+        type -> hierarchy(type, outlineOf).flatMap(it -> outlineOf.apply(it).nested().stream());
+    for (C owner : reachable(root, type -> outlineOf.apply(type).included().stream())) {
+      for (C type : reachable(owner, nestedClassesOf)) {
+        testsOf(owner, type, outlineOf).forEach(type.equals(owner) ? plain::add : nested::add);
       }
     }
     return Stream.concat(nested.stream().sorted(Comparator.comparing(Found::name)), plain.stream())
@@ -52,10 +52,11 @@ public final class TestFinder {
   }
 
   /** As in JUnit, a method that overrides a test is a test only if it is annotated itself. */
-  private static <C> Stream<Found<C>> testsOf(C owner, C type, Function<C, ClassOutline<C>> read) {
+  private static <C> Stream<Found<C>> testsOf(
+      C owner, C type, Function<C, ClassOutline<C>> outlineOf) {
     Map<String, Optional<Found<C>>> bySignature = new LinkedHashMap<>();
-    for (C declaring : hierarchy(type, read).toList()) {
-      for (Member method : read.apply(declaring).methods()) {
+    for (C declaring : hierarchy(type, outlineOf).toList()) {
+      for (Member method : outlineOf.apply(declaring).methods()) {
         if (declaring.equals(type) || method.isInheritable()) {
           bySignature.put(
               method.name() + "/" + method.parameters(),
@@ -68,9 +69,9 @@ public final class TestFinder {
   }
 
   /** A class and its supertypes outside the JDK, supertypes first. */
-  static <C> Stream<C> hierarchy(C type, Function<C, ClassOutline<C>> read) {
+  static <C> Stream<C> hierarchy(C type, Function<C, ClassOutline<C>> outlineOf) {
     Stream<C> supertypes =
-        read.apply(type).supertypes().stream().flatMap(it -> hierarchy(it, read));
+        outlineOf.apply(type).supertypes().stream().flatMap(it -> hierarchy(it, outlineOf));
     return Stream.concat(supertypes, Stream.of(type)).distinct();
   }
 
@@ -100,16 +101,16 @@ public final class TestFinder {
   }
 
   static List<LoadedTest> load(Class<?> testClass) {
-    Function<Class<?>, ClassOutline<Class<?>>> read = ClassOutline::of;
+    Function<Class<?>, ClassOutline<Class<?>>> outlineOf = ClassOutline::of;
     return LOADED.computeIfAbsent(
-        testClass, type -> find(type, read).stream().map(LoadedTest::of).toList());
+        testClass, type -> find(type, outlineOf).stream().map(LoadedTest::of).toList());
   }
 
   static Optional<LoadedTest> named(String name, Class<?> testClass) {
     return load(testClass).stream().filter(test -> test.name().equals(name)).findFirst();
   }
 
-  /** A class and the classes that run with it. */
+  /** A class and the classes that its {@code @LabTest(with = ...)} includes, transitively. */
   static List<Class<?>> withIncluded(Class<?> testClass) {
     return List.copyOf(
         TestFinder.<Class<?>>reachable(

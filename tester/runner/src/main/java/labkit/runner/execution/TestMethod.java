@@ -3,7 +3,7 @@ package labkit.runner.execution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test, as a worker lists it.
+ * A test, as a worker process describes it to its parent.
  *
  * @param packageName the package of its class
  * @param disabled why it is disabled; null if it is enabled

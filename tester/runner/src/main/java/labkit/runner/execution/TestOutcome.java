@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * @param skipped why the test is disabled or does not apply to this solution; otherwise null
  * @param failure what the test, its setup or another thread threw; otherwise null
  * @param time how long it took; virtual time in simulation
- * @param hash a digest of the simulated run; null in real time, or if two runs differed
+ * @param hash a digest of the simulated run; null in real time, or if the run was not deterministic
  */
 public record TestOutcome(
     @Nullable String skipped, @Nullable Throwable failure, Duration time, @Nullable Long hash) {

@@ -24,7 +24,8 @@ public final class ThreadDump {
   /**
    * A thread's state, its top frame and its frames of user code.
    *
-   * @param lockHolder the thread that holds the lock it is waiting for; empty if none or unknown
+   * @param lockHolder the thread that holds the lock that this thread is waiting for; empty if none
+   *     or unknown
    */
   private record Activity(Thread.State state, String lockHolder, List<StackTraceElement> frames) {
 

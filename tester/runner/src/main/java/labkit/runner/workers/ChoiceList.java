@@ -11,9 +11,9 @@ import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Parses and formats the value of ONLY, which limits the faults and delays that the simulator
- * injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as {@code
- * 1B2K9,3QZ}.
+ * Parses and formats the value of ONLY, which limits the faults and delays ("choices") that the
+ * simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as
+ * {@code 1B2K9,3QZ}.
  */
 public final class ChoiceList {
 
@@ -41,12 +41,13 @@ public final class ChoiceList {
     }
     List<String> words = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
     return words.stream().allMatch(word -> word.matches("[0-9A-Z]{1,13}"))
-        ? new AllowedChoices.Only(words.stream().map(ChoiceList::id).collect(Collectors.toSet()))
+        ? new AllowedChoices.Only(
+            words.stream().map(ChoiceList::parseId).collect(Collectors.toSet()))
         : new AllowedChoices.Kinds(
-            words.stream().map(ChoiceList::kind).collect(Collectors.toSet()));
+            words.stream().map(ChoiceList::parseKind).collect(Collectors.toSet()));
   }
 
-  private static long id(String word) {
+  private static long parseId(String word) {
     try {
       return Long.parseUnsignedLong(word, RADIX);
     } catch (NumberFormatException _) {
@@ -55,7 +56,7 @@ public final class ChoiceList {
     }
   }
 
-  private static ChoiceKind kind(String word) {
+  private static ChoiceKind parseKind(String word) {
     Map<String, ChoiceKind> kinds = new LinkedHashMap<>();
     for (ChoiceKind kind : ChoiceKind.values()) {
       kinds.put(kind.name().toLowerCase(Locale.ROOT).replace('_', '-'), kind);

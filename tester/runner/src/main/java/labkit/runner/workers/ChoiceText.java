@@ -6,10 +6,11 @@ import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Describes an injected fault or delay to students.
+ * Describes an injected fault or delay (a "choice") to students.
  *
  * @param affectsMessage whether it happens to a message rather than a thread or server
  * @param template contains {ns}, {ms} or {%} for the chosen value, depending on that value's unit
+ * @param plural the name for several of this kind, such as "lost replies"
  */
 record ChoiceText(boolean affectsMessage, String template, String plural) {
 
@@ -50,19 +51,23 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
     return new ChoiceText(true, text, plural);
   }
 
-  /** One line with the time, subject, effect and location. The function describes an RPC. */
-  static String describe(AdverseChoice choice, UnaryOperator<String> messages) {
+  /**
+   * One line with the time, subject, effect and location.
+   *
+   * @param describeRpc turns an RPC's name into a description
+   */
+  static String describe(AdverseChoice choice, UnaryOperator<String> describeRpc) {
     ChoiceText text = of(choice.kind());
     String effect =
         text.template
-            .replace("{ns}", ms(choice.value() / NANOS_PER_MS))
-            .replace("{ms}", ms((double) choice.value()))
+            .replace("{ns}", formatMillis(choice.value() / NANOS_PER_MS))
+            .replace("{ms}", formatMillis((double) choice.value()))
             .replace("{%}", choice.value() + " %");
     String line =
         text.affectsMessage
             ? effect
                 + ": "
-                + (choice.about().isEmpty() ? choice.who() : messages.apply(choice.about()))
+                + (choice.about().isEmpty() ? choice.who() : describeRpc.apply(choice.about()))
             : choice.who()
                 + " "
                 + effect
@@ -70,7 +75,7 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
     return String.format(Locale.ROOT, "%.6f s  %s", choice.nanos() / NANOS_PER_S, line);
   }
 
-  private static String ms(double ms) {
+  private static String formatMillis(double ms) {
     return String.format(Locale.ROOT, ms < 10 ? "%.1f ms" : "%.0f ms", ms);
   }
 }

@@ -38,6 +38,7 @@ final class CpuOverload {
     system.getCpuLoad(); // starts the interval that the next call reports
   }
 
+  /** Whether the test failed for being too slow, and the CPU was busy while it ran. */
   boolean explains(Failure failure) {
     List<RecordedEvent> events = LatestRun.log().map(EventLog::entries).orElse(List.of());
     return isTooSlow(failure.cause(), events)
@@ -48,9 +49,8 @@ final class CpuOverload {
   }
 
   /**
-   * Whether overload could have caused this failure of a correct solution. It never excuses an
-   * exception, a deadlock, wrong data, wasted space, or a failure that a certain violation
-   * explains.
+   * Whether overload could make a correct solution fail in this way. Overload never excuses an
+   * exception, a deadlock, wrong data, excessive storage use, or a definite invariant violation.
    */
   static boolean mayBeTiming(Failure failure, @Nullable EventLog log) {
     boolean isCheck =

@@ -26,13 +26,13 @@ public final class ExitDetector extends Handler {
     void shuttingDown();
   }
 
-  private static final Map<Integer, String> SIGNALS =
+  private static final Map<Integer, String> SIGNAL_NAMES_BY_STATUS =
       Map.of(129, "hangup", 130, "interrupt", 143, "terminated");
 
   // The JDK logs every System.exit here, including its own after a signal, on the calling thread
   // and with a throwable such as "Runtime.exit(3)". Kept in a field because an unreferenced logger
   // loses its handlers.
-  private static final Logger EXITS = Logger.getLogger("java.lang.Runtime");
+  private static final Logger EXIT_LOGGER = Logger.getLogger("java.lang.Runtime");
 
   private final Listener listener;
 
@@ -41,9 +41,9 @@ public final class ExitDetector extends Handler {
   }
 
   public static void install(Listener listener) {
-    EXITS.setLevel(Level.FINE);
-    EXITS.setUseParentHandlers(false);
-    EXITS.addHandler(new ExitDetector(listener));
+    EXIT_LOGGER.setLevel(Level.FINE);
+    EXIT_LOGGER.setUseParentHandlers(false);
+    EXIT_LOGGER.addHandler(new ExitDetector(listener));
     Runtime.getRuntime().addShutdownHook(new Thread(listener::shuttingDown));
   }
 
@@ -59,7 +59,7 @@ public final class ExitDetector extends Handler {
             .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
     if (isSignal) {
       int status = Integer.parseInt(message.replaceAll("\\D", ""));
-      listener.signalReceived(status, SIGNALS.getOrDefault(status, message));
+      listener.signalReceived(status, SIGNAL_NAMES_BY_STATUS.getOrDefault(status, message));
     } else {
       listener.exitCalled(message.replace("Runtime", "System"), stack);
     }

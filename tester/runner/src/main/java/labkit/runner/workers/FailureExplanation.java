@@ -6,12 +6,15 @@ import java.util.function.UnaryOperator;
 import labkit.simulator.AdverseChoice;
 
 /**
- * The result of minimizing a failure.
+ * The result of minimizing a failure: the search for the fewest injected faults and delays
+ * ("choices") that still cause it.
  *
+ * @param verdict the finding, as a sentence for the user
  * @param choices the faults and delays that the failure needs; empty if none, or too many to list
  * @param comparisons lines that compare failure rates across seeds
- * @param seed the run to show: the original, or one that fails with less injected
- * @param only that run's ONLY value (see {@link ChoiceList}); empty to inject everything
+ * @param seed the seed of the run to show: the original, or a simpler run that also fails
+ * @param only the ONLY value that restricts that run's faults (see {@link ChoiceList}); empty to
+ *     inject everything
  */
 record FailureExplanation(
     Kind kind,
@@ -41,10 +44,14 @@ record FailureExplanation(
     return new FailureExplanation(kind, verdict, List.of(), List.of(), seed, only);
   }
 
-  /** The lines to print. The function describes an RPC, given its name. */
-  List<String> lines(UnaryOperator<String> messages) {
+  /**
+   * The lines to print.
+   *
+   * @param describeRpc turns an RPC's name into a description
+   */
+  List<String> lines(UnaryOperator<String> describeRpc) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
-    choices.forEach(choice -> lines.add("  " + ChoiceText.describe(choice, messages)));
+    choices.forEach(choice -> lines.add("  " + ChoiceText.describe(choice, describeRpc)));
     comparisons.forEach(line -> lines.add("  " + line));
     return lines;
   }

@@ -18,9 +18,9 @@ import labkit.simulator.ChoiceRecorder;
 
 /**
  * Finds the few injected faults and delays ("choices") that a simulated failure needs. It first
- * injects nothing, which explains more than half of the mutants. Then it tries each kind of choice
- * alone, with this seed or nearby ones, and finally ever smaller subsets. This order proved
- * cheapest on the mutants.
+ * injects nothing, which is enough for more than half of the kit's mutants (solutions with planted
+ * bugs). Then it tries each kind of choice alone, with this seed or nearby ones, and finally ever
+ * smaller subsets. This order proved cheapest on the mutants.
  */
 public final class FailureMinimizer {
 
@@ -53,7 +53,7 @@ public final class FailureMinimizer {
    * The result of a rerun.
    *
    * @param failure a key that is equal for the same kind of failure; empty if the run passed
-   * @param switches the run's cost in thread switches, scaled up if they were unusually slow
+   * @param switches the run's cost in thread switches, scaled up if the run used a lot of CPU time
    * @param adverse the faults and delays that were injected
    */
   public record Result(
@@ -66,7 +66,7 @@ public final class FailureMinimizer {
     }
   }
 
-  /** A longer list would not help, because its choices only shift the timing. */
+  /** A longer list would not help the user, because most of its choices merely shift the timing. */
   private static final int MAX_LISTED = 5;
 
   /** For runs too long to minimize within the quick budget. */
@@ -77,7 +77,7 @@ public final class FailureMinimizer {
   /** With more kinds than this, comparing them across seeds is uninformative. */
   private static final int MAX_KINDS = 3;
 
-  private static final int NEXT_SEEDS = 20;
+  private static final int MAX_NEARBY_SEEDS = 20;
   private static final int COMPARED_SEEDS = 20;
   private static final Duration NO_LIMIT = Duration.ofHours(1);
 
@@ -119,7 +119,7 @@ public final class FailureMinimizer {
     }
     Optional<StartingPoint> start = trySingleKinds(seed);
     if (start.isEmpty() && budget.equals(Budget.THOROUGH)) {
-      start = tryNextSeeds();
+      start = tryNearbySeeds();
     }
     StartingPoint from = start.orElseGet(() -> new StartingPoint(seed, original));
     if (from.result.adverse().isEmpty()) {
@@ -135,7 +135,7 @@ public final class FailureMinimizer {
         : explainChoices(from.seed, smallest);
   }
 
-  /** The cost of bisecting the choices from each end. A smaller budget would be wasted. */
+  /** The runs needed to bisect the choices twice. With fewer, a search is not worth starting. */
   private static int minRunsNeeded(Result failing) {
     return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.adverse().size()));
   }
@@ -151,8 +151,8 @@ public final class FailureMinimizer {
   }
 
   // Another seed often exposes the same bug more simply.
-  private Optional<StartingPoint> tryNextSeeds() {
-    for (long next = seed + 1; next <= seed + NEXT_SEEDS && !isBudgetSpent(); next++) {
+  private Optional<StartingPoint> tryNearbySeeds() {
+    for (long next = seed + 1; next <= seed + MAX_NEARBY_SEEDS && !isBudgetSpent(); next++) {
       long runSeed = next;
       Optional<StartingPoint> found =
           reproduce(runSeed, AllowedChoices.NONE)
@@ -170,7 +170,7 @@ public final class FailureMinimizer {
     ListReduction<AdverseChoice> choices =
         new ListReduction<>(
             from.result.adverse(),
-            subset -> reproduce(from.seed, only(subset)).map(Result::adverse),
+            subset -> reproduce(from.seed, allowOnly(subset)).map(Result::adverse),
             this::isBudgetSpent);
     choices.removeGroups(AdverseChoice::kind);
     choices.removeSuffix();
@@ -214,7 +214,7 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explainChoices(long runSeed, List<AdverseChoice> smallest) {
-    Optional<Result> described = reproduce(runSeed, only(smallest), ChoiceRecorder.DETAILS);
+    Optional<Result> described = reproduce(runSeed, allowOnly(smallest), ChoiceRecorder.DETAILS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
           Kind.NONDETERMINISTIC,
@@ -306,7 +306,7 @@ public final class FailureMinimizer {
         && switches + moreRuns * original.switches() <= budget.switches();
   }
 
-  private static AllowedChoices only(List<AdverseChoice> choices) {
+  private static AllowedChoices allowOnly(List<AdverseChoice> choices) {
     return new AllowedChoices.Only(
         choices.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
   }

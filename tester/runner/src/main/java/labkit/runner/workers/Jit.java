@@ -4,8 +4,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * How much CPU time a simulating JVM invests in compiling itself. Better code only pays off if
- * there are enough runs left to use it; docs/performance.md has the figures.
+ * How much CPU time a simulating JVM invests in just-in-time compilation. Faster code only pays off
+ * if there are enough runs left to use it; docs/performance.md has the figures.
  */
 public enum Jit {
 

@@ -12,11 +12,14 @@ import labkit.ProjectLayout;
 /** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
 
-  /** The AOT caches (JEP 483), with which a JVM need not load and link its classes again. */
+  /**
+   * The ahead-of-time (AOT) caches (JEP 483), with which a JVM need not load and link its classes
+   * again.
+   */
   public enum Cache {
     /** For the lab command. The script {@code lab} uses it, too. */
     LAB,
-    /** For real-time workers. */
+    /** For the worker processes that run tests in real time. */
     RUN,
     /** For servers that run as processes. */
     NODE;
@@ -30,7 +33,7 @@ public final class Jvm {
       return KitJar.isOlderThan(file());
     }
 
-    /** The options that make a JVM use it; none if it is missing or outdated. */
+    /** The options that make a JVM use this cache; none if it is missing or outdated. */
     public List<String> options() {
       return isUpToDate() ? List.of("-XX:AOTCache=" + file()) : List.of();
     }

@@ -13,7 +13,7 @@ final class KeepAliveWatchdog {
 
   final Duration timeout;
   private final Runnable onTimeout;
-  private volatile long lastNanos = System.nanoTime();
+  private volatile long lastMessageNanos = System.nanoTime();
 
   volatile boolean hasTimedOut;
 
@@ -27,8 +27,9 @@ final class KeepAliveWatchdog {
     Thread.ofPlatform().daemon().name("silence-watch").start(this::watch);
   }
 
+  /** Records that the worker has just sent something. */
   void reset() {
-    lastNanos = System.nanoTime();
+    lastMessageNanos = System.nanoTime();
   }
 
   /** Nobody reads an idle worker's messages, so its silence means nothing. */
@@ -52,7 +53,7 @@ final class KeepAliveWatchdog {
     long lastCheckNanos = System.nanoTime();
     while (!isStopped && silentNanos <= timeout.toNanos()) {
       ThreadUtils.sleepQuietly(Duration.ofNanos(stepNanos));
-      boolean isSilent = !isPaused && lastNanos < lastCheckNanos;
+      boolean isSilent = !isPaused && lastMessageNanos < lastCheckNanos;
       long elapsedNanos = Math.min(System.nanoTime() - lastCheckNanos, 2 * stepNanos);
       OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
       double share = cpuShare(system.getAvailableProcessors(), system.getSystemLoadAverage());

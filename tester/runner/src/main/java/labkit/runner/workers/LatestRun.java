@@ -11,7 +11,8 @@ import labkit.runner.execution.FailureText;
 
 /**
  * A snapshot of the global state that the last test run left behind. The next run overwrites that
- * state, so code that reruns a test saves it first, and restores it if the rerun is no better.
+ * state, so code that reruns a test saves it first, and restores it if the report should still
+ * describe the original run.
  *
  * @param explanation the kit's notes about the failure
  */
@@ -34,7 +35,7 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
     return log().map(EventLog::violations).orElse(List.of());
   }
 
-  /** Best explanation first. */
+  /** The invariant violations that may explain a failure, most relevant first. */
   static List<Violation> explainingViolations() {
     return log().map(EventLog::explanation).orElse(List.of());
   }

@@ -16,10 +16,10 @@ final class LineStream extends OutputStream {
 
   // Guarded by this.
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
-  private final Consumer<String> lines;
+  private final Consumer<String> lineConsumer;
 
-  LineStream(Consumer<String> lines) {
-    this.lines = lines;
+  LineStream(Consumer<String> lineConsumer) {
+    this.lineConsumer = lineConsumer;
   }
 
   /**
@@ -64,6 +64,6 @@ final class LineStream extends OutputStream {
   private void emitLine() {
     String text = line.toString(StandardCharsets.UTF_8);
     line.reset();
-    lines.accept(text);
+    lineConsumer.accept(text);
   }
 }

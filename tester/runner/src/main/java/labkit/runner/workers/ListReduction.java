@@ -58,14 +58,14 @@ final class ListReduction<E> {
   /** Bisects for the shortest failing prefix, assuming that longer ones fail too. */
   void removeSuffix() {
     List<E> all = smallest;
-    int passes = 0;
-    int fails = all.size();
-    while (fails - passes > 1 && !isDone()) {
-      int middle = (passes + fails) >>> 1;
+    int passingLength = 0;
+    int failingLength = all.size();
+    while (failingLength - passingLength > 1 && !isDone()) {
+      int middle = (passingLength + failingLength) >>> 1;
       if (tryCandidate(all.subList(0, middle))) {
-        fails = middle;
+        failingLength = middle;
       } else {
-        passes = middle;
+        passingLength = middle;
       }
     }
   }

@@ -11,15 +11,15 @@ final class OutputCapture {
 
   private static final int MAX_CHARACTERS = 1 << 20;
 
-  private final Consumer<String> lines;
+  private final Consumer<String> lineConsumer;
   private final LineStream out = new LineStream(this::accept);
   private final LineStream err = new LineStream(this::accept);
 
   // Guarded by this.
   private int characters;
 
-  OutputCapture(Consumer<String> lines) {
-    this.lines = lines;
+  OutputCapture(Consumer<String> lineConsumer) {
+    this.lineConsumer = lineConsumer;
   }
 
   /** Redirects this process's output here. The kit's own output is exempt from the limit. */
@@ -39,17 +39,18 @@ final class OutputCapture {
   }
 
   void accept(String line) {
-    boolean isLast;
+    boolean exceedsLimit;
     synchronized (this) {
       if (characters > MAX_CHARACTERS) {
         return;
       }
       characters += line.length() + 1;
-      isLast = characters > MAX_CHARACTERS;
+      exceedsLimit = characters > MAX_CHARACTERS;
     }
-    lines.accept(line);
-    if (isLast) {
-      lines.accept("note: this test printed more than 1 MB; the rest of its output is omitted");
+    lineConsumer.accept(line);
+    if (exceedsLimit) {
+      lineConsumer.accept(
+          "note: this test printed more than 1 MB; the rest of its output is omitted");
     }
   }
 }

@@ -34,12 +34,16 @@ public record ReplayLine(
     this("make", target, null, testClass, variables, run);
   }
 
-  /** The command for a seed and an ONLY value, which is omitted if empty. */
+  /**
+   * The command for a seed.
+   *
+   * @param only the ONLY value, which restricts the injected faults; omitted if empty
+   */
   public String with(long seed, String only) {
     return with(only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
   }
 
-  /** With these variables in place of a seed. */
+  /** The command with these extra variables instead of a seed. */
   public String with(List<String> extraVariables) {
     List<String> all = new ArrayList<>(variables);
     all.addAll(extraVariables);

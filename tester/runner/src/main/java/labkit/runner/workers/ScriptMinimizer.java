@@ -15,21 +15,26 @@ import labkit.script.ScriptFile;
 final class ScriptMinimizer {
 
   private static final int MAX_RUNS = 300;
-  private static final String SUFFIX = "-short";
+  private static final String MINIMIZED_SUFFIX = "-short";
   private static final String WAIT = "wait ";
 
-  private final Function<ScriptFile, Optional<String>> failureOf;
+  private final Function<ScriptFile, Optional<String>> failureKeyOf;
   private int runs;
 
-  /** The function runs a script, and returns its failure's grouping key; empty if it passes. */
-  ScriptMinimizer(Function<ScriptFile, Optional<String>> failureOf) {
-    this.failureOf = failureOf;
+  /**
+   * Creates a minimizer.
+   *
+   * @param failureKeyOf runs a script, and returns a key that is equal for similar failures; empty
+   *     if the script passes
+   */
+  ScriptMinimizer(Function<ScriptFile, Optional<String>> failureKeyOf) {
+    this.failureKeyOf = failureKeyOf;
   }
 
   /** Saves the shortened script and returns lines that describe it; empty if the script passes. */
   Optional<List<String>> minimize(ScriptFile script) {
     List<String> all = script.actions();
-    return failureOf
+    return failureKeyOf
         .apply(withLines(script, all))
         .map(failure ->
             saveAndDescribe(script, all.size(), joinWaits(reduce(script, all, failure))));
@@ -41,7 +46,7 @@ final class ScriptMinimizer {
             all,
             subset -> {
               runs++;
-              return failureOf
+              return failureKeyOf
                   .apply(withLines(script, subset))
                   .filter(failure::equals)
                   .map(_ -> subset);
@@ -70,15 +75,17 @@ final class ScriptMinimizer {
     return new BigDecimal(wait.substring(WAIT.length()).strip());
   }
 
-  private List<String> saveAndDescribe(ScriptFile script, int all, List<String> needed) {
-    if (needed.size() == all) {
+  private List<String> saveAndDescribe(ScriptFile script, int totalLines, List<String> needed) {
+    if (needed.size() == totalLines) {
       return List.of("why: the failure needs every line of the script");
     }
     List<String> lines = new ArrayList<>();
-    lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), all));
+    lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), totalLines));
     needed.forEach(line -> lines.add("  " + line));
     String name =
-        script.testName().endsWith(SUFFIX) ? script.testName() : script.testName() + SUFFIX;
+        script.testName().endsWith(MINIMIZED_SUFFIX)
+            ? script.testName()
+            : script.testName() + MINIMIZED_SUFFIX;
     Path file = RunFiles.FOLDER.resolve(name + ScriptFile.EXTENSION);
     try {
       Files.createDirectories(RunFiles.FOLDER);

@@ -59,7 +59,8 @@ record SimulatedReruns(
   private static final int MAX_ATTACKS = 4;
 
   /**
-   * Several times the normal cost of a switch, so that CPU time rarely decides when a search ends.
+   * The CPU time that counts as one thread switch. It is several times a switch's normal cost, so
+   * that CPU time, which varies by machine, rarely decides when minimization ends.
    */
   private static final long SLOW_SWITCH_NANOS = 40_000;
 
@@ -99,9 +100,9 @@ record SimulatedReruns(
   // ---- Attacks
 
   /**
-   * The violations in a passing run that justify an attack. Attacks crash servers, and persistence
-   * is not required until 3C, so users' scripts and the tests of 3A and 3B spare a solution that
-   * does not persist its state.
+   * The invariant violations in a passing run that justify an attack. Attacks crash servers, and
+   * persistence is not required until 3C, so users' scripts and the tests of 3A and 3B spare a
+   * solution that does not persist its state.
    */
   static List<Violation> attackable(String test, boolean isUserScript, List<Violation> violations) {
     return (isUserScript || BEFORE_3C.matcher(test).matches())
@@ -111,9 +112,9 @@ record SimulatedReruns(
   }
 
   /**
-   * Reruns a test that passed despite a certain violation, and attacks the server at the moment of
-   * the violation. The test fails only if clients then see a wrong result, because a correct
-   * solution may work differently than the monitor expects.
+   * Reruns a test that passed despite a definite invariant violation, and attacks the server at the
+   * moment of the violation. The test fails only if clients then see a wrong result, because a
+   * correct solution may work differently than the monitor expects.
    *
    * @param violations the {@link #attackable} ones
    * @return a note about the outcome
@@ -142,6 +143,10 @@ record SimulatedReruns(
     return note;
   }
 
+  /**
+   * The attacks to try, starting with the first violation of each invariant. Only servers in the
+   * first Raft group (group 0) are attacked.
+   */
   private static List<AttackPlan> attacks(List<Violation> violations) {
     Set<RuleId> seenRules = new HashSet<>();
     List<Violation> first = new ArrayList<>();
@@ -176,11 +181,11 @@ record SimulatedReruns(
     if (explanation.only().isEmpty()
         && explanation.seed() == task.seed()) { // no simpler run was found
       before.restore();
-      report.setMinimized(choices(explanation), Optional.empty());
+      report.setMinimized(describeMinimization(explanation), Optional.empty());
       return;
     }
     Optional<SimilarRun> similarRun = similarRun(explanation);
-    Optional<Throwable> thrown = repeat(explanation.seed(), explanation.only());
+    Optional<Throwable> thrown = rerunInFull(explanation.seed(), explanation.only());
     if (thrown.isEmpty()) {
       before.restore();
       return;
@@ -189,7 +194,7 @@ record SimulatedReruns(
       LatestRun.log().orElseThrow().setTriggerTime(explanation.choices().getLast().nanos());
     }
     report.fail(LatestRun.failure(thrown.get()));
-    report.setMinimized(choices(explanation), similarRun);
+    report.setMinimized(describeMinimization(explanation), similarRun);
   }
 
   /** Runs a script, and returns its failure's grouping key; empty if it passes. */
@@ -199,38 +204,40 @@ record SimulatedReruns(
     return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).groupingKey());
   }
 
-  private Optional<Throwable> repeat(long seed, String only) {
+  private Optional<Throwable> rerunInFull(long seed, String only) {
     return failureOf(
         new RunSettings(seed, Set.of(), Traces.KEPT).with(setup.script(task.test())),
         only.isEmpty() ? options() : options().with(ChoiceList.parse(only), ChoiceRecorder.NONE));
   }
 
   /**
-   * The run without the last choice, if it passes. The two runs are identical up to that choice.
+   * The run without the last injected fault or delay, if that run passes. The two runs are
+   * identical up to that point.
    */
   private Optional<SimilarRun> similarRun(FailureExplanation explanation) {
     if (explanation.choices().isEmpty()) {
       return Optional.empty();
     }
-    List<AdverseChoice> fewer = explanation.choices().subList(0, explanation.choices().size() - 1);
-    String only = fewer.isEmpty() ? ChoiceList.NONE : ChoiceList.format(fewer);
-    return repeat(explanation.seed(), only).isPresent()
+    List<AdverseChoice> allButLast =
+        explanation.choices().subList(0, explanation.choices().size() - 1);
+    String only = allButLast.isEmpty() ? ChoiceList.NONE : ChoiceList.format(allButLast);
+    return rerunInFull(explanation.seed(), only).isPresent()
         ? Optional.empty()
         : RecordedRun.latest()
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));
   }
 
-  private static NeededChoices choices(FailureExplanation explanation) {
-    Map<String, String> messages = new HashMap<>();
+  private static NeededChoices describeMinimization(FailureExplanation explanation) {
+    Map<String, String> rpcDescriptions = new HashMap<>();
     for (RecordedEvent entry : LatestRun.log().map(EventLog::entries).orElse(List.of())) {
       if (entry.event() instanceof Event.Sent sent) {
-        messages.put(
+        rpcDescriptions.put(
             "RPC " + sent.rpc(),
             "%s from %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
       }
     }
     return new NeededChoices(
-        explanation.lines(name -> messages.getOrDefault(name, name)),
+        explanation.lines(name -> rpcDescriptions.getOrDefault(name, name)),
         explanation.seed(),
         explanation.only());
   }
@@ -254,7 +261,7 @@ record SimulatedReruns(
     return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());
   }
 
-  /** A run's cost in switches, scaled up if it computed a lot between them. */
+  /** A run's cost in thread switches, scaled up if it computed a lot between them. */
   static long effectiveSwitches(long switches, long cpuNanos) {
     return Math.max(switches, cpuNanos / SLOW_SWITCH_NANOS);
   }

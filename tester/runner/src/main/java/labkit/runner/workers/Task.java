@@ -6,6 +6,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A request to run one test with one seed.
  *
+ * @param number identifies the task, so that its result can be matched to it
  * @param replay the replay command to show in the timeline
  * @param script the script to run, if it was not part of the worker's setup
  */

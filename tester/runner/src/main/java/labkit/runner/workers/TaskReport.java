@@ -26,13 +26,14 @@ import labkit.timeline.SimilarRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects information about the running task, then writes its timeline and builds its result.
+ * Collects information about the running task (one test with one seed), then writes its timeline
+ * and builds its result.
  *
  * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
  */
 final class TaskReport {
 
-  /** How long a stopped test waits for its monitors, which may be far behind. */
+  /** How long a stopped test waits for its invariant monitors, which may be far behind. */
   private static final Duration MONITOR_TIMEOUT = Duration.ofMillis(300);
 
   private final WorkerSetup setup;
@@ -42,12 +43,12 @@ final class TaskReport {
   private final List<String> warnings = new ArrayList<>();
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
-  private @Nullable NeededChoices choices;
+  private @Nullable NeededChoices minimized;
   private Optional<SimilarRun> similarRun = Optional.empty();
-  private volatile @Nullable Saved saved;
+  private volatile @Nullable SavedFailure saved;
 
-  /** A failure that is kept during reruns, in case the user interrupts them. */
-  private record Saved(Failure failure, LatestRun run) {}
+  /** The original failure, kept in case the user interrupts the reruns that analyze it. */
+  private record SavedFailure(Failure failure, LatestRun run) {}
 
   TaskReport(WorkerSetup setup, Task task) {
     this.setup = setup;
@@ -55,7 +56,7 @@ final class TaskReport {
     overload = setup.simulation() == null ? new CpuOverload() : null;
   }
 
-  /** Copies the latest run's warnings and work counters. */
+  /** Copies the latest run's warnings, and its counts of RPCs and operations. */
   void collectStatistics() {
     LatestRun.log()
         .ifPresent(log -> {
@@ -74,12 +75,12 @@ final class TaskReport {
 
   /** Keeps the latest run's failure, in case the task is aborted during a rerun. */
   void save(Failure cause) {
-    saved = new Saved(cause, LatestRun.save());
+    saved = new SavedFailure(cause, LatestRun.save());
   }
 
   /** Records the result of minimization, and a similar passing run if one was found. */
   void setMinimized(NeededChoices needed, Optional<SimilarRun> passing) {
-    choices = needed;
+    minimized = needed;
     similarRun = passing;
   }
 
@@ -114,9 +115,9 @@ final class TaskReport {
   private Details details(Failure cause) {
     List<String> lines = new ArrayList<>(cause.lines());
     String replay = replay();
-    if (choices != null) {
-      lines.addAll(choices.lines());
-      replay = task.replay().with(choices.seed(), choices.only());
+    if (minimized != null) {
+      lines.addAll(minimized.lines());
+      replay = task.replay().with(minimized.seed(), minimized.only());
     }
     List<String> explanation = TestOutput.explanation();
     List<String> files =
@@ -124,7 +125,7 @@ final class TaskReport {
     boolean isSlow = overload != null && overload.explains(cause);
     boolean mayBeTiming =
         setup.simulation() == null && CpuOverload.mayBeTiming(cause, LatestRun.log().orElse(null));
-    return new Details(explanation, choices, serverStateLines(lines), files, isSlow, mayBeTiming);
+    return new Details(explanation, minimized, serverStateLines(lines), files, isSlow, mayBeTiming);
   }
 
   // ---- Aborted tasks
@@ -135,7 +136,7 @@ final class TaskReport {
    * machine, whereas the timeline can take much longer.
    */
   List<String> immediateLines(Failure cause) {
-    Saved kept = saved;
+    SavedFailure kept = saved;
     if (kept != null) {
       return kept.failure.linesWithSeed(task.seed());
     }
@@ -169,14 +170,14 @@ final class TaskReport {
 
   /** The result of a stopped task, with the details of the saved failure if there is one. */
   TaskResult abort(Worker.Stop stop) {
-    Saved kept = saved;
+    SavedFailure kept = saved;
     if (kept != null) {
       kept.run.restore();
-      return ended(stop.why(), Result.FAILED, kept.failure, kept.run.explanation());
+      return abortedResult(stop.why(), Result.FAILED, kept.failure, kept.run.explanation());
     }
     Failure cause = reason(stop, toString());
     Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
-    return ended(cause, result, cause, List.of());
+    return abortedResult(cause, result, cause, List.of());
   }
 
   /** The reason for the stop, plus the running test and a thread dump if requested. */
@@ -189,7 +190,8 @@ final class TaskReport {
     return stop.why().withLines(lines);
   }
 
-  private TaskResult ended(Failure cause, Result result, Failure shown, List<String> explanation) {
+  private TaskResult abortedResult(
+      Failure cause, Result result, Failure shown, List<String> explanation) {
     List<String> files = writeArtifacts(summary(result, shown.reason(), shown.lines(), replay()));
     return TaskResult.ended(task.number(), cause)
         .withDetails(new Details(explanation, null, serverStateLines(shown.lines()), files, false));

@@ -10,12 +10,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The result of a {@link Task}.
  *
+ * @param task the task's number; 0 if the result belongs to no particular task
  * @param skipped why it was skipped; otherwise null
  * @param failure why it failed; otherwise null
  * @param nanos how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time
  * @param warnings problems that do not affect the verdict
- * @param work counters of the work that the run did
+ * @param work the run's counts of RPCs and operations
  */
 public record TaskResult(
     long task,
@@ -44,7 +45,8 @@ public record TaskResult(
    * @param summary the servers' state and the last events, printed below the failure
    * @param files lines that say where the timeline is
    * @param isSlow whether it failed because the CPU was busy, which simulation cannot reproduce
-   * @param mayBeTiming whether a starved but correct solution could have failed in the same way
+   * @param mayBeTiming whether a correct solution that is starved of CPU could have failed in the
+   *     same way
    */
   public record Details(
       List<String> explanation,
@@ -79,8 +81,9 @@ public record TaskResult(
   /**
    * The injected faults and delays that a simulated failure needs.
    *
+   * @param lines the explanation to print
    * @param seed the seed of the run that shows the failure
-   * @param only that run's ONLY value; empty to inject everything
+   * @param only the ONLY value that restricts that run's faults; empty to inject everything
    */
   public record NeededChoices(List<String> lines, long seed, String only) {
 
@@ -116,6 +119,7 @@ public record TaskResult(
     return kind == Kind.FAILED || kind == Kind.ENDED;
   }
 
+  /** Whether a result that was parsed from JSON has all the fields that its kind requires. */
   boolean isComplete() {
     return kind != null
         && work != null

@@ -26,8 +26,9 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tasks inside a worker and forwards their output. It decides whether a task failed and which
- * {@link SimulatedReruns} it needs, and a {@link TaskReport} collects the result.
+ * Runs tasks (one test with one seed) inside a worker process and forwards their output. It decides
+ * whether a task failed and which {@link SimulatedReruns} it needs, and a {@link TaskReport}
+ * collects the result.
  */
 final class TaskRunner {
 
@@ -118,6 +119,7 @@ final class TaskRunner {
   }
 
   private TestOutcome execute(Task task) {
+    // If a failure will be rerun with full traces, a cheap partial recording is enough for now.
     RunSettings settings =
         setup.settings(task, setup.rerunsForTraces() ? Traces.SKETCHED : setup.traces());
     TestOutcome outcome = executor.execute(task.test(), settings);
@@ -134,9 +136,10 @@ final class TaskRunner {
   }
 
   /**
-   * A script without {@code skip if unreachable} fails if an unplanned election spoils its setup.
-   * The kit has no such script, but instructors' script tests for earlier releases rely on getting
-   * other seeds then. A replay with chosen faults is never retried.
+   * Whether to retry a failed test with other seeds. A script that lacks {@code skip if
+   * unreachable} fails if an unplanned election spoils its setup. The kit has no such script, but
+   * instructors' scripts for earlier releases rely on the retry. Runs with ONLY or race detection
+   * are never retried.
    */
   private boolean isRetryable(String test) {
     WorkerSetup.SimulationSetup simulation = setup.simulation();
@@ -171,8 +174,8 @@ final class TaskRunner {
   }
 
   /**
-   * Adds the first violation to a failure. A sweep runs without monitors, so the simulation is
-   * rerun with them.
+   * Adds the first invariant violation to a failure. If the run had no monitors, as in a sweep over
+   * many seeds, the simulation is rerun with them.
    */
   private Failure explain(Task task, TestOutcome outcome, Throwable thrown) {
     if (setup.traces() != Traces.NONE) {
@@ -188,7 +191,10 @@ final class TaskRunner {
         : FailureText.of(thrown);
   }
 
-  /** Lets strict mode or an attack fail a run that passed despite an invariant violation. */
+  /**
+   * Handles a run that passed despite an invariant violation. Strict mode fails it outright, and
+   * attack mode reruns it with a targeted fault.
+   */
   private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
     List<Violation> violations = LatestRun.violations();
     Throwable strict = strictFailure(violations);
@@ -203,7 +209,7 @@ final class TaskRunner {
     }
   }
 
-  /** The failure for a certain violation under {@code -monitors strict}; otherwise null. */
+  /** The failure for a definite violation under {@code -monitors strict}; otherwise null. */
   private @Nullable Throwable strictFailure(List<Violation> violations) {
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
     return setup.monitors() == Monitors.STRICT && isSure

@@ -47,7 +47,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Receives a worker's other messages, on the thread that is waiting for its result. */
+  /** Receives a worker's messages other than results, on the thread that awaits the result. */
   public interface Listener {
 
     default void printed(String line) {}
@@ -82,8 +82,11 @@ public final class Worker implements AutoCloseable {
 
   private static final int SIGKILL_STATUS = 137;
 
-  /** Removed from the environment, because an agent or collector set there would change runs. */
-  private static final Set<String> JVM_OPTIONS =
+  /**
+   * Removed from the environment, because an agent or garbage collector set there would change
+   * runs.
+   */
+  private static final Set<String> JVM_OPTION_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
   private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
@@ -95,7 +98,7 @@ public final class Worker implements AutoCloseable {
   private final KeepAliveWatchdog watchdog;
   private final List<TestMethod> tests;
 
-  /** A random prefix on every message, so that other output can't be mistaken for one. */
+  /** A random prefix on every message, so that other output can't be mistaken for a message. */
   private final String token;
 
   /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
@@ -136,7 +139,7 @@ public final class Worker implements AutoCloseable {
   /** Starts a worker process, which then waits for its setup. */
   public static Process startProcess(List<String> command) throws NotStartedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    builder.environment().keySet().removeAll(JVM_OPTIONS);
+    builder.environment().keySet().removeAll(JVM_OPTION_VARIABLES);
     try {
       return builder.start();
     } catch (IOException e) {
@@ -269,7 +272,7 @@ public final class Worker implements AutoCloseable {
     return null;
   }
 
-  // From the JVM itself, a debugger, or code that writes to the file descriptor.
+  // Stray lines come from the JVM itself, a debugger, or code that writes to the file descriptor.
   private void recordStrayLine(String line) {
     output.accept(line);
     if (strayLines.size() < MAX_STRAY_LINES && line.chars().anyMatch(Character::isLetter)) {

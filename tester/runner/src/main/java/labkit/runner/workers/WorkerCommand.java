@@ -13,7 +13,7 @@ import labkit.simulator.Simulation;
 /** Builds the command lines that start workers. */
 public final class WorkerCommand {
 
-  /** Enough for any test, and capped because a sweep has several workers. */
+  /** Enough for any test, and capped because a sweep over many seeds has several workers. */
   private static final int SWEEP_HEAP_MB = 1024;
 
   /** For the disks of all servers, and the recorded events. */
@@ -21,7 +21,7 @@ public final class WorkerCommand {
 
   private static final int NON_HEAP_MB = 256;
 
-  /** The optimizing compiler would take the cores from other tests, or from new processes. */
+  /** Turns off the optimizing JIT compiler, which would compete with other processes for cores. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   private WorkerCommand() {}
@@ -67,9 +67,10 @@ public final class WorkerCommand {
     return command(flags, classPath);
   }
 
-  /** For a real-time worker; {@code nodes} is the option that says how to start its servers. */
-  public static List<String> withProcesses(String classPath, String nodes) {
-    return command(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", nodes), classPath);
+  /** For a real-time worker whose servers run as separate processes. */
+  public static List<String> withProcesses(String classPath, String serverLaunchOption) {
+    return command(
+        List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption), classPath);
   }
 
   /** Adds JIT options to a simulating worker's command. */
@@ -92,16 +93,17 @@ public final class WorkerCommand {
 
   /** How many workers of a sweep this computer has memory for. */
   public static int maxSweepWorkers() {
-    return fitInMemory(SWEEP_HEAP_MB);
+    return workersThatFitInMemory(SWEEP_HEAP_MB);
   }
 
   /** How many real-time tests this computer has memory for. Servers as processes need more. */
   public static int maxParallelTests(Which processes) {
-    return fitInMemory(processes == Which.NONE ? TEST_HEAP_MB : SWEEP_HEAP_MB);
+    return workersThatFitInMemory(processes == Which.NONE ? TEST_HEAP_MB : SWEEP_HEAP_MB);
   }
 
-  private static int fitInMemory(int heapMb) {
+  private static int workersThatFitInMemory(int heapMb) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    // Leaves a quarter of the memory to other programs.
     long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (heapMb + NON_HEAP_MB);
     return (int) Math.clamp(workers, 1, Integer.MAX_VALUE);
   }

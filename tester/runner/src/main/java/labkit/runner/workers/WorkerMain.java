@@ -211,7 +211,7 @@ public final class WorkerMain implements ExitDetector.Listener {
 
   @Override
   public void signalReceived(int status, String name) {
-    while (true) {
+    while (true) { // returning would let the JVM exit
       LockSupport.park(this);
     }
   }

@@ -7,8 +7,8 @@ import labkit.runner.execution.TestMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message from a worker: its token, then a line of JSON with at most one field set. An empty
- * message is a keep-alive.
+ * A message from a worker. It is sent as one line: a random token that distinguishes it from other
+ * output, then JSON with at most one field set. An empty message is a keep-alive.
  *
  * @param tests the list of tests, which means that the worker is ready
  * @param refusal why the worker cannot run these tests
@@ -60,7 +60,7 @@ record WorkerMessage(
     return GSON.toJson(this);
   }
 
-  /** Parses the text after the token; null if it is not a valid message. */
+  /** Parses the JSON after the token; null if it is not a valid message. */
   static @Nullable WorkerMessage parse(String json) {
     try {
       WorkerMessage message = GSON.fromJson(json, WorkerMessage.class);

@@ -42,27 +42,30 @@ public record WorkerSetup(
     scripts = List.copyOf(scripts);
   }
 
+  /** What to do when a monitor reports an invariant violation. */
   public enum Monitors {
     /** Violations only explain failures. */
     EXPLAIN,
     /**
-     * If a simulated run passes despite a certain violation, it is rerun with a fault injected at
+     * If a simulated run passes despite a definite violation, it is rerun with a fault injected at
      * that moment, and fails if clients notice.
      */
     ATTACK,
-    /** A certain violation fails the test. */
+    /** A definite violation fails the test. */
     STRICT;
 
     /**
      * Torture tests and scripts target bugs that violate an invariant far more often than they
-     * cause visible harm, so they use violations to time attacks.
+     * cause visible harm, so they use the violations to decide when to inject a fault.
      */
     public static Monitors defaultFor(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
 
-    /** A sweep records as little as possible, since any run can be repeated in full. */
+    /**
+     * A sweep over many seeds records as little as possible, since any run can be repeated in full.
+     */
     public Traces sweepTraces() {
       return this == EXPLAIN ? Traces.NONE : Traces.WATCHED;
     }
@@ -71,7 +74,7 @@ public record WorkerSetup(
   /**
    * How tests are simulated.
    *
-   * @param patienceMillis the real time without a step after which a run counts as hung
+   * @param patienceMillis the real time without progress after which a run counts as hung
    * @param only which faults and delays may be injected (see {@link ChoiceList})
    * @param search whether to minimize failures
    */
@@ -102,12 +105,16 @@ public record WorkerSetup(
     }
   }
 
+  /** How hard to search for the fewest injected faults and delays that cause a failure. */
   public enum Search {
     NONE,
+    /** A quick search, which gives up on long runs. */
     IF_CHEAP,
+    /** A thorough search, which the user requests with {@code why}. */
     ASKED
   }
 
+  /** Whether the simulator detects data races. */
   public enum Races {
     IGNORED,
     LOOKED_FOR,
@@ -148,15 +155,16 @@ public record WorkerSetup(
    * For the playground, which gets each run's timeline data. Nothing is injected beyond what the
    * script says.
    *
-   * @param timeout the real time without a step after which a run counts as hung
+   * @param timeout the real time without progress after which a run counts as hung
    */
-  public WorkerSetup forPlayground(Path data, Duration timeout) {
+  public WorkerSetup forPlayground(Path timelineFile, Duration timeout) {
     return new WorkerSetup(
         testClass,
         Monitors.EXPLAIN,
         Traces.KEPT,
         topics,
-        new FailureArtifacts(FailureArtifacts.Timelines.DATA, data.toString(), Messages.SHORT),
+        new FailureArtifacts(
+            FailureArtifacts.Timelines.DATA, timelineFile.toString(), Messages.SHORT),
         ProcessMode.NONE,
         SimulationSetup.defaults(timeout).with(Races.IGNORED, ChoiceList.NONE, Search.NONE),
         List.of());
