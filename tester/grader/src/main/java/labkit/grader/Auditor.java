@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Detects shared state by rerunning a test with each server and clerk in its own sandboxed process.
  * These runs use real time, so a busy machine or a rare bug can fail them, whereas servers that
- * share memory never pass. One pass in several attempts is therefore enough.
+ * share memory never pass. A single passing attempt is therefore enough.
  *
  * <p>The test itself runs in a separate process that never loads the submission's classes.
  *
@@ -37,7 +37,10 @@ public final class Auditor {
   /** Even code that fails half its runs is very unlikely to fail this many in a row. */
   private static final int MAX_ATTEMPTS = 8;
 
-  /** Longer than any test stays silent. Tests enforce their own time limits. */
+  /**
+   * A test process that prints nothing for this long is considered dead. Tests enforce their own
+   * time limits.
+   */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final Sandbox sandbox;
@@ -50,7 +53,10 @@ public final class Auditor {
     this.kitClassPath = kitClassPath;
   }
 
-  /** Audits one test, given the submission's class path for each Raft that the plan uses. */
+  /**
+   * Audits one test, given the submission's class path for each Raft implementation (the student's
+   * or the kit's) that the plan uses.
+   */
   public Finding audit(Lab lab, String test, List<String> classPaths)
       throws IOException, MachineException {
     return audit(lab, test, classPaths, MAX_ATTEMPTS);
@@ -77,9 +83,10 @@ public final class Auditor {
   /** Runs a test once, and returns its failure if it had one. */
   private Optional<Failure> run(Lab lab, String test, int attempt, String classPath)
       throws IOException, MachineException {
-    Path command = Files.createTempFile("node-", ".command");
+    // A node is one server or clerk. The test reads the command that starts nodes from this file.
+    Path commandFile = Files.createTempFile("node-", ".command");
     try {
-      List<String> node =
+      List<String> nodeCommand =
           sandbox.command(
               NodeCommand.of(classPath),
               List.of(),
@@ -87,7 +94,8 @@ public final class Auditor {
               ProcessLimits.ofNode());
       Process started =
           new ProcessBuilder(
-                  WorkerCommand.withProcesses(kitClassPath, NodeCommand.write(node, command)))
+                  WorkerCommand.withProcesses(
+                      kitClassPath, NodeCommand.write(nodeCommand, commandFile)))
               .redirectErrorStream(true)
               .start();
       process = started;
@@ -97,7 +105,7 @@ public final class Auditor {
         sandbox.terminate(started);
       }
     } finally {
-      Files.delete(command);
+      Files.delete(commandFile);
     }
   }
 

@@ -15,20 +15,22 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 
 /**
- * Selects the tests to audit, and applies the findings to a result. Only tests that passed on every
- * seed are audited, since the others have already failed.
+ * Selects the tests to audit, and applies the findings to a result. An audit reruns a test with
+ * each server in its own process, to catch servers that share memory. Only tests that passed on
+ * every seed are audited, since the others have already failed.
  *
- * @param raft the Rafts that Lab 4 runs on
+ * @param raft whether Lab 4 runs on the student's Raft, the kit's or both
  */
 public record Audits(RaftSetting raft) {
 
   /**
-   * One test for each way of cheating with shared memory: MapReduce workers instead of files,
-   * clerks and locks instead of the server, and servers instead of RPCs or the Persister. The last
-   * group covers elections, crashes, log replay, partitions, snapshots and shard moves.
-   * TestContractVersions4C covers snapshot recovery with a third as many processes.
+   * Tests that cover each way of cheating with shared memory: MapReduce workers could bypass their
+   * files, clerks and locks could bypass the server, and servers could bypass RPCs or the
+   * Persister. The tests of servers cover elections, crashes, log replay, partitions, snapshots and
+   * shard moves. TestContractVersions4C covers the same ground as TestSnapshotRecover4C with a
+   * third as many processes.
    */
-  private static final List<String> TESTS =
+  private static final List<String> AUDITED_TESTS =
       List.of(
           "TestWc",
           "TestPutConcurrentReliable",
@@ -45,7 +47,7 @@ public record Audits(RaftSetting raft) {
           "TestJoinLeave5B",
           "TestPartitionControllerJoin5C");
 
-  /** If a key's test passed and is audited, the tests that it maps to need no audit. */
+  /** Maps a test to the tests whose audits its own audit makes unnecessary. */
   private static final Map<String, Set<String>> SUBSUMED =
       Map.of(
           "TestPersist13C", Set.of("TestInitialElection3A", "TestFailAgree3B"),
@@ -53,7 +55,10 @@ public record Audits(RaftSetting raft) {
           "TestSnapshotRecover4C", Set.of("TestRestartReplay4A"),
           "TestContractVersions4C", Set.of("TestSnapshotRecover4C"));
 
-  /** Applies if Lab 4 runs on the submission's Raft, whose servers all crash in that test. */
+  /**
+   * Also applies if Lab 4 runs on the submission's own Raft: TestContractVersions4C crashes every
+   * server, so it covers Raft's persistence too.
+   */
   private static final Map<String, Set<String>> SUBSUMED_WITH_OWN_RAFT =
       Map.of("TestContractVersions4C", Set.of("TestPersist13C"));
 
@@ -66,18 +71,21 @@ public record Audits(RaftSetting raft) {
         : result.tests().stream()
             .filter(TestResult::hasPassed)
             .map(TestResult::name)
-            .filter(TESTS::contains)
+            .filter(AUDITED_TESTS::contains)
             .toList();
   }
 
-  /** The tests still to be audited; none once an audit has failed, since that means a review. */
+  /**
+   * The tests still to be audited; none once an audit has failed, since a person must then review
+   * the submission.
+   */
   public List<String> missing(SubmissionResult result, AuditFile audit) {
     List<String> passed = auditableTests(result);
     return failedAudits(result, audit).isEmpty()
         ? passed.stream()
             .filter(test -> audit.findingFor(test).isEmpty())
-            .filter(test -> passed.stream().noneMatch(larger -> subsumes(larger, test)))
-            .filter(test -> !wasAuditedInParts(test, passed, audit))
+            .filter(test -> passed.stream().noneMatch(broader -> subsumes(broader, test)))
+            .filter(test -> !areSubsumedTestsAudited(test, passed, audit))
             .toList()
         : List.of();
   }
@@ -90,17 +98,19 @@ public record Audits(RaftSetting raft) {
     return subsumed;
   }
 
-  private boolean subsumes(String larger, String test) {
-    return subsumedBy(larger).stream().anyMatch(part -> part.equals(test) || subsumes(part, test));
+  private boolean subsumes(String broader, String test) {
+    return subsumedBy(broader).stream()
+        .anyMatch(narrower -> narrower.equals(test) || subsumes(narrower, test));
   }
 
-  /** Earlier kits audited the subsumed tests instead of this one. */
-  private boolean wasAuditedInParts(String test, List<String> passed, AuditFile audit) {
-    List<String> parts = passed.stream().filter(subsumedBy(test)::contains).toList();
-    return !parts.isEmpty()
-        && parts.stream()
-            .allMatch(part ->
-                audit.findingFor(part).isPresent() || wasAuditedInParts(part, passed, audit));
+  /** Whether the tests that this test subsumes were audited instead, as earlier kits did. */
+  private boolean areSubsumedTestsAudited(String test, List<String> passed, AuditFile audit) {
+    List<String> subsumed = passed.stream().filter(subsumedBy(test)::contains).toList();
+    return !subsumed.isEmpty()
+        && subsumed.stream()
+            .allMatch(narrower ->
+                audit.findingFor(narrower).isPresent()
+                    || areSubsumedTestsAudited(narrower, passed, audit));
   }
 
   /** Adds a note for each of these labs that the audit does not support. */

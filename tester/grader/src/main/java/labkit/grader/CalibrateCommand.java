@@ -17,7 +17,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Grades the skeleton and stores its pass rates in the plan as floors, so that it earns nothing.
+ * Grades the starter code (the skeleton) and stores its pass rate for each test in the plan. That
+ * rate is the test's floor: only passes beyond it earn points.
  */
 @Command(
     name = "calibrate",

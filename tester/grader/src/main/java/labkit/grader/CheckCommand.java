@@ -63,33 +63,35 @@ final class CheckCommand implements Callable<Integer> {
       description = "Use this plan's labs, Raft setting and per-student exceptions.")
   private @Nullable Path planFile;
 
-  private int refused;
+  private int rejectedCount;
 
   @Override
   public Integer call() throws Exception {
     TestList testList = TestList.read();
     Optional<Plan> plan =
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
-    Set<RaftChoice> rafts = plan.map(value -> value.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
+    Set<RaftChoice> rafts =
+        plan.map(loadedPlan -> loadedPlan.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
     KitClasses kit = KitClasses.open();
     Map<String, Optional<Submission>> all =
         read(plan.isPresent() ? plan.get().labs(testList) : Lab.all());
-    plan.ifPresent(value ->
+    plan.ifPresent(loadedPlan ->
         all.replaceAll(
-            (_, read) -> read.map(submission -> kit.addGivenPackages(submission, value.given()))));
-    Path home = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
+            (_, read) ->
+                read.map(submission -> kit.addGivenPackages(submission, loadedPlan.given()))));
+    Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
     try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
       for (Map.Entry<String, Optional<Submission>> each : all.entrySet()) {
-        check(each.getKey(), each.getValue(), plan, preparation, home);
+        check(each.getKey(), each.getValue(), plan, preparation, workFolder);
       }
     }
     if (all.size() > 1) {
       System.out.printf(
           "%d submissions: %d accepted, %d not accepted%n",
-          all.size(), all.size() - refused, refused);
+          all.size(), all.size() - rejectedCount, rejectedCount);
     }
-    return refused == 0 ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
+    return rejectedCount == 0 ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
   }
 
   /** Maps each submission's display name to the submission; empty if its file does not exist. */
@@ -100,9 +102,9 @@ final class CheckCommand implements Callable<Integer> {
       boolean isArchive = submissions.stream().map(Submission::source).distinct().count() == 1;
       for (Submission submission : submissions) {
         String source = submission.source().toString();
-        boolean hasId = FileNames.of(submission.source()).startsWith(submission.id());
-        String shown = isArchive ? "%s: %s" : hasId ? "%s" : "%s (%s)";
-        all.put(shown.formatted(source, submission.id()), Optional.of(submission));
+        boolean sourceShowsId = FileNames.of(submission.source()).startsWith(submission.id());
+        String nameFormat = isArchive ? "%s: %s" : sourceShowsId ? "%s" : "%s (%s)";
+        all.put(nameFormat.formatted(source, submission.id()), Optional.of(submission));
       }
       return all;
     }
@@ -120,16 +122,16 @@ final class CheckCommand implements Callable<Integer> {
       Optional<Submission> submission,
       Optional<Plan> plan,
       SubmissionPreparation preparation,
-      Path home)
+      Path workFolder)
       throws IOException, MachineException {
     List<String> reasons = List.of("file not found");
     if (submission.isPresent()) {
-      Path folder = Files.createTempDirectory(home, "check-");
+      Path folder = Files.createTempDirectory(workFolder, "check-");
       try {
-        Submission value = submission.get();
-        List<String> allowed = plan.map(each -> each.allowedCode(value.id())).orElse(List.of());
+        Submission present = submission.get();
+        List<String> allowed = plan.map(each -> each.allowedCode(present.id())).orElse(List.of());
         List<Lab> labs = plan.isPresent() ? plan.get().labs(TestList.read()) : List.of();
-        reasons = preparation.prepare(value, folder, allowed, labs).why();
+        reasons = preparation.prepare(present, folder, allowed, labs).why();
         AboutFile.read(folder).stream()
             .flatMap(about -> about.notes().stream())
             .forEach(note -> System.out.println(source + ": note: " + note));
@@ -141,7 +143,7 @@ final class CheckCommand implements Callable<Integer> {
     if (reasons.isEmpty()) {
       System.out.println(source + ": accepted");
     } else {
-      refused++;
+      rejectedCount++;
     }
   }
 }

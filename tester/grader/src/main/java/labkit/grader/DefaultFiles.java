@@ -13,7 +13,7 @@ final class DefaultFiles {
 
   private DefaultFiles() {}
 
-  /** Creates the default folder with a .gitignore, if it is new and this file will go in it. */
+  /** Creates the default folder with a .gitignore, if it is missing and this file belongs there. */
   static void hideFromGit(Path file) throws IOException {
     Path folder = MakeVariables.resolvePath(FOLDER);
     if (file.startsWith(folder) && Files.notExists(folder)) {

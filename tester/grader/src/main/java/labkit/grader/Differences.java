@@ -16,7 +16,7 @@ import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 
-/** Compares the results of two grading runs, ignoring their cost. */
+/** Compares the results of two grading runs, ignoring the CPU time and number of runs. */
 final class Differences {
 
   private Differences() {}
@@ -31,7 +31,7 @@ final class Differences {
       if (first == null || second == null) {
         lines.add(id + ": graded only in " + (first == null ? other : one));
       } else {
-        between(first, second).forEach(line -> lines.add(id + ": " + line));
+        compareResults(first, second).forEach(line -> lines.add(id + ": " + line));
       }
     }
     return lines;
@@ -49,17 +49,17 @@ final class Differences {
     return keys;
   }
 
-  private static List<String> between(SubmissionResult first, SubmissionResult second) {
-    List<String> lines = between(facts(first), facts(second));
+  private static List<String> compareResults(SubmissionResult first, SubmissionResult second) {
+    List<String> lines = compareValues(keyFacts(first), keyFacts(second));
     if (lines.isEmpty()) {
-      lines = between(failures(first), failures(second));
+      lines = compareValues(failures(first), failures(second));
     }
     return lines.isEmpty() && !first.withoutCost().equals(second.withoutCost())
         ? List.of("the results differ only in details such as explanations")
         : lines;
   }
 
-  private static List<String> between(Map<String, String> first, Map<String, String> second) {
+  private static List<String> compareValues(Map<String, String> first, Map<String, String> second) {
     return unionOfKeys(first, second).stream()
         .filter(name -> !Objects.equals(first.get(name), second.get(name)))
         .map(name ->
@@ -71,9 +71,9 @@ final class Differences {
         .toList();
   }
 
-  private static Map<String, String> facts(SubmissionResult result) {
+  private static Map<String, String> keyFacts(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("files", result.submission());
+    facts.put("files", result.submission()); // this and the kit are hashes
     facts.put("kit", result.kit());
     facts.put("plan", result.plan().label());
     facts.put("key", result.keyHash());

@@ -43,17 +43,19 @@ final class DuplicateSubmissions {
     return copies;
   }
 
-  /** Copies each original's journal and audit to its duplicates. */
+  /** Copies each original's recorded runs and audit findings to its duplicates. */
   void shareRuns() throws IOException {
-    share(RunJournal.FILE_GLOB, false); // an existing journal may have other runs, so keep it
-    share(AuditFile.NAME, true);
+    // An existing journal may have other runs, so keep it.
+    copyToDuplicates(RunJournal.FILE_GLOB, /* overwrite= */ false);
+    copyToDuplicates(AuditFile.NAME, /* overwrite= */ true);
   }
 
+  /** Copies the commands that reproduce each original's failures to its duplicates. */
   void shareReplays() throws IOException {
-    share(ReplaysFile.NAME, true);
+    copyToDuplicates(ReplaysFile.NAME, /* overwrite= */ true);
   }
 
-  private void share(String glob, boolean overwrite) throws IOException {
+  private void copyToDuplicates(String glob, boolean overwrite) throws IOException {
     for (Submission copy : copies) {
       Path folder = Files.createDirectories(out.folder(copy.id()));
       Path from = out.folder(Objects.requireNonNull(byHash.get(copy.hash())).id());

@@ -10,18 +10,18 @@ import labkit.grader.marks.TestList;
 import labkit.runner.UsageException;
 
 /**
- * The earlier grades in a results folder. All grades in a folder must share one plan, kit and key,
- * so these stay fixed when only some submissions are regraded, for example after an appeal.
+ * The earlier grades in a results folder. All grades in a folder must share one plan, kit and seed
+ * key, so these stay fixed when only some submissions are regraded, for example after an appeal.
  *
  * @param others the submissions in the folder that are not being regraded
  */
 record EarlierGrading(ResultsFolder out, List<String> others) {
 
-  static EarlierGrading of(ResultsFolder out, Set<String> chosen) throws IOException {
+  static EarlierGrading of(ResultsFolder out, Set<String> regradedIds) throws IOException {
     return new EarlierGrading(
         out,
         out.isInitialized()
-            ? out.ids().stream().filter(id -> !chosen.contains(id)).toList()
+            ? out.ids().stream().filter(id -> !regradedIds.contains(id)).toList()
             : List.of());
   }
 
@@ -42,22 +42,26 @@ record EarlierGrading(ResultsFolder out, List<String> others) {
       }
       return requested;
     }
-    Metadata before = out.metadata();
-    if (!before.kit().equals(metadata.kit()) || !before.keyHash().equals(metadata.keyHash())) {
+    Metadata stored = out.metadata();
+    if (!stored.kit().equals(metadata.kit()) || !stored.keyHash().equals(metadata.keyHash())) {
       throw new UsageException(
           "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
-              .formatted(out.path(), names(), before.kit().equals(metadata.kit()) ? "key" : "kit"));
+              .formatted(
+                  out.path(),
+                  describeOthers(),
+                  stored.kit().equals(metadata.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
           "ignoring %s, because a different plan was already used for %s; to change the plan for everyone, replace %s"
-              .formatted(file, names(), out.planFile()));
+              .formatted(file, describeOthers(), out.planFile()));
     }
+    // Per-student exceptions may change, because they affect nobody else's grade.
     return plan.withAllowancesOf(requested);
   }
 
-  private String names() {
+  private String describeOthers() {
     int more = others.size() - 1;
     return others.getFirst()
         + (more == 0 ? "" : " and %d other%s".formatted(more, more == 1 ? "" : "s"));

@@ -17,7 +17,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Packages the kit and a plan for a hosted autograder. */
+/** Packages the kit and a plan for a hosted autograder, such as Gradescope. */
 @Command(
     name = "export-autograder",
     description = "Creates the folder and zip to upload to a hosted autograder.",

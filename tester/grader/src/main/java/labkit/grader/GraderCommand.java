@@ -85,7 +85,7 @@ public final class GraderCommand {
     if (Signals.isShuttingDown()) {
       return; // the shutdown hook is waiting for this thread, so System.exit would block
     }
-    // Make treats any nonzero status as an error, even though every submission has a result.
+    // Make reports any nonzero status as an error, but rejecting some submissions is not an error.
     System.exit(
         status == EXIT_PARTIALLY_GRADED && MakeVariables.invokedByMake() ? EXIT_OK : status);
   }
@@ -120,11 +120,11 @@ public final class GraderCommand {
     if (MakeVariables.invokedByMake()) {
       hint = e instanceof MissingParameterException ? "; run make grade SUBMISSIONS=FOLDER" : "";
     }
-    System.err.println(MakeVariables.translateOptions(problem(e)) + hint);
+    System.err.println(MakeVariables.translateOptions(describeError(e)) + hint);
     return EXIT_USAGE;
   }
 
-  private static String problem(ParameterException e) {
+  private static String describeError(ParameterException e) {
     CommandLine command = e.getCommandLine();
     List<String> unknown = command.getUnmatchedArguments();
     if (!unknown.isEmpty()) {
@@ -172,7 +172,7 @@ public final class GraderCommand {
     return EXIT_OK;
   }
 
-  // ---- Commands that only work on stored results; the others have their own classes
+  // ---- Commands that work on stored results; the others have their own classes
 
   @Command(
       name = "merge",

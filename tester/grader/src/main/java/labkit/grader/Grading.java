@@ -13,13 +13,14 @@ import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades a set of submissions: first all of their runs, then their audits. A problem with one
+ * Grades a set of submissions: first all of their simulated runs, then their audits, which rerun
+ * some tests in separate processes to check that servers share no memory. A problem with one
  * submission does not affect the others. A disk or machine error stops grading, and rerunning the
  * command resumes it.
  */
 final class Grading {
 
-  /** Retries get spare cores, so that load cannot fail them. */
+  /** Audit retries get spare cores, so that a busy machine cannot make them fail. */
   private static final int CORES_PER_AUDIT_RETRY = 4;
 
   /** First attempts can share a core, because an audit mostly waits for elections and clients. */
@@ -31,7 +32,7 @@ final class Grading {
   private final WorkQueue queue;
   private final Summary summary = new Summary();
 
-  /** Prepared submissions that still need runs. */
+  /** Compiled submissions that still need runs. */
   private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
 
   private final Queue<SubmissionGrader> unaudited = new ConcurrentLinkedQueue<>();
@@ -43,7 +44,7 @@ final class Grading {
     this.settings = settings;
     this.threads = threads;
     this.progress = progress;
-    queue = new WorkQueue(settings::newRunner, this::fail);
+    queue = new WorkQueue(settings::newRunner, this::abort);
   }
 
   /** Returns empty if a signal interrupts grading. Completed runs are kept. */
@@ -68,31 +69,31 @@ final class Grading {
       progress.startPhase("duplicate submissions", duplicates.copies().size());
       grade(duplicates.copies());
     }
-    String why = fatalError.get();
-    if (why != null) {
-      System.err.println(why + "; completed runs are saved, so rerun the same command to resume");
+    String error = fatalError.get();
+    if (error != null) {
+      System.err.println(error + "; completed runs are saved, so rerun the same command to resume");
       summary.markAborted();
     }
   }
 
   private void grade(List<Submission> submissions) throws InterruptedException, IOException {
     summary.expect(submissions.size());
-    queue.run(submissions.stream().map(this::prepareJob).toList(), threads);
+    queue.run(submissions.stream().map(this::preparationJob).toList(), threads);
     if (!unaudited.isEmpty() && !queue.isStopped()) {
-      audit();
+      runAudits();
     }
     for (SubmissionGrader stopped : unfinished) {
       try {
         finish(stopped);
       } catch (IOException e) {
-        fail(e);
+        abort(e);
       }
     }
     progress.clear();
     settings.out().writeManifest();
   }
 
-  private void fail(Exception e) {
+  private void abort(Exception e) {
     if (!queue.isStopped()) {
       String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       boolean isFileError = e instanceof IOException;
@@ -103,7 +104,7 @@ final class Grading {
 
   // ---- Runs
 
-  private Job prepareJob(Submission submission) {
+  private Job preparationJob(Submission submission) {
     return runner -> {
       SubmissionGrader grader = new SubmissionGrader(settings, submission, progress);
       for (String problem : grader.prepare(runner.sandbox())) {
@@ -140,7 +141,7 @@ final class Grading {
    * Audits run in real time, where a busy machine can fail correct code. So first attempts run in
    * parallel, and failures are retried once the machine is quiet.
    */
-  private void audit() throws InterruptedException, IOException {
+  private void runAudits() throws InterruptedException, IOException {
     progress.startPhase("audits", unaudited.size());
     List<Job> firstTries = new ArrayList<>();
     for (SubmissionGrader grader : unaudited) {

@@ -10,9 +10,10 @@ final class GradingProgress implements AutoCloseable {
 
   private static final long TERMINAL_INTERVAL_MS = 500;
   private static final long LOG_INTERVAL_MS = 30_000;
-  private static final String ERASE = "\r\u001b[K";
+  private static final String ERASE_LINE = "\r\u001b[K";
 
-  // Set by the script. Java's Console exists only if both input and output are terminals.
+  // Set by build/grade. Java's Console would not do, because it exists only if both input and
+  // output are terminals.
   private final boolean isTerminal = "1".equals(System.getenv("GRADE_TERMINAL"));
 
   private final long maxRunsPerSubmission;
@@ -31,7 +32,7 @@ final class GradingProgress implements AutoCloseable {
     this.label = label;
     total = submissions;
     this.maxRunsPerSubmission = maxRunsPerSubmission;
-    printer = Thread.ofVirtual().name("progress").start(this::print);
+    printer = Thread.ofVirtual().name("progress").start(this::printPeriodically);
   }
 
   synchronized void startPhase(String newLabel, int count) {
@@ -51,18 +52,18 @@ final class GradingProgress implements AutoCloseable {
     finishedCount++;
   }
 
-  private void print() {
+  private void printPeriodically() {
     try {
       while (true) {
         Thread.sleep(isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS);
         synchronized (this) {
           isOnScreen = isTerminal;
-          System.err.print(isTerminal ? ERASE + line() : line() + "\n");
+          System.err.print(isTerminal ? ERASE_LINE + line() : line() + "\n");
           System.err.flush();
         }
       }
     } catch (InterruptedException _) {
-      // Closed.
+      // close() ends the loop.
     }
   }
 
@@ -73,21 +74,22 @@ final class GradingProgress implements AutoCloseable {
         runs == 0
             ? ""
             : ", %d runs, %s per second".formatted(runs, PlainText.number(runs / seconds, 1));
-    double done = (double) finishedCount / Math.max(1, total);
+    double fractionDone = (double) finishedCount / Math.max(1, total);
     if (maxRunsPerSubmission > 0) {
-      done = Math.clamp((double) runs / total / maxRunsPerSubmission, done, 1);
+      fractionDone = Math.clamp((double) runs / total / maxRunsPerSubmission, fractionDone, 1);
     }
-    String left =
-        done == 0
+    String timeLeft =
+        fractionDone == 0
             ? ""
-            : ", about %d min left".formatted((long) (seconds / done * (1 - done) / 60) + 1);
-    return "%d of %d %s%s%s".formatted(finishedCount, total, label, speed, left);
+            : ", about %d min left"
+                .formatted((long) (seconds / fractionDone * (1 - fractionDone) / 60) + 1);
+    return "%d of %d %s%s%s".formatted(finishedCount, total, label, speed, timeLeft);
   }
 
   /** Erases the line before other output. */
   synchronized void clear() {
     if (isOnScreen) {
-      System.err.print(ERASE);
+      System.err.print(ERASE_LINE);
       System.err.flush();
       isOnScreen = false;
     }

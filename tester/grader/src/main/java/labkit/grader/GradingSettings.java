@@ -12,7 +12,12 @@ import labkit.grader.marks.Scorer;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.KitClasses;
 
-/** The settings shared by all submissions in a grading run. */
+/**
+ * The settings shared by all submissions in a grading run.
+ *
+ * @param kit the kit's classes and the labs' compiled tests
+ * @param key the secret from which the seeds are derived
+ */
 record GradingSettings(
     Plan plan,
     TestList testList,
@@ -42,7 +47,10 @@ record GradingSettings(
     return plan.labs(testList);
   }
 
-  /** A compiled submission's class path for each Raft; empty if classes are missing. */
+  /**
+   * A compiled submission's class path for each Raft implementation (the student's or the kit's);
+   * empty if classes are missing.
+   */
   Map<RaftChoice, String> classPaths(String id) {
     return kit.classPaths(out.folder(id), rafts());
   }

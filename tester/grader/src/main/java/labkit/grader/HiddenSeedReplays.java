@@ -17,7 +17,7 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.UsageException;
 
-/** Builds commands that replay runs with their hidden seeds. */
+/** Builds commands that replay runs with the secret seeds that grading used. */
 record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKey key) {
 
   /** Opens a results folder, and checks that it was graded with this key. */
@@ -48,10 +48,11 @@ record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKe
           "the seed number for %s must be between 1 and %d, not %d".formatted(test, seeds, k));
     }
     boolean usesKitRaft = plan.rafts(testList.lab(test)).getFirst() == RaftChoice.GIVEN;
-    return withSeed("SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, k);
+    return commandWithSeed(
+        "SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, k);
   }
 
-  private String withSeed(String variables, String test, int k) {
+  private String commandWithSeed(String variables, String test, int k) {
     return testList.replayCommand(variables, test, key.seed(plan.name(), test, k));
   }
 
@@ -59,14 +60,14 @@ record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKe
   int reveal() throws IOException {
     ClassResults all = ClassResults.read(out.path());
     for (SubmissionResult result : all.results()) {
-      List<Replay> lines = new ArrayList<>();
+      List<Replay> replays = new ArrayList<>();
       for (TestResult test : result.tests()) {
         for (FailureGroup failure : test.failures()) {
-          String command = withSeed("", test.name(), failure.run());
-          lines.add(new Replay(test.name(), failure.run(), Seed.REVEALED, command));
+          String command = commandWithSeed("", test.name(), failure.run());
+          replays.add(new Replay(test.name(), failure.run(), Seed.REVEALED, command));
         }
       }
-      new ReplaysFile(result.submission(), lines).write(all.folder(result));
+      new ReplaysFile(result.submission(), replays).write(all.folder(result));
     }
     out.writeReports(); // adds the commands to the feedback pages
     return all.results().size();

@@ -26,7 +26,10 @@ final class MakeVariables {
 
   private MakeVariables() {}
 
-  /** Resolves a path against the user's directory, because the script has changed to the kit's. */
+  /**
+   * Resolves a path against the user's directory, because build/grade runs in the kit's directory
+   * and passes the original one in GRADE_FROM.
+   */
   static Path resolvePath(String path) {
     String folder = StringUtils.defaultString(System.getenv("GRADE_FROM"));
     return Path.of(folder).resolve(path);
@@ -45,6 +48,7 @@ final class MakeVariables {
     return invokedByMake() && commandLineNames().contains(variable);
   }
 
+  /** The variables set on make's command line, which the Makefile lists in GRADE_TYPED. */
   private static List<String> commandLineNames() {
     return List.of(StringUtils.split(StringUtils.defaultString(System.getenv("GRADE_TYPED"))));
   }

@@ -5,14 +5,14 @@ import java.lang.management.ManagementFactory;
 import labkit.grader.marks.Plan.RunLimits;
 
 /**
- * Works out how many workers fit in this machine's or container's memory. Without this limit, the
- * kernel's OOM killer would fail correct submissions.
+ * Works out how many worker JVMs fit in this machine's or container's memory. Without this limit,
+ * the kernel's OOM killer would fail correct submissions.
  */
 public record MemoryBudget(long totalMb, RunLimits limits) {
 
   private static final int JVM_OVERHEAD_MB = 256;
 
-  /** With less, even the reference solution fails some tests. */
+  /** With a smaller heap, even the reference solution fails some tests. */
   private static final int MIN_HEAP_MB = 128;
 
   public static MemoryBudget of(RunLimits limits) {
@@ -33,15 +33,15 @@ public record MemoryBudget(long totalMb, RunLimits limits) {
   }
 
   public int maxParallelRuns() {
-    return (int) Math.clamp(workers(), 1, Integer.MAX_VALUE);
+    return (int) Math.clamp(workersThatFit(), 1, Integer.MAX_VALUE);
   }
 
   boolean fitsOnlyOneWorker() {
-    return workers() < 2;
+    return workersThatFit() < 2;
   }
 
   /** Reserves a quarter of the memory for the grader and the operating system. */
-  private long workers() {
+  private long workersThatFit() {
     return totalMb * 3 / 4 / (limits.heapMb() + JVM_OVERHEAD_MB);
   }
 }

@@ -67,7 +67,7 @@ final class PlanCommand implements Callable<Integer> {
         "Use this if the handout provided the other labs' packages in compiled form.",
         "A submission that lacks one of those packages is graded with the kit's version."
       })
-  private boolean isRestGiven;
+  private boolean otherLabsAreGiven;
 
   @Option(
       names = "--update",
@@ -93,7 +93,7 @@ final class PlanCommand implements Callable<Integer> {
     }
     TestList testList = TestList.read();
     Plan plan = plan(testList, labs, seeds);
-    if (isRestGiven) {
+    if (otherLabsAreGiven) {
       plan = plan.withGivenPackages(testList.packagesGivenWith(plan.labs(testList)));
     }
     DefaultFiles.hideFromGit(file);
@@ -116,7 +116,7 @@ final class PlanCommand implements Callable<Integer> {
   }
 
   static Plan plan(TestList testList, List<String> labs, @Nullable Integer seeds) {
-    Set<String> names = new LinkedHashSet<>(); // as build/labs spells them
+    Set<String> names = new LinkedHashSet<>(); // the valid labs and parts
     testList.parts().forEach(part -> names.add(part.lab()));
     testList.parts().forEach(part -> names.add(part.name()));
     List<String> chosen = new ArrayList<>();

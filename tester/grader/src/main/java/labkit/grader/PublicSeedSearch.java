@@ -31,11 +31,12 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
 
 /**
- * After grading, searches for public seeds that reproduce a submission's failures, so that students
- * can debug without learning the hidden seeds.
+ * After grading, searches the public seeds (1, 2, 3 and so on) for runs that reproduce a
+ * submission's failures, so that students can debug without learning the secret seeds used for
+ * grading.
  *
- * <p>The search never changes a grade. If it fails, it prints why, and rerunning the command
- * resumes it.
+ * <p>The search never changes a grade. After an error it prints the reason, and rerunning the
+ * command resumes the search.
  */
 final class PublicSeedSearch {
 
@@ -61,7 +62,9 @@ final class PublicSeedSearch {
     folder = settings.out().folder(result.id());
   }
 
-  /** Searches for these submissions' failures, starting with those whose runs are fastest. */
+  /**
+   * Searches for seeds for these submissions, starting with the submissions whose runs are fastest.
+   */
   static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
       throws IOException, InterruptedException {
     DuplicateSubmissions duplicates = new DuplicateSubmissions(settings.out(), submissions);
@@ -104,12 +107,12 @@ final class PublicSeedSearch {
   private synchronized List<Job> jobs(SubmittedCode code) throws IOException {
     List<TestResult> tests = List.of();
     try {
-      ReplaysFile before = ReplaysFile.read(folder, result);
-      replays.addAll(before.lines());
+      ReplaysFile stored = ReplaysFile.read(folder, result);
+      replays.addAll(stored.lines());
       if (!settings.classPaths(result.id()).isEmpty()) {
         tests =
             result.tests().stream()
-                .filter(test -> needsSearch(test, before) && !code.lacksPartFor(result, test))
+                .filter(test -> needsSearch(test, stored) && !code.lacksPartFor(result, test))
                 .toList();
       }
     } catch (BrokenFileException _) {
@@ -119,11 +122,13 @@ final class PublicSeedSearch {
     if (testsLeft == 0) {
       progress.countFinished();
     }
-    return tests.stream().<Job>map(test -> runner -> add(find(test, runner))).toList();
+    return tests.stream()
+        .<Job>map(test -> runner -> storeReplays(searchSeeds(test, runner)))
+        .toList();
   }
 
   /** Stores the commands in test order, regardless of which search finished first. */
-  private synchronized void add(List<Replay> found) throws IOException {
+  private synchronized void storeReplays(List<Replay> found) throws IOException {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
     replays.addAll(found);
     replays.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
@@ -139,8 +144,8 @@ final class PublicSeedSearch {
   }
 
   /**
-   * Matches what the command will run on the student's machine: the student's own Raft, unless
-   * there is none or the plan does not use it.
+   * The class path that matches what the replay command will run on the student's machine. It has
+   * the student's own Raft, unless there is none or the plan does not use it.
    */
   private String classPath(Lab lab) {
     Map<RaftChoice, String> classPaths = settings.classPaths(result.id());
@@ -156,15 +161,16 @@ final class PublicSeedSearch {
    * Tries one seed after another until every failure group has been reproduced. Returns a replay
    * per group, with an empty command if no seed reproduced it.
    */
-  private List<Replay> find(TestResult test, SubmissionRunner runner) throws MachineException {
+  private List<Replay> searchSeeds(TestResult test, SubmissionRunner runner)
+      throws MachineException {
     Lab lab = settings.lab(test.name());
     String classPath = classPath(lab);
     GradingIdentity identity = settings.scorer().identity(result.submission());
     Map<String, FailureGroup> unreproduced = new HashMap<>();
-    List<Replay> lines = new ArrayList<>();
+    List<Replay> found = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
-        lines.add(replay(test, failure, "")); // no seed reproduces it reliably
+        found.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else {
         unreproduced.put(
             CompletedRun.groupingKey(failure.kind(), failure.firstWrong(), failure.reason()),
@@ -180,11 +186,11 @@ final class PublicSeedSearch {
       progress.countRun();
       FailureGroup failure = run.hasFailed() ? unreproduced.remove(run.groupingKey()) : null;
       if (failure != null) {
-        lines.add(replay(test, failure, settings.testList().replayCommand("", test.name(), seed)));
+        found.add(replay(test, failure, settings.testList().replayCommand("", test.name(), seed)));
       }
     }
-    unreproduced.values().forEach(failure -> lines.add(replay(test, failure, "")));
-    return lines;
+    unreproduced.values().forEach(failure -> found.add(replay(test, failure, "")));
+    return found;
   }
 
   private static Replay replay(TestResult test, FailureGroup failure, String command) {

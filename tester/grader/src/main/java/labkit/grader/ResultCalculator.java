@@ -15,7 +15,10 @@ import labkit.grader.marks.Scorer;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
-/** Computes results from nothing but the files in the results folder. */
+/**
+ * Computes results from nothing but the files in the results folder: each submission's intake (the
+ * outcome of compiling it), its journal of runs, and its audit for shared state.
+ */
 record ResultCalculator(Scorer scorer, ResultsFolder out) {
 
   SubmissionResult compute(IntakeFile intake) throws IOException {
@@ -68,8 +71,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
         intake, intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal());
   }
 
-  private RunJournal journal(String id, String submission) throws IOException {
-    return RunJournal.read(out.folder(id), scorer.identity(submission), scorer.plan().isolation());
+  private RunJournal journal(String id, String filesHash) throws IOException {
+    return RunJournal.read(out.folder(id), scorer.identity(filesHash), scorer.plan().isolation());
   }
 
   List<String> missingAudits(IntakeFile intake) throws IOException {
@@ -85,8 +88,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
   }
 
   /**
-   * Flags any of these grades that were computed with a different plan. They stand until the runs
-   * for the current plan have finished.
+   * Flags any of these grades that were computed with a different plan. Those grades remain in
+   * effect until the runs for the current plan have finished.
    */
   void flagOutdatedGrades(Collection<String> ids) throws IOException {
     for (String id : ids) {
@@ -98,8 +101,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
   }
 
   /**
-   * Writes a result. If runs are missing because the plan has changed or the journal is corrupt, it
-   * keeps any existing grade for the same files, kit and key instead.
+   * Writes a result. If runs are missing because the plan has changed or the journal is corrupt,
+   * any existing grade for the same files, kit and seed key is kept instead.
    *
    * @return messages about corrupt journal lines; empty if no run is missing
    */
@@ -136,13 +139,16 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
         && one.keyHash().equals(other.keyHash());
   }
 
-  /** Records the waived tests in about.json, alongside the submission's other allowances. */
+  /**
+   * Records the waived tests in about.json, alongside the plan's other exceptions for this
+   * submission.
+   */
   private void recordWaivedTests(String id) throws IOException {
     Optional<AboutFile> before = AboutFile.read(out.folder(id));
-    Optional<AboutFile> now =
+    Optional<AboutFile> updated =
         before.map(about -> about.withWaivedTests(scorer.plan().waivedTests(id)));
-    if (!now.equals(before)) {
-      now.orElseThrow().write(out.folder(id));
+    if (!updated.equals(before)) {
+      updated.orElseThrow().write(out.folder(id));
     }
   }
 }

@@ -41,7 +41,7 @@ record ResultsFolder(Path path) {
   private static final String LOG = "grading.log";
 
   /** Holds the results of students who have dropped the course. */
-  private static final String DROPPED = ".left";
+  private static final String DROPPED_FOLDER = ".left";
 
   /**
    * The hashes of the kit and the seed key that produced the runs.
@@ -66,7 +66,8 @@ record ResultsFolder(Path path) {
   }
 
   /**
-   * Throws if any stored file is unsupported. Commands call this before changing anything.
+   * Throws if any stored file has a format that this kit does not support. Commands call this
+   * before changing anything.
    *
    * @param checkJournal selects the ids whose journals are checked too
    */
@@ -90,6 +91,7 @@ record ResultsFolder(Path path) {
 
   /** Throws if a submission's journal has any field or value that this kit does not know. */
   void requireSupportedRuns(String id) throws IOException {
+    // Reading parses every line. The runs themselves are not needed, so match none of them.
     RunJournal.read(folder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
   }
 
@@ -136,7 +138,7 @@ record ResultsFolder(Path path) {
     return Files.isDirectory(folder(id));
   }
 
-  /** The ids of all submissions that have an intake file, sorted. */
+  /** The ids of all submissions that the grader has tried to compile, sorted. */
   List<String> ids() throws IOException {
     return folders().stream()
         .filter(folder -> Files.exists(folder.resolve(IntakeFile.NAME)))
@@ -150,7 +152,7 @@ record ResultsFolder(Path path) {
    * aside.
    */
   void updateRoster(Collection<String> ids) throws IOException {
-    Path dropped = path.resolve(DROPPED);
+    Path dropped = path.resolve(DROPPED_FOLDER);
     for (String id : ids) {
       if (Files.exists(dropped.resolve(id)) && Files.notExists(folder(id))) {
         Files.move(dropped.resolve(id), folder(id));
@@ -180,7 +182,7 @@ record ResultsFolder(Path path) {
   }
 
   /**
-   * Warns about ids under the plan's {@code allowed} that match no submission. Otherwise a typo
+   * Warns about per-student exceptions in the plan whose id matches no submission. Otherwise a typo
    * would silently have no effect.
    */
   List<String> unknownIdNotes(Plan plan, Collection<String> classIds) throws IOException {
@@ -219,7 +221,7 @@ record ResultsFolder(Path path) {
     }
   }
 
-  /** Concatenates all intake files, one per line. */
+  /** Writes each submission's intake (the outcome of compiling it) as one line of the manifest. */
   void writeManifest() throws IOException {
     StringBuilder lines = new StringBuilder();
     for (String id : ids()) {

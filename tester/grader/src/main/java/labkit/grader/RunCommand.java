@@ -75,9 +75,10 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     MakeVariables.notes().forEach(System.err::println);
     ResultsFolder existing = new ResultsFolder(out);
-    List<String> all = submissions.ids(existing);
-    List<String> ids = selectedIds(all);
-    // Check only these submissions' journals, because many cluster jobs may run this at once.
+    List<String> allIds = submissions.ids(existing);
+    List<String> ids = selectedIds(allIds);
+    // Check the format of only these submissions' run journals, because many cluster jobs may run
+    // this at once.
     existing.requireSupported(_ -> false);
     for (String id : ids) {
       existing.requireSupportedRuns(id);
@@ -85,18 +86,18 @@ final class RunCommand implements Callable<Integer> {
     GradingSettings settings = initialize(ids);
     List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.jobs(settings.plan());
-    Optional<Summary> graded = Grading.run(settings, chosen, jobs);
+    Optional<Summary> summary = Grading.run(settings, chosen, jobs);
     settings.out().writeReports();
-    if (graded.isEmpty()) {
+    if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
-    int status = graded.get().status();
+    int status = summary.get().status();
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
       settings.out().writeReports();
     }
-    settings.out().unknownIdNotes(settings.plan(), all).forEach(System.err::println);
-    System.out.println(graded.get().line());
+    settings.out().unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
+    System.out.println(summary.get().line());
     System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
     return status;
   }
@@ -119,14 +120,14 @@ final class RunCommand implements Callable<Integer> {
     return settings;
   }
 
-  private List<String> selectedIds(List<String> all) {
+  private List<String> selectedIds(List<String> allIds) {
     if (only.isEmpty()) {
-      return all;
+      return allIds;
     }
     List<String> chosen =
-        only.stream().flatMap(argument -> splitIds(argument, all)).distinct().toList();
+        only.stream().flatMap(argument -> splitIds(argument, allIds)).distinct().toList();
     for (String id : chosen) {
-      if (!all.contains(id)) {
+      if (!allIds.contains(id)) {
         throw new UsageException("submission %s not found in %s".formatted(id, submissions.folder));
       }
     }
@@ -134,7 +135,7 @@ final class RunCommand implements Callable<Integer> {
   }
 
   /** Splits at commas, unless the whole argument is an id that contains a comma. */
-  private static Stream<String> splitIds(String argument, List<String> all) {
-    return all.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
+  private static Stream<String> splitIds(String argument, List<String> allIds) {
+    return allIds.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
   }
 }

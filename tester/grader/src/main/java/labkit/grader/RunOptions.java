@@ -94,7 +94,9 @@ final class RunOptions {
     return Math.min(jobs, maxJobs);
   }
 
-  /** Reads the plan, first creating the default plan if that was requested and is missing. */
+  /**
+   * Reads the plan, first creating it for Labs 3 and 4 if it is the default file and is missing.
+   */
   Plan plan(TestList testList) throws IOException {
     if (Files.notExists(planFile)
         && planFile.equals(MakeVariables.resolvePath(DefaultFiles.PLAN))) {
@@ -105,7 +107,7 @@ final class RunOptions {
     return PlanFile.read(planFile, testList);
   }
 
-  /** Fails early if the sandbox does not work. */
+  /** Reads the plan and the key, and opens the kit. Fails early if the sandbox does not work. */
   GradingSettings settings(Path out) throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);

@@ -14,13 +14,13 @@ import labkit.grader.submissions.AffectsRuns;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 
-/** Converts a worker's replies into journal entries. */
+/** Converts a worker process's report on one run into the {@link CompletedRun} that is stored. */
 @AffectsRuns
 public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab, RunKey key) {
 
   private static final int MAX_TEXT_LENGTH = 400;
 
-  /** Labs in which every counted operation comes from a clerk. */
+  /** Labs in which every operation that a test counts is a clerk's request to a server. */
   private static final Set<String> CLERK_LABS =
       Set.of("kvsrv1", "lock1", "torture2", "kvraft1", "shardkv");
 
@@ -28,20 +28,24 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
     return switch (result.kind()) {
       case PASSED ->
           hasEnoughRpcs(result)
-              ? run(result, Outcome.PASSED, "", "", cpu)
-              : run(result, Outcome.FAILED, "NOTHING_HAPPENED", tooFewRpcsMessage(result), cpu);
+              ? completedRun(result, Outcome.PASSED, "", "", cpu)
+              : completedRun(
+                  result, Outcome.FAILED, "NOTHING_HAPPENED", tooFewRpcsMessage(result), cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
-      case ENDED -> failed(result, Outcome.CRASHED, cpu);
+      case ENDED -> failed(result, Outcome.CRASHED, cpu); // the worker exited or died
     };
   }
 
-  /** Only scenario tests may be skipped. Others fail, so disabling a test cannot raise a grade. */
+  /**
+   * Only tests that set up a particular scenario may be skipped. Any other skipped test counts as
+   * failed, so disabling a test cannot raise a grade.
+   */
   private CompletedRun skipped(TaskResult result, Duration cpu) {
     String reason = String.valueOf(result.skipped());
     return TestList.isScenario(key.test())
-        ? run(result, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, reason, cpu)
-        : run(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
+        ? completedRun(result, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, reason, cpu)
+        : completedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
   /** The outcome of a run whose worker died or was killed before replying. */
@@ -65,10 +69,10 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
 
   private CompletedRun failed(TaskResult result, Outcome outcome, Duration cpu) {
     Failure failure = result.requireFailure();
-    return run(result, outcome, failure.kind().name(), failure.reason(), cpu);
+    return completedRun(result, outcome, failure.kind().name(), failure.reason(), cpu);
   }
 
-  private CompletedRun run(
+  private CompletedRun completedRun(
       TaskResult result, Outcome outcome, String kind, String reason, Duration cpu) {
     return new CompletedRun(
         identity,
@@ -77,6 +81,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
         outcome,
         kind,
         sanitize(reason),
+        // The first invariant violation, if any.
         result.failure() == null ? "" : sanitize(result.failure().firstWrong()),
         result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),

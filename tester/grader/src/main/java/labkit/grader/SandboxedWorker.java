@@ -20,7 +20,7 @@ import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
-/** A worker process running in a sandbox. */
+/** A worker, which is a JVM that runs one simulated test after another, inside a sandbox. */
 @AffectsRuns
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 

@@ -16,8 +16,9 @@ import labkit.grader.marks.ShortHash;
 import labkit.grader.submissions.AffectsRuns;
 
 /**
- * The secret key from which the hidden seeds are derived. Every submission gets the same seeds,
- * which cannot be predicted without the key. Workers never see the key.
+ * The secret key from which the seeds for grading are derived. Every submission gets the same
+ * seeds, which cannot be predicted without the key. The processes that run submissions never see
+ * the key.
  */
 @AffectsRuns
 public final class SeedKey {
@@ -25,7 +26,10 @@ public final class SeedKey {
   private static final String ALGORITHM = "HmacSHA256";
   private static final int KEY_BYTES = 32;
 
-  /** Above any seed that students would try, yet all seeds fit exactly in a JSON number. */
+  /**
+   * Far above any seed that students would try, yet small enough that a JSON number holds every
+   * seed exactly.
+   */
   private static final long FIRST_SEED = 1L << 40;
 
   private static final long SEED_MASK = (1L << 48) - 1;
@@ -61,7 +65,7 @@ public final class SeedKey {
     Path temporary = Files.createTempFile(folder, ".key-", ".tmp"); // readable only by its owner
     Files.writeString(temporary, HexFormat.of().formatHex(random) + "\n");
     try {
-      Files.createLink(file, temporary);
+      Files.createLink(file, temporary); // unlike a rename, never replaces an existing key
     } catch (FileAlreadyExistsException _) {
       // Another process created the key first, so use that one.
     } finally {
@@ -79,8 +83,8 @@ public final class SeedKey {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key, ALGORITHM));
-      byte[] code = mac.doFinal((plan + "/" + test + "/" + k).getBytes(StandardCharsets.UTF_8));
-      return FIRST_SEED + (ByteBuffer.wrap(code).getLong() & SEED_MASK);
+      byte[] digest = mac.doFinal((plan + "/" + test + "/" + k).getBytes(StandardCharsets.UTF_8));
+      return FIRST_SEED + (ByteBuffer.wrap(digest).getLong() & SEED_MASK);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK supports " + ALGORITHM, e);
     }

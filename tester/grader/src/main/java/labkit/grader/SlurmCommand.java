@@ -95,7 +95,8 @@ final class SlurmCommand implements Callable<Integer> {
             "CPUS", cpus,
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
-    // Store the plan now: each job grades one submission, and would keep an earlier stored plan.
+    // Store the plan now: a job grades only one submission, so it would not replace a plan stored
+    // earlier.
     DefaultFiles.hideFromGit(out);
     results.updateRoster(ids);
     results.initialize(plan, new ResultsFolder.Metadata(KitClasses.open().hash(), key.hash()));

@@ -38,10 +38,11 @@ import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes one submission from its files to its result.
+ * Grades one submission: compiles it, runs its tests, records the runs in a journal, audits it for
+ * shared state, and writes the result.
  *
- * <p>Several threads may work on assignments at once. The other methods are called by one thread,
- * either before or after all assignments.
+ * <p>Several threads may run tests at once. The other methods are called by one thread, either
+ * before or after all runs.
  */
 final class SubmissionGrader implements WorkQueue.Source {
 
@@ -58,9 +59,9 @@ final class SubmissionGrader implements WorkQueue.Source {
 
   // Guarded by this.
   private RunJournal journal = new RunJournal();
-  private final Queue<Assignment> waiting = new ArrayDeque<>();
-  private final Map<Assignment, Claims> running = new LinkedHashMap<>();
-  private long failedNanos;
+  private final Queue<SeedBatch> waiting = new ArrayDeque<>();
+  private final Map<SeedBatch, Claims> running = new LinkedHashMap<>();
+  private long failedRunNanos;
 
   SubmissionGrader(GradingSettings settings, Submission submission, GradingProgress progress) {
     this.settings = settings;
@@ -70,10 +71,13 @@ final class SubmissionGrader implements WorkQueue.Source {
     identity = settings.scorer().identity(submission.hash());
   }
 
-  /** All seeds of a test on one Raft. Several threads may share them. */
-  private record Assignment(PlannedTest test, RaftChoice raft) {}
+  /**
+   * All seeds of one test on one Raft implementation (the student's or the kit's). Several threads
+   * may share them.
+   */
+  private record SeedBatch(PlannedTest test, RaftChoice raft) {}
 
-  /** How many threads are working on an assignment, and which seeds they are running. */
+  /** How many threads are working on a batch, and which seeds they are running. */
   private static final class Claims {
     private int threads;
     private final Set<Integer> seeds = new HashSet<>();
@@ -95,35 +99,38 @@ final class SubmissionGrader implements WorkQueue.Source {
       compileAndVerify(sandbox);
       return List.of();
     }
-    Optional<IntakeFile> before = reusableIntake();
+    Optional<IntakeFile> storedIntake = reusableIntake();
     journal = RunJournal.read(folder, identity, settings.plan().isolation());
     // Sort by lab, because switching labs needs a new worker.
     settings
         .plan()
         .tests()
         .sorted(Comparator.comparingInt(test -> settings.testList().sortIndex(test.name())))
-        .forEach(test -> nextAssignment(test).ifPresent(waiting::add));
-    if (before.isPresent() && isCompiled() && waiting.isEmpty()) {
+        .forEach(test -> nextBatch(test).ifPresent(waiting::add));
+    if (storedIntake.isPresent() && isCompiled() && waiting.isEmpty()) {
       return journal.problems();
     }
     if (compileAndVerify(sandbox).isRunnable()) {
       writer = JournalWriter.create(folder);
-      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // they belong to earlier runs
+      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // those replay earlier runs
     } else {
       waiting.clear();
     }
     return journal.problems();
   }
 
-  /** The stored intake for the same files, kit and allowed code; empty if it may be stale. */
+  /**
+   * The stored outcome of compiling and verifying the same files with the same kit and allowed
+   * classes; empty if it may be stale.
+   */
   private Optional<IntakeFile> reusableIntake() throws IOException {
     List<String> previouslyAllowed =
         AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of());
     return IntakeFile.read(folder)
-        .filter(known -> known.submission().equals(submission.hash()))
-        .filter(known ->
-            known.kit().equals(settings.kit().hash()) && previouslyAllowed.equals(allowed()))
-        // A rejection may no longer hold under the current plan or build/allowed.
+        .filter(stored -> stored.submission().equals(submission.hash()))
+        .filter(stored ->
+            stored.kit().equals(settings.kit().hash()) && previouslyAllowed.equals(allowedCode()))
+        // A rejection may no longer hold under the current plan or list of allowed classes.
         .filter(IntakeFile::isRunnable);
   }
 
@@ -135,17 +142,17 @@ final class SubmissionGrader implements WorkQueue.Source {
   private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
     IntakeFile intake =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
-            .prepare(submission, folder, allowed(), settings.labs());
+            .prepare(submission, folder, allowedCode(), settings.labs());
     intake.write(folder);
     return intake;
   }
 
-  private List<String> allowed() {
+  private List<String> allowedCode() {
     return settings.plan().allowedCode(id());
   }
 
-  private synchronized Optional<Assignment> nextAssignment(PlannedTest test) {
-    return settings.scorer().nextRaftToRun(test, journal).map(raft -> new Assignment(test, raft));
+  private synchronized Optional<SeedBatch> nextBatch(PlannedTest test) {
+    return settings.scorer().nextRaftToRun(test, journal).map(raft -> new SeedBatch(test, raft));
   }
 
   // ---- Runs
@@ -153,32 +160,33 @@ final class SubmissionGrader implements WorkQueue.Source {
   /** Prefers a lab that no other thread is testing. */
   @Override
   public synchronized Optional<Job> take() {
-    Set<String> others = running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
-    Optional<Assignment> next =
+    Set<String> busyTestClasses =
+        running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
+    Optional<SeedBatch> next =
         waiting.stream()
-            .filter(assignment -> !others.contains(testClass(assignment)))
+            .filter(batch -> !busyTestClasses.contains(testClass(batch)))
             .findFirst()
             .or(() -> Optional.ofNullable(waiting.peek()));
     next.ifPresent(waiting::remove);
-    return next.map(this::joinAssignment);
+    return next.map(this::joinBatch);
   }
 
   /** Each test class needs its own worker, and starting one costs as much as several runs. */
-  private String testClass(Assignment assignment) {
-    return settings.lab(assignment.test().name()).testClass();
+  private String testClass(SeedBatch batch) {
+    return settings.lab(batch.test().name()).testClass();
   }
 
   @Override
   public synchronized Optional<Job> share() {
     return running.keySet().stream()
-        .filter(assignment -> seedsLeft(assignment).count() >= MIN_SEEDS_TO_SHARE)
+        .filter(batch -> seedsLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()
-        .map(this::joinAssignment);
+        .map(this::joinBatch);
   }
 
-  private Job joinAssignment(Assignment assignment) {
-    running.computeIfAbsent(assignment, _ -> new Claims()).threads++;
-    return runner -> runAssignment(assignment, runner);
+  private Job joinBatch(SeedBatch batch) {
+    running.computeIfAbsent(batch, _ -> new Claims()).threads++;
+    return runner -> runBatch(batch, runner);
   }
 
   @Override
@@ -188,68 +196,68 @@ final class SubmissionGrader implements WorkQueue.Source {
 
   @Override
   public synchronized Duration failedRunTime() {
-    return Duration.ofNanos(failedNanos);
+    return Duration.ofNanos(failedRunNanos);
   }
 
   /**
-   * Runs an assignment's seeds until none are left, or until its failures have taken so long that
-   * other submissions should go first.
+   * Runs a batch's seeds until none are left, or until its failures have taken so long that other
+   * submissions should go first.
    */
-  private void runAssignment(Assignment assignment, SubmissionRunner runner)
+  private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
-    String test = assignment.test().name();
-    String classPath = classPath(assignment.raft());
+    String test = batch.test().name();
+    String classPath = classPath(batch.raft());
     Duration failureBudget = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
-    OptionalInt k = claimSeed(assignment);
+    OptionalInt k = claimSeed(batch);
     while (k.isPresent()) {
-      RunKey key = new RunKey(test, assignment.raft(), k.getAsInt());
+      RunKey key = new RunKey(test, batch.raft(), k.getAsInt());
       long seed = settings.key().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
       CompletedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
       Objects.requireNonNull(writer).add(run);
       synchronized (this) {
         journal.add(run);
-        claims(assignment).seeds.remove(key.k());
-        failedNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
+        claims(batch).seeds.remove(key.k());
+        failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
       progress.countRun();
       k =
           failedRunTime().compareTo(failureBudget) < 0
-              ? claimSeed(assignment)
+              ? claimSeed(batch)
               : OptionalInt.empty();
     }
-    leaveAssignment(assignment);
+    leaveBatch(batch);
   }
 
-  private synchronized Claims claims(Assignment assignment) {
-    return Objects.requireNonNull(running.get(assignment));
+  private synchronized Claims claims(SeedBatch batch) {
+    return Objects.requireNonNull(running.get(batch));
   }
 
-  private synchronized OptionalInt claimSeed(Assignment assignment) {
-    OptionalInt next = seedsLeft(assignment).findFirst();
-    next.ifPresent(claims(assignment).seeds::add);
+  private synchronized OptionalInt claimSeed(SeedBatch batch) {
+    OptionalInt next = seedsLeft(batch).findFirst();
+    next.ifPresent(claims(batch).seeds::add);
     return next;
   }
 
   // Guarded by this. Seeds after one that is still running may end up not counting, if its outcome
   // triggers an early stop.
-  private IntStream seedsLeft(Assignment assignment) {
-    PlannedTest test = assignment.test();
+  private IntStream seedsLeft(SeedBatch batch) {
+    PlannedTest test = batch.test();
     OptionalInt first =
-        journal.countedRuns(test, assignment.raft(), settings.plan().stops()).nextSeed();
+        journal.countedRuns(test, batch.raft(), settings.plan().stops()).nextSeed();
     return first.isEmpty()
         ? IntStream.empty()
         : IntStream.rangeClosed(first.getAsInt(), test.seeds())
-            .filter(k -> !claims(assignment).seeds.contains(k))
-            .filter(k -> journal.find(new RunKey(test.name(), assignment.raft(), k)).isEmpty());
+            .filter(k -> !claims(batch).seeds.contains(k))
+            .filter(k -> journal.find(new RunKey(test.name(), batch.raft(), k)).isEmpty());
   }
 
-  private synchronized void leaveAssignment(Assignment assignment) {
-    Claims claims = claims(assignment);
+  private synchronized void leaveBatch(SeedBatch batch) {
+    Claims claims = claims(batch);
     claims.threads--;
     if (claims.threads == 0) {
-      running.remove(assignment);
-      nextAssignment(assignment.test()).ifPresent(waiting::add); // perhaps on another Raft
+      running.remove(batch);
+      nextBatch(batch.test()).ifPresent(waiting::add); // may be on the other Raft
     }
   }
 
@@ -283,8 +291,8 @@ final class SubmissionGrader implements WorkQueue.Source {
   }
 
   /**
-   * Makes one audit attempt, and records only a pass. Returns true to the one thread whose attempt
-   * completes the submission's audit.
+   * Makes one audit attempt. A failure is not recorded, so that it is retried later. Returns true
+   * only to the thread whose attempt completes the submission's audit.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
     Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), 1);

@@ -36,30 +36,30 @@ final class SubmissionRunner implements AutoCloseable {
   /** Every 20th seed is also run in a second process, and the two runs are compared. */
   private static final int DETERMINISM_CHECK_INTERVAL = 20;
 
-  /** Applies when something other than the grader kills the worker. */
+  /** Applies when a worker fails to start, or is killed by something other than the grader. */
   private static final int MAX_RETRIES_AFTER_KILL = 5;
 
   private final RunLimits limits;
   private final Isolation isolation;
-  private final String kitClassPath;
+  private final String referenceClassPath;
   private final boolean fitsOnlyOneWorker;
-  private final CachedWorker first = new CachedWorker();
-  private final CachedWorker second = new CachedWorker();
+  private final CachedWorker mainWorker = new CachedWorker();
+  private final CachedWorker checkWorker = new CachedWorker();
   private @Nullable Sandbox ownSandbox;
   private volatile @Nullable Auditor auditor;
-  private volatile boolean isClosed;
+  private volatile boolean isStopped;
 
-  SubmissionRunner(MemoryBudget memory, Isolation isolation, String kitClassPath) {
+  SubmissionRunner(MemoryBudget memory, Isolation isolation, String referenceClassPath) {
     this.limits = memory.effectiveLimits();
     this.isolation = isolation;
-    this.kitClassPath = kitClassPath;
+    this.referenceClassPath = referenceClassPath;
     fitsOnlyOneWorker = memory.fitsOnlyOneWorker();
   }
 
   private record RunRequest(String classPath, String testClass, Task task, RunResults results) {}
 
   /**
-   * Runs one seed. Repeats it after a crash, and occasionally to check determinism.
+   * Runs one seed. Repeats the run after a crash, and occasionally to check determinism.
    *
    * @throws CancellationException after {@link #stop}; the run then has no outcome
    */
@@ -71,10 +71,10 @@ final class SubmissionRunner implements AutoCloseable {
             lab.testClass(),
             SandboxedWorker.task(key.k(), lab, key.test(), seed, "SIM=1"),
             new RunResults(identity, isolation, lab, key));
-    CompletedRun run = first.run(request);
+    CompletedRun run = mainWorker.run(request);
     if (run.outcome() == Outcome.CRASHED) {
-      first.discard();
-      return run.matches(first.run(request))
+      mainWorker.discard();
+      return run.matches(mainWorker.run(request))
           ? run
           : run.asNondeterministic(
               "not deterministic: the test process died on the first attempt (%s), but the rerun ended differently"
@@ -86,16 +86,16 @@ final class SubmissionRunner implements AutoCloseable {
   private CompletedRun checkDeterminism(CompletedRun run, RunRequest request)
       throws MachineException {
     if (fitsOnlyOneWorker) {
-      first.discard(); // its replacement does the second run and then stays on
+      mainWorker.discard(); // so that the second run gets a fresh process
     }
-    CompletedRun other = (fitsOnlyOneWorker ? first : second).run(request);
+    CompletedRun other = (fitsOnlyOneWorker ? mainWorker : checkWorker).run(request);
     return run.matches(other)
         ? run
         : run.asNondeterministic(
             "not deterministic: the same seed produced a different run in a second process");
   }
 
-  /** The sandbox for compiling, verifying and auditing. */
+  /** The sandbox for compiling, verifying, and auditing for shared state. */
   Sandbox sandbox() throws IOException, MachineException {
     if (ownSandbox == null) {
       ownSandbox = Sandbox.open(isolation);
@@ -105,32 +105,32 @@ final class SubmissionRunner implements AutoCloseable {
 
   /** Creates an auditor, which replaces the previous one as the target of {@link #stop}. */
   Auditor auditor() throws IOException, MachineException {
-    Auditor next = new Auditor(sandbox(), kitClassPath);
+    Auditor next = new Auditor(sandbox(), referenceClassPath);
     auditor = next;
-    throwIfClosed();
+    throwIfStopped();
     return next;
   }
 
   /** Cancels the current run and all later ones. Any thread may call it. */
   void stop() {
-    isClosed = true;
-    first.discard();
-    second.discard();
+    isStopped = true;
+    mainWorker.discard();
+    checkWorker.discard();
     Optional.ofNullable(auditor).ifPresent(Auditor::stop);
   }
 
   @Override
   public void close() throws IOException {
     stop();
-    for (Sandbox opened : Arrays.asList(ownSandbox, first.sandbox, second.sandbox)) {
+    for (Sandbox opened : Arrays.asList(ownSandbox, mainWorker.sandbox, checkWorker.sandbox)) {
       if (opened != null) {
         opened.close();
       }
     }
   }
 
-  private void throwIfClosed() {
-    if (isClosed) {
+  private void throwIfStopped() {
+    if (isStopped) {
       throw new CancellationException();
     }
   }
@@ -145,18 +145,18 @@ final class SubmissionRunner implements AutoCloseable {
     private int runs;
 
     CompletedRun run(RunRequest request) throws MachineException {
-      for (int killed = 0; ; killed++) {
+      for (int retries = 0; ; retries++) {
         Worker current;
         try {
           current = ensureStarted(request);
         } catch (Worker.NotStartedException e) {
-          if (killed == MAX_RETRIES_AFTER_KILL) {
+          if (retries == MAX_RETRIES_AFTER_KILL) {
             return diagnoseFailedStart(request, e);
           }
           discard();
           continue; // not the submission's fault yet, since none of its code has run
         }
-        Duration before = current.cpuTime();
+        Duration cpuBefore = current.cpuTime();
         runs++;
         CompletableFuture<Boolean> timedOut =
             new CompletableFuture<Boolean>()
@@ -164,12 +164,12 @@ final class SubmissionRunner implements AutoCloseable {
         CompletableFuture<Void> _ = timedOut.thenAccept(expired -> closeIf(expired, current));
         Optional<TaskResult> result = current.run(request.task());
         boolean hasTimedOut = !timedOut.complete(false);
-        Duration cpu = current.cpuTime().minus(before);
+        Duration cpu = current.cpuTime().minus(cpuBefore);
         if (cpu.isNegative()) {
           cpu = Duration.ZERO; // a process that has exited reports zero CPU time
         }
         if (result.isPresent()) {
-          throwIfClosed();
+          throwIfStopped();
           if (current.hasEnded()) {
             discard();
           }
@@ -178,8 +178,8 @@ final class SubmissionRunner implements AutoCloseable {
         Failure failure = hasTimedOut ? timeoutFailure() : current.causeOfDeath();
         boolean wasKilled = !hasTimedOut && current.wasKilled();
         discard();
-        throwIfClosed();
-        if (!wasKilled || killed == MAX_RETRIES_AFTER_KILL) {
+        throwIfStopped();
+        if (!wasKilled || retries == MAX_RETRIES_AFTER_KILL) {
           return request.results().ofDeadWorker(failure, cpu);
         }
       }
@@ -204,9 +204,9 @@ final class SubmissionRunner implements AutoCloseable {
     private CompletedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
         throws MachineException {
       discard();
-      throwIfClosed();
+      throwIfStopped();
       try {
-        start(kitClassPath, request.testClass());
+        start(referenceClassPath, request.testClass());
         discard();
       } catch (Worker.NotStartedException e) {
         throw new MachineException(e);
@@ -217,18 +217,18 @@ final class SubmissionRunner implements AutoCloseable {
 
     private Worker ensureStarted(RunRequest request)
         throws MachineException, Worker.NotStartedException {
-      throwIfClosed();
+      throwIfStopped();
       boolean isSame =
           classPath.equals(request.classPath()) && testClass.equals(request.testClass());
       if (!isSame || runs >= limits.runsPerWorker()) {
         discard();
       }
-      SandboxedWorker kept = worker;
-      if (kept == null) {
-        kept = start(request.classPath(), request.testClass());
+      SandboxedWorker running = worker;
+      if (running == null) {
+        running = start(request.classPath(), request.testClass());
       }
-      throwIfClosed();
-      return kept.worker();
+      throwIfStopped();
+      return running.worker();
     }
 
     private SandboxedWorker start(String newClassPath, String newTestClass)
@@ -241,7 +241,7 @@ final class SubmissionRunner implements AutoCloseable {
         classPath = newClassPath;
         testClass = newTestClass;
         runs = 0;
-        if (isClosed) {
+        if (isStopped) {
           discard();
         }
         return started;

@@ -22,7 +22,10 @@ final class SubmissionsOption {
       description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /** The class's submission ids; throws if there are none. Ids with stored results stay stable. */
+  /**
+   * The class's submission ids; throws if there are none. A student who already has results keeps
+   * the same id.
+   */
   List<String> ids(ResultsFolder out) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);

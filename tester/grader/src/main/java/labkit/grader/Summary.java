@@ -13,7 +13,7 @@ final class Summary {
   private int needingAttention;
   private boolean isAborted;
 
-  /** Adds submissions, which count as incomplete until their results are added. */
+  /** Announces more submissions, which count as incomplete until their results are added. */
   synchronized void expect(int submissions) {
     total += submissions;
   }

@@ -18,8 +18,8 @@ import java.util.function.Supplier;
 import labkit.grader.submissions.MachineException;
 
 /**
- * Distributes the grader's jobs among threads: compiling, running, auditing, and searching for
- * public seeds. An idle thread waits as long as a running job might add more work, as when the only
+ * Distributes the grader's jobs among threads: mostly compiling submissions and running their
+ * tests. An idle thread waits as long as a running job might add more work, as when the only
  * submission is still compiling. Thread-safe.
  */
 final class WorkQueue {
@@ -33,7 +33,7 @@ final class WorkQueue {
 
   // Guarded by this.
   private final Queue<Job> waiting = new ArrayDeque<>();
-  private final Map<Source, Job> finalJobs = new LinkedHashMap<>();
+  private final Map<Source, Job> finalJobBySource = new LinkedHashMap<>(); // all active sources
   private int running;
   private boolean isStopped;
 
@@ -47,7 +47,7 @@ final class WorkQueue {
     void run(SubmissionRunner runner) throws IOException, MachineException;
   }
 
-  /** A prepared submission, whose next jobs depend on the results of earlier ones. */
+  /** Supplies a compiled submission's jobs, which depend on the results of earlier ones. */
   interface Source {
 
     /** Claims a test that no thread is working on; empty if there is none. */
@@ -56,10 +56,13 @@ final class WorkQueue {
     /** Joins a test that other threads are working on; empty if they need no help. */
     Optional<Job> share();
 
-    /** Whether all of its runs have completed. */
+    /** Whether all of the submission's runs have completed. */
     boolean isDone();
 
-    /** The total time of its failed runs. Endless loops and long sleeps can take minutes. */
+    /**
+     * The total time of the submission's failed runs. Endless loops and long sleeps can take
+     * minutes.
+     */
     Duration failedRunTime();
   }
 
@@ -79,7 +82,7 @@ final class WorkQueue {
 
   /** Starts handing out a source's jobs. The final job runs once the source is done. */
   synchronized void add(Source source, Job finalJob) {
-    finalJobs.put(source, finalJob);
+    finalJobBySource.put(source, finalJob);
     notifyAll();
   }
 
@@ -118,7 +121,7 @@ final class WorkQueue {
   /** Waits for a job; empty if no work remains. */
   private synchronized Optional<Job> next() throws InterruptedException {
     while (!isStopped) {
-      Optional<Job> job = mostUrgent();
+      Optional<Job> job = takeMostUrgent();
       if (job.isPresent()) {
         running++;
         return job;
@@ -140,10 +143,10 @@ final class WorkQueue {
    * Prefers final jobs, then unclaimed tests, then new jobs, then helping other threads.
    * Submissions with slow failures come last, so that they do not delay the rest.
    */
-  private Optional<Job> mostUrgent() {
+  private Optional<Job> takeMostUrgent() {
     Predicate<Source> isQuick =
         source -> source.failedRunTime().compareTo(SLOW_FAILURE_THRESHOLD) < 0;
-    return firstJob(Source::isDone, source -> Optional.ofNullable(finalJobs.remove(source)))
+    return firstJob(Source::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
         .or(() -> firstJob(isQuick, Source::take))
         .or(() -> Optional.ofNullable(waiting.poll()))
         .or(() -> firstJob(isQuick, Source::share))
@@ -152,14 +155,14 @@ final class WorkQueue {
   }
 
   private Optional<Job> firstJob(
-      Predicate<Source> isWanted, Function<Source, Optional<Job>> choice) {
+      Predicate<Source> isWanted, Function<Source, Optional<Job>> getJob) {
     // Sort a snapshot of the times, because other threads keep changing them.
-    return List.copyOf(finalJobs.keySet()).stream()
+    return List.copyOf(finalJobBySource.keySet()).stream()
         .filter(isWanted)
         .map(source -> Map.entry(source, source.failedRunTime()))
         .sorted(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
-        .map(choice)
+        .map(getJob)
         .flatMap(Optional::stream)
         .findFirst();
   }

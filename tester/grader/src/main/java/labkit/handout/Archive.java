@@ -17,14 +17,17 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
  * names relative to the root.
  *
  * <p>Entries are sorted and uncompressed, and only scripts are executable, whatever their modes on
- * disk. Timestamps are derived from the contents, because a JVM validates its class cache by a
- * jar's size and timestamp.
+ * disk. Timestamps are derived from the contents rather than fixed, because a JVM uses a jar's size
+ * and timestamp to tell whether its class cache is stale.
  */
 public final class Archive {
 
-  private static final LocalDateTime LATEST = LocalDateTime.of(2025, 12, 31, 0, 0);
+  private static final LocalDateTime LATEST_TIMESTAMP = LocalDateTime.of(2025, 12, 31, 0, 0);
 
-  /** At a zip's two-second resolution this spans 23 days, with no daylight saving change. */
+  /**
+   * The number of distinct timestamps. At a zip's two-second resolution they span 23 days, with no
+   * daylight saving change.
+   */
   private static final long TIMESTAMP_COUNT = 1_000_000;
 
   private static final int FILE_MODE = 0100644;
@@ -63,7 +66,7 @@ public final class Archive {
     entry.setMethod(ZipArchiveEntry.STORED);
     entry.setSize(content.length);
     entry.setCrc(checksum.getValue());
-    LocalDateTime date = LATEST.minusSeconds(2 * (checksum.getValue() % TIMESTAMP_COUNT));
+    LocalDateTime date = LATEST_TIMESTAMP.minusSeconds(2 * (checksum.getValue() % TIMESTAMP_COUNT));
     // Zip timestamps are in local time.
     entry.setTime(date.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
     boolean isScript = content.length > 1 && content[0] == '#' && content[1] == '!';

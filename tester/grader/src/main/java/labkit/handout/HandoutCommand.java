@@ -24,10 +24,11 @@ import labkit.solution.SolutionCommand;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code make handout}: writes the folder {@code raft-labs} and its zip.
+ * {@code make handout}: writes what students receive, as the folder {@code raft-labs} and as a zip.
  *
  * <p>Arguments: the output folder, and the labs to include (such as {@code "3 4"}). Packages that
- * they need from other labs are included precompiled, and so is the Raft that RAFT names.
+ * they need from other labs are included precompiled, and so is the Raft implementation in the
+ * folder that the variable {@code RAFT} names, if it is set.
  */
 public final class HandoutCommand {
 
@@ -35,9 +36,9 @@ public final class HandoutCommand {
   private static final String NAME = "raft-labs";
   private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
   private static final Path SCRIPTS = PROJECT.scripts();
-  private static final Path DOCUMENTS = Path.of("docs");
-  private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
-  private static final Path PICTURES = DOCUMENTS.resolve("pictures");
+  private static final Path DOCS = Path.of("docs");
+  private static final Path RULES = DOCS.resolve("submission-rules.md");
+  private static final Path PICTURES = DOCS.resolve("pictures");
 
   /** Files that editors, merges and compilers leave behind. They could leak a solution. */
   private static final Pattern LEFTOVER =
@@ -58,7 +59,7 @@ public final class HandoutCommand {
 
   private final Path folder;
   private final List<Lab> labs;
-  private final Map<String, String> variables;
+  private final Map<String, String> environment;
   private final LabPages pages;
 
   private final Set<String> studentPackages;
@@ -68,36 +69,38 @@ public final class HandoutCommand {
 
   private final Set<String> precompiledPackages;
 
-  private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> variables)
+  private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> environment)
       throws IOException {
     this.folder = folder;
     this.labs = labs;
-    this.variables = variables;
+    this.environment = environment;
     pages = new LabPages(labs, Lab.all());
     studentPackages = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
     precompiledPackages = Lab.precompiledPackages(labs);
-    if (!variables.getOrDefault("RAFT", "").isBlank()) {
+    if (!environment.getOrDefault("RAFT", "").isBlank()) {
       precompiledPackages.add(RAFT);
     }
   }
 
   public static void main(String[] arguments) throws IOException {
     Path out = Path.of(arguments[0]);
+    // Here, as in Lab.part(), a part is a whole lab, such as 3.
     List<String> parts = Stream.of(arguments[1].split("\\s+")).filter(p -> !p.isEmpty()).toList();
     List<Lab> all = Lab.all();
-    String choice =
+    String choicesHint =
         all.stream()
             .map(Lab::part)
             .distinct()
             .collect(Collectors.joining(", ", "choose from ", ""));
     for (String part : parts) {
       if (all.stream().noneMatch(lab -> lab.part().equals(part))) {
-        exitWithError("PARTS: unknown lab " + part + "; " + choice + " (put several in quotes)");
+        exitWithError(
+            "PARTS: unknown lab " + part + "; " + choicesHint + " (put several in quotes)");
       }
     }
     if (parts.isEmpty()) {
-      exitWithError("PARTS: no labs selected; " + choice + " (put several in quotes)");
+      exitWithError("PARTS: no labs selected; " + choicesHint + " (put several in quotes)");
     }
     try {
       AllowList.ofKit(); // validate it now, because students get a copy
@@ -139,8 +142,9 @@ public final class HandoutCommand {
         new HandoutLibraries(new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);
     copyFiles();
-    writeLists();
-    // The skeletons, the contracts that they implement, and the tests.
+    writeLabSpecificFiles();
+    // The starter code, the contracts (interfaces and message types) that it implements, and the
+    // tests.
     copyPackages(PROJECT.skeletons(), PROJECT.mainSources(), studentPackages, _ -> true);
     copyPackages(
         PROJECT.mainSources(), PROJECT.mainSources(), neededPackages, KitFiles::isContract);
@@ -167,7 +171,7 @@ public final class HandoutCommand {
   private void removeLinksToOtherLabs() throws IOException {
     for (Path file : filesIn(folder)) {
       if (file.toString().endsWith(".md")) {
-        // Keeps the bytes of a page that an instructor wrote in another encoding.
+        // ISO-8859-1 preserves every byte, whatever encoding the instructor wrote the page in.
         String page = Files.readString(file, StandardCharsets.ISO_8859_1);
         Files.writeString(
             file, pages.adapt(folder.relativize(file), page), StandardCharsets.ISO_8859_1);
@@ -179,7 +183,7 @@ public final class HandoutCommand {
     for (String file : List.of(COPIED_FILES.split("\\s+"))) {
       copy(Path.of(file), Path.of(file));
     }
-    for (Path file : filesIn(DOCUMENTS)) {
+    for (Path file : filesIn(DOCS)) {
       if (LabPages.isNumbered(file) && !pages.isOmitted(file)) {
         copy(file, file);
       }
@@ -192,7 +196,10 @@ public final class HandoutCommand {
     }
   }
 
-  /** Other pictures may show a solution, or the grades of a class. */
+  /**
+   * Copies only the pictures that the handout's pages link to. Others may show a solution, or the
+   * grades of a class.
+   */
   private void copyLinkedPictures() throws IOException {
     StringBuilder markdown = new StringBuilder();
     for (Path file : filesIn(folder)) {
@@ -201,7 +208,7 @@ public final class HandoutCommand {
       }
     }
     for (Path picture : filesIn(PICTURES)) {
-      if (markdown.indexOf(DOCUMENTS.relativize(picture).toString()) >= 0) {
+      if (markdown.indexOf(DOCS.relativize(picture).toString()) >= 0) {
         copy(picture, picture);
       }
     }
@@ -220,8 +227,8 @@ public final class HandoutCommand {
   }
 
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
-  private void writeLists() throws IOException {
-    writeText(PROJECT.labList(), labLines());
+  private void writeLabSpecificFiles() throws IOException {
+    writeText(PROJECT.labList(), filteredLabList());
     writeText(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
     Stream<String> tests =
         KitFiles.tests().stream().map(file -> PROJECT.testSources().relativize(file) + "\n");
@@ -246,7 +253,7 @@ public final class HandoutCommand {
       throws IOException, SolutionRejectedException {
     Path classes = Files.createTempDirectory(PROJECT.target(), "given-");
     try {
-      SolutionCommand.compilePackages(variables, precompiledPackages, classes);
+      SolutionCommand.compilePackages(environment, precompiledPackages, classes);
       libraries.write(classes, precompiledPackages);
     } finally {
       FileTree.delete(classes);
@@ -254,7 +261,7 @@ public final class HandoutCommand {
   }
 
   /** The contents of build/labs, without the labs that are left out. */
-  private String labLines() throws IOException {
+  private String filteredLabList() throws IOException {
     Set<String> names =
         Lab.all().stream()
             .filter(lab -> neededPackages.contains(lab.testPackage()))
@@ -303,7 +310,7 @@ public final class HandoutCommand {
     Files.writeString(FileTree.withParents(folder.resolve(destination)), text);
   }
 
-  /** The files below a folder, without leftovers and the history of a nested repository. */
+  /** The files below a folder, except editor and build leftovers and nested .git folders. */
   static List<Path> filesIn(Path folder) throws IOException {
     return FileTree.files(folder).stream()
         .filter(file -> !isLeftover(folder.relativize(file)))

@@ -33,7 +33,7 @@ final class HandoutLibraries {
    * The libraries that students' runs need, with their Maven groups. The group cannot be read from
    * a jar's path, because the local repository may be any folder.
    */
-  private static final Map<String, String> GROUPS =
+  private static final Map<String, String> GROUP_BY_ARTIFACT =
       Map.ofEntries(
           entry("apiguardian-api", "org.apiguardian"),
           entry("commons-lang3", "org.apache.commons"),
@@ -56,33 +56,37 @@ final class HandoutLibraries {
   private final Set<String> packages;
   private final List<Path> libraries;
 
-  /** The jars besides the libraries that IDEs need on the class path. */
+  /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
   private final List<Path> kitJars = new ArrayList<>();
 
-  /** Only the bundled scripts for these packages are included. */
+  /** The kit's jar will include only the test scripts for these packages. */
   HandoutLibraries(Path folder, Set<String> packages) {
     this.folder = folder;
     this.packages = packages;
     kitJars.add(folder.resolve("kit.jar"));
-    libraries = KitJar.classPath().stream().filter(it -> GROUPS.containsKey(artifact(it))).toList();
-    if (libraries.size() != GROUPS.size()) {
+    libraries =
+        KitJar.classPath().stream()
+            .filter(it -> GROUP_BY_ARTIFACT.containsKey(artifact(it)))
+            .toList();
+    if (libraries.size() != GROUP_BY_ARTIFACT.size()) {
       throw new IllegalStateException(
           "some libraries are missing from the class path; found only: " + libraries);
     }
   }
 
-  /** In Maven's repository, a jar is in a folder for its version, below one for the artifact. */
+  /** In a Maven repository, a jar's path ends in {@code artifact/version/name.jar}. */
   private static String artifact(Path jar) {
-    int names = jar.getNameCount();
-    return names < 3 ? "" : jar.getName(names - 3).toString();
+    int depth = jar.getNameCount();
+    return depth < 3 ? "" : jar.getName(depth - 3).toString();
   }
 
   /**
    * Writes the jars, and their third-party notices beside the folder.
    *
-   * @param classes has a folder for each given package
+   * @param classes has a folder of classes for each precompiled package
+   * @param precompiled the packages that students receive precompiled
    */
-  void write(Path classes, Set<String> given) throws IOException {
+  void write(Path classes, Set<String> precompiled) throws IOException {
     Files.createDirectories(folder);
     for (Path library : libraries) {
       Files.copy(library, folder.resolve(library.getFileName()));
@@ -92,7 +96,7 @@ final class HandoutLibraries {
         folder.resolve("hooks.jar"), entries(KitJar.path().resolveSibling("hooks.jar"), _ -> true));
     writeKit();
     writeSources();
-    for (String name : given) {
+    for (String name : precompiled) {
       Path jar = folder.resolve(GivenPackages.jar(name).getFileName());
       Archive.write(jar, classes.resolve(name), classes.resolve(name));
       kitJars.add(jar);
@@ -172,7 +176,7 @@ final class HandoutLibraries {
   }
 
   static String group(Path jar) {
-    return Objects.requireNonNull(GROUPS.get(artifact(jar)));
+    return Objects.requireNonNull(GROUP_BY_ARTIFACT.get(artifact(jar)));
   }
 
   private static String dependency(String group, String artifact, String version, Path jar) {

@@ -12,36 +12,39 @@ import labkit.Lab;
 /** Decides which lab pages belong in a handout, and removes links to the others. */
 final class LabPages {
 
-  private static final Pattern NUMBERED = Pattern.compile("docs/lab\\d+\\.md");
+  private static final Pattern NUMBERED_LAB_PAGE = Pattern.compile("docs/lab\\d+\\.md");
   private static final Pattern LINK =
       Pattern.compile("\\[([^\\[\\]]*)\\]\\(([\\w./-]+\\.md)(?:#[^)]*)?\\)");
   private static final Pattern TABLE_ROW = Pattern.compile("(?md)^\\|.*\\n?");
 
-  private final Set<Path> included;
-  private final Set<Path> known;
+  private final Set<Path> includedPages;
+  private final Set<Path> allPages;
 
-  /** For a handout of some labs, out of all labs. */
+  /** Takes the labs in the handout, and all labs of the kit. */
   LabPages(Collection<Lab> labs, Collection<Lab> all) {
-    included = pages(labs);
-    known = pages(all);
+    includedPages = pages(labs);
+    allPages = pages(all);
   }
 
   private static Set<Path> pages(Collection<Lab> labs) {
     return labs.stream().map(lab -> pageOf(lab.part())).collect(Collectors.toSet());
   }
 
-  /** The page of a part, such as {@code docs/lab3.md} or {@code docs/backup.md}. */
+  /**
+   * The page for a lab's number or a custom lab's name, such as {@code docs/lab3.md} or {@code
+   * docs/backup.md}.
+   */
   static Path pageOf(String part) {
     return Path.of("docs", (Character.isDigit(part.charAt(0)) ? "lab" : "") + part + ".md");
   }
 
   static boolean isNumbered(Path file) {
-    return NUMBERED.matcher(file.toString()).matches();
+    return NUMBERED_LAB_PAGE.matcher(file.toString()).matches();
   }
 
   /** Whether a file is the page of a lab that the handout does not contain. */
   boolean isOmitted(Path file) {
-    return (isNumbered(file) || known.contains(file)) && !included.contains(file);
+    return (isNumbered(file) || allPages.contains(file)) && !includedPages.contains(file);
   }
 
   /**
@@ -69,7 +72,7 @@ final class LabPages {
     return isOmitted(file.resolveSibling(link.group(2)).normalize());
   }
 
-  /** A label that is just the missing file's name becomes the name of the lab. */
+  /** The link's text, except that a file name such as {@code lab5.md} becomes "Lab 5". */
   private static String label(MatchResult link) {
     return link.group(1).replaceFirst("^`?(?:docs/)?lab(\\d+)\\.md`?$", "Lab $1");
   }

@@ -19,33 +19,35 @@ import labkit.ProjectLayout;
 
 /**
  * Generates the lab-specific text in a handout's README and IDE settings. It is derived from the
- * list of labs, the skeletons and the docs' titles, so a new lab appears automatically.
+ * list of labs, the skeletons and the docs' titles, so a new lab appears automatically. As in
+ * {@link Lab#part}, a "part" here is a whole lab: a number such as 3, or a custom lab's name.
  */
 final class LabTexts {
 
   /** The rows of a table that has packages in its second column. */
-  private static final Pattern PACKAGES = Pattern.compile("(?m)(?:^\\| \\w+ \\| `.*` \\|\\R)+");
+  private static final Pattern PACKAGE_TABLE =
+      Pattern.compile("(?m)(?:^\\| \\w+ \\| `.*` \\|\\R)+");
 
   private final Path folder;
   private final List<Lab> labs;
-  private final Collection<String> given;
+  private final Collection<String> precompiled;
 
   /**
    * Describes a handout whose other files have already been copied.
    *
    * @param labs the labs that students implement
-   * @param given the packages that they get precompiled
+   * @param precompiled the packages that students get precompiled
    */
-  LabTexts(Path folder, List<Lab> labs, Collection<String> given) {
+  LabTexts(Path folder, List<Lab> labs, Collection<String> precompiled) {
     this.folder = folder;
     this.labs = labs;
-    this.given = given;
+    this.precompiled = precompiled;
   }
 
   /** The replacement for each placeholder in src/handout. */
   Map<String, String> placeholders() throws IOException {
     return Map.of(
-        "@labs", String.join("\n", tasks()),
+        "@labs", String.join("\n", taskLines()),
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
@@ -53,7 +55,7 @@ final class LabTexts {
         "@first-test-class", labs.getFirst().testClass());
   }
 
-  /** The rules for submissions, with the packages of these labs in their table. */
+  /** Rewrites the table in the submission rules to list the packages of these labs. */
   static String withPackages(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     all.stream()
@@ -65,7 +67,7 @@ final class LabTexts {
     StringBuilder rows = new StringBuilder();
     packages.forEach((part, names) ->
         rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", names))));
-    return PACKAGES.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
+    return PACKAGE_TABLE.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
   }
 
   private List<String> testClasses() {
@@ -87,31 +89,31 @@ final class LabTexts {
     return "make %-10s # %s".formatted(target, purpose);
   }
 
-  private List<String> tasks() throws IOException {
-    List<String> tasks = new ArrayList<>();
+  private List<String> taskLines() throws IOException {
+    List<String> lines = new ArrayList<>();
     for (String part : labs.stream().map(Lab::part).distinct().toList()) {
-      tasks.add("* **%s.**%s".formatted(title(part), link(part)));
+      lines.add("* **%s.**%s".formatted(title(part), link(part)));
       List<String> files = new ArrayList<>();
       for (String name : packages(part)) {
-        List<String> skeletons = skeletons(name);
+        List<String> skeletons = skeletonClassNames(name);
         if (!skeletons.isEmpty()) {
           files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
         }
       }
-      tasks.add("  You implement " + String.join(", ", files) + ".");
+      lines.add("  You implement " + String.join(", ", files) + ".");
     }
-    if (!given.isEmpty()) {
+    if (!precompiled.isEmpty()) {
       List<Lab> all = Lab.all();
       String packages =
-          given.stream()
-              .map(name -> "`%s` (%s)".formatted(name, nameOf(partWith(name, all))))
+          precompiled.stream()
+              .map(name -> "`%s` (%s)".formatted(name, displayName(partOwning(name, all))))
               .collect(Collectors.joining(", "));
-      tasks.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
-      tasks.add(
+      lines.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
+      lines.add(
           "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
-      tasks.add("  To use your own implementation instead, copy it into `src/main/java`.");
+      lines.add("  To use your own implementation instead, copy it into `src/main/java`.");
     }
-    return tasks;
+    return lines;
   }
 
   private Set<String> packages(String part) {
@@ -121,7 +123,7 @@ final class LabTexts {
         .collect(Collectors.toCollection(LinkedHashSet::new));
   }
 
-  private static String partWith(String packageName, List<Lab> all) {
+  private static String partOwning(String packageName, List<Lab> all) {
     return all.stream()
         .filter(lab -> lab.testPackage().equals(packageName))
         .map(Lab::part)
@@ -129,7 +131,7 @@ final class LabTexts {
         .orElse(packageName);
   }
 
-  private static List<String> skeletons(String packageName) throws IOException {
+  private static List<String> skeletonClassNames(String packageName) throws IOException {
     Path skeletons = ProjectLayout.CURRENT.skeletons();
     return HandoutCommand.filesIn(skeletons).stream()
         .map(skeletons::relativize)
@@ -139,7 +141,7 @@ final class LabTexts {
   }
 
   /** Such as "Lab 3", or a custom lab's name. */
-  private static String nameOf(String part) {
+  private static String displayName(String part) {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 
@@ -147,7 +149,7 @@ final class LabTexts {
     Path document = folder.resolve(LabPages.pageOf(part));
     return Files.exists(document)
         ? Files.readAllLines(document).getFirst().replaceFirst("^#+ *", "")
-        : nameOf(part);
+        : displayName(part);
   }
 
   private String link(String part) {

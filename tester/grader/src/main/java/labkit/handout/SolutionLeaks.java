@@ -21,37 +21,43 @@ final class SolutionLeaks {
   private final List<String> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  /** Checks the contracts of all labs, because each handout has them all in {@code kit.jar}. */
+  /**
+   * Checks the contracts, which are the interfaces and message types that students receive. Any
+   * file in an {@code rpc} package counts as a contract, so a solution's file could end up there by
+   * accident; it is suspect if no skeleton, test or other contract uses it. All labs are checked,
+   * because every handout's {@code kit.jar} has all contracts.
+   */
   SolutionLeaks(ProjectLayout project) throws IOException {
     this.project = project;
-    List<String> named = Files.readAllLines(project.buildFile("kit-files"));
-    List<String> roots = new ArrayList<>();
-    Map<Path, String> byPattern = new HashMap<>();
+    List<String> listedFiles = Files.readAllLines(project.buildFile("kit-files"));
+    List<String> publicSources = new ArrayList<>();
+    Map<Path, String> implicitContracts = new HashMap<>();
     List<Path> contracts =
         javaFiles(project.mainSources()).stream().filter(KitFiles::isContract).toList();
     for (Path file : contracts) {
       String text = text(project.mainSources().resolve(file));
-      if (isInRpcPackage(file) && !named.contains(file.toString())) {
-        byPattern.put(file, text);
+      if (isInRpcPackage(file) && !listedFiles.contains(file.toString())) {
+        implicitContracts.put(file, text);
       } else {
-        roots.add(text);
+        publicSources.add(text);
       }
     }
     javaFiles(project.skeletons())
-        .forEach(file -> roots.add(text(project.skeletons().resolve(file))));
-    KitFiles.tests().forEach(file -> roots.add(text(file)));
-    Set<Path> labsWithNamedContracts =
+        .forEach(file -> publicSources.add(text(project.skeletons().resolve(file))));
+    KitFiles.tests().forEach(file -> publicSources.add(text(file)));
+    Set<Path> labsWithOtherContracts =
         contracts.stream()
             .filter(file -> !isInRpcPackage(file))
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
 
-    for (Path file : SourceUses.unused(roots, byPattern)) {
-      // A lab that keeps its whole contract in rpc may offer message types that no test needs.
-      boolean mayBeOffered =
-          !labsWithNamedContracts.contains(file.getName(0))
+    for (Path file : SourceUses.unused(publicSources, implicitContracts)) {
+      // A lab that keeps its whole contract in rpc may deliberately provide message types that no
+      // test uses.
+      boolean mayBeIntended =
+          !labsWithOtherContracts.contains(file.getName(0))
               && !SourceUses.declaresClass(text(project.mainSources().resolve(file)));
-      (mayBeOffered ? notes : errors).add(describeUnused(file));
+      (mayBeIntended ? notes : errors).add(describeUnused(file));
     }
   }
 
@@ -72,8 +78,8 @@ final class SolutionLeaks {
   }
 
   /**
-   * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests}.
-   * This applies only to packages of which that file lists something. Paths are below the source
+   * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests}. A
+   * package from which that file lists no test is entirely public. Paths are relative to the source
    * root.
    */
   Set<Path> privateTests() throws IOException {
@@ -83,11 +89,11 @@ final class SolutionLeaks {
             .filter(KitFiles::isListedTest)
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
-    List<String> roots = new ArrayList<>();
+    List<String> publicSources = new ArrayList<>();
     for (Lab lab : Lab.all(project)) {
-      roots.add(lab.testClass());
-      lab.forScripts().ifPresent(scripts -> roots.add(scripts.testClass()));
-      lab.forFolder().ifPresent(folder -> roots.add(folder.testClass()));
+      publicSources.add(lab.testClass());
+      lab.forScripts().ifPresent(scripts -> publicSources.add(scripts.testClass()));
+      lab.forFolder().ifPresent(folder -> publicSources.add(folder.testClass()));
     }
     Map<Path, String> unlisted = new HashMap<>();
     for (Path file : tests) {
@@ -95,10 +101,10 @@ final class SolutionLeaks {
       if (packagesWithList.contains(file.getName(0)) && !KitFiles.isListedTest(file)) {
         unlisted.put(file, text);
       } else {
-        roots.add(text);
+        publicSources.add(text);
       }
     }
-    return SourceUses.unused(roots, unlisted);
+    return SourceUses.unused(publicSources, unlisted);
   }
 
   /** A note for each file of a finished handout that is identical to a file of the solution. */

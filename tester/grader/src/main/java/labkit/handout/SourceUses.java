@@ -17,23 +17,23 @@ final class SourceUses {
 
   private static final Pattern COMMENT_OR_LITERAL =
       Pattern.compile("//.*|(?s:/\\*.*?\\*/)|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
-  private static final Pattern NAME = Pattern.compile("\\p{javaJavaIdentifierPart}+");
+  private static final Pattern IDENTIFIER = Pattern.compile("\\p{javaJavaIdentifierPart}+");
   private static final Pattern CLASS_DECLARATION = Pattern.compile("(?<!\\.)\\bclass\\s");
 
   private SourceUses() {}
 
   /**
-   * The candidates that no root uses, directly or through other candidates.
+   * The candidate files that none of the roots uses, directly or through other candidates.
    *
-   * @param roots source texts
-   * @param candidates source texts by their files
+   * @param roots the source code to start from
+   * @param candidates the source code of each candidate file
    */
   static SortedSet<Path> unused(Collection<String> roots, Map<Path, String> candidates) {
     SortedSet<Path> unused = new TreeSet<>(candidates.keySet());
     Deque<String> unread = new ArrayDeque<>(roots);
     while (!unread.isEmpty() && !unused.isEmpty()) {
       Set<String> names =
-          NAME.matcher(code(unread.pop()))
+          IDENTIFIER.matcher(stripCommentsAndStrings(unread.pop()))
               .results()
               .map(MatchResult::group)
               .collect(Collectors.toSet());
@@ -49,10 +49,10 @@ final class SourceUses {
 
   /** Whether a source declares a class, and not just records, enums and interfaces. */
   static boolean declaresClass(String source) {
-    return CLASS_DECLARATION.matcher(code(source)).find();
+    return CLASS_DECLARATION.matcher(stripCommentsAndStrings(source)).find();
   }
 
-  private static String code(String source) {
+  private static String stripCommentsAndStrings(String source) {
     return COMMENT_OR_LITERAL.matcher(source).replaceAll(" ");
   }
 }

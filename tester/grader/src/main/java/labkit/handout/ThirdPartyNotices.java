@@ -36,7 +36,7 @@ public final class ThirdPartyNotices {
 
   private final Map<String, Library> libraries = new HashMap<>();
   private final StringBuilder table = new StringBuilder();
-  private final List<String> unlisted = new ArrayList<>();
+  private final List<String> jarsWithUnknownLicense = new ArrayList<>();
 
   /** Keyed by the text without whitespace, so that a text that many jars share appears once. */
   private final Map<String, LegalText> texts = new LinkedHashMap<>();
@@ -57,7 +57,7 @@ public final class ThirdPartyNotices {
   /**
    * Writes the notices for these jars into a folder.
    *
-   * @return the names of the jars whose license or license text is unknown, such as one that an
+   * @return the names of the jars whose license or license text is unknown, such as a jar that an
    *     instructor has added; they are listed with whatever texts they contain
    */
   public static List<String> write(Collection<Path> jars, Path folder) throws IOException {
@@ -66,7 +66,7 @@ public final class ThirdPartyNotices {
       notices.add(jar);
     }
     Files.writeString(folder.resolve(NAME), notices.markdown());
-    return List.copyOf(notices.unlisted);
+    return List.copyOf(notices.jarsWithUnknownLicense);
   }
 
   private void add(Path jar) throws IOException {
@@ -84,7 +84,7 @@ public final class ThirdPartyNotices {
                 library.url()));
     boolean hasLicense = addTextsInside(jar) || addBundledLicense(name, artifact, library);
     if (!hasLicense || !libraries.containsKey(artifact)) {
-      unlisted.add(name);
+      jarsWithUnknownLicense.add(name);
     }
   }
 
@@ -111,7 +111,7 @@ public final class ThirdPartyNotices {
     return hasLicense;
   }
 
-  /** Adds the kit's copy of a library's license. Returns whether the kit has one. */
+  /** Adds the kit's copy of a library's license. Returns whether such a copy exists. */
   private boolean addBundledLicense(String jar, String artifact, Library library)
       throws IOException {
     for (String name : List.of(artifact, library.license())) {

@@ -11,7 +11,8 @@ import java.util.stream.Stream;
  * from earlier kits lack this file.
  *
  * @param name the student's name as submitted, in any alphabet
- * @param allowed this submission's allowances: see {@link Plan#allowed(String)}
+ * @param allowed the plan's exceptions for this submission: extra classes and members that its code
+ *     may use, and tests that the instructor has waived
  */
 public record AboutFile(String id, String name, List<String> allowed, List<String> notes) {
 
@@ -33,7 +34,7 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
     JsonFile.writeLine(folder.resolve(NAME), this);
   }
 
-  /** The extra classes and members that this submission may use. */
+  /** The classes and members that this submission may use despite the submission rules. */
   public List<String> allowedCode() {
     return allowed.stream().filter(item -> !Plan.isTest(item)).toList();
   }

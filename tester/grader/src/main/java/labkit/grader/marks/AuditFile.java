@@ -9,6 +9,9 @@ import java.util.stream.Stream;
 /**
  * {@code OUT/ID/audit.json}: the outcomes of tests rerun with each server and clerk in a separate
  * process. Failure reasons vary from run to run, so they are kept here and not in the result.
+ *
+ * @param submission the hash of the audited files
+ * @param kit the hash of the kit that ran the audit
  */
 public record AuditFile(
     String submission, String kit, Isolation isolation, List<Finding> findings) {
@@ -28,14 +31,15 @@ public record AuditFile(
   }
 
   /**
-   * Reads a result's audit. Returns one without findings if the stored audit is missing, belongs to
-   * other files or another kit, or was run with weaker isolation.
+   * Reads the audit for a result. Returns an empty audit if the stored file is missing, belongs to
+   * another version of the submission or the kit, or was run with weaker isolation.
    */
   public static AuditFile read(Path folder, SubmissionResult result, Isolation minIsolation)
       throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)
-        .filter(read -> read.submission.equals(result.submission()))
-        .filter(read -> read.kit.equals(result.kit()) && read.isolation.isAtLeast(minIsolation))
+        .filter(stored -> stored.submission.equals(result.submission()))
+        .filter(
+            stored -> stored.kit.equals(result.kit()) && stored.isolation.isAtLeast(minIsolation))
         .orElse(new AuditFile(result.submission(), result.kit(), minIsolation, List.of()));
   }
 

@@ -24,8 +24,8 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
   public record Missing(String id, String why) {}
 
   /**
-   * Reads a result from each non-hidden folder in {@code out}. A corrupt result does not prevent
-   * the others from being read.
+   * Reads a result from each non-hidden subfolder. A corrupt result does not prevent the others
+   * from being read.
    */
   public static ClassResults read(Path resultsFolder) throws IOException {
     if (!Files.isDirectory(resultsFolder)) {
@@ -33,7 +33,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
     }
     List<SubmissionResult> results = new ArrayList<>();
     List<Missing> missing = new ArrayList<>();
-    for (Path folder : submissions(resultsFolder)) {
+    for (Path folder : submissionFolders(resultsFolder)) {
       String id = folder.getFileName().toString();
       if (Files.notExists(folder.resolve(SubmissionResult.NAME))) {
         missing.add(new Missing(id, "this submission has not been graded yet"));
@@ -48,7 +48,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
     return new ClassResults(resultsFolder, results, missing);
   }
 
-  private static List<Path> submissions(Path resultsFolder) throws IOException {
+  private static List<Path> submissionFolders(Path resultsFolder) throws IOException {
     try (Stream<Path> entries = Files.list(resultsFolder)) {
       return entries
           .filter(Files::isDirectory)
@@ -67,7 +67,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
         .toList();
   }
 
-  /** Empty for results from earlier kits. */
+  /** The student's name and other details; empty if an earlier kit did not store them. */
   public Optional<AboutFile> about(SubmissionResult result) {
     try {
       return AboutFile.read(folder(result));

@@ -9,10 +9,14 @@ import labkit.runner.execution.Failure;
 /**
  * One finished run of one test with one seed: a line of the journal.
  *
+ * @param identity the inputs that the run depends on
+ * @param key which of the submission's runs this is
  * @param kind the kind of failure; empty if the run passed
  * @param reason the failure message, in one line
  * @param firstWrong the first invariant violation; empty if unknown
  * @param hash a hash of the run's events; empty if the run never reached its end
+ * @param virtualMs the simulated time that the run took
+ * @param operations the number of client operations that the test counted
  */
 public record CompletedRun(
     @SerializedName("of") GradingIdentity identity,
@@ -46,7 +50,10 @@ public record CompletedRun(
     }
   }
 
-  /** Identifies one of a submission's runs: the test's k-th seed, counting from 1. */
+  /**
+   * Identifies one of a submission's runs: the test's k-th seed (counting from 1), on the student's
+   * Raft or the kit's.
+   */
   public record RunKey(String test, RaftChoice raft, int k) {}
 
   public enum Outcome {
@@ -54,7 +61,10 @@ public record CompletedRun(
     FAILED,
     /** The worker process died or had to be killed. */
     CRASHED,
-    /** The test could not set up its situation, so the run neither passed nor failed. */
+    /**
+     * The run does not apply: the solution never reached the state that the test checks, so it
+     * neither passed nor failed.
+     */
     SKIPPED
   }
 
@@ -62,8 +72,9 @@ public record CompletedRun(
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
   /**
-   * The kind of a {@link Outcome#SKIPPED} run. Format 1 stored such a run as a failure of this
-   * kind. Those runs keep the scoring of format 1, so that stored grades do not change.
+   * The kind of a {@link Outcome#SKIPPED} run. Version 1 of the {@link FileFormat} stored such a
+   * run as a failure of this kind. Those runs are still scored as they were then, so that stored
+   * grades do not change.
    */
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
@@ -92,7 +103,7 @@ public record CompletedRun(
     return !hasPassed() && !isSkipped();
   }
 
-  /** Failures with the same key count as one bug. It omits numbers, which vary by seed. */
+  /** Failures with the same key count as one bug. The key omits numbers, which vary by seed. */
   public String groupingKey() {
     return groupingKey(kind, firstWrong, reason);
   }
@@ -103,7 +114,7 @@ public record CompletedRun(
         + Failure.groupingKey(firstWrong.isEmpty() ? reason : firstWrong);
   }
 
-  /** Whether the two look like repetitions of the same run. */
+  /** Whether both have the same outcome and events, as two runs of one seed should. */
   public boolean matches(CompletedRun other) {
     return outcome == other.outcome
         && hash.equals(other.hash)

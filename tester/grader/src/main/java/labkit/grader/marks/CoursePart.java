@@ -8,7 +8,8 @@ import labkit.Lab;
 /**
  * A part of one of the course's labs, such as 3A.
  *
- * @param target the make target that holds the part's tests; empty if test names end in the part
+ * @param target the make target that runs exactly this part's tests; empty if the part's name is
+ *     the suffix of its tests' names, as in {@code TestInitialElection3A}
  */
 record CoursePart(String name, String target) {
 
@@ -40,6 +41,7 @@ record CoursePart(String name, String target) {
   }
 
   private boolean contains(Lab lab, String test) {
+    // Lab.part() is the lab's number, such as 3.
     return target.isEmpty()
         ? test.endsWith(name) && name.startsWith(lab.part())
         : lab.name().equals(target);

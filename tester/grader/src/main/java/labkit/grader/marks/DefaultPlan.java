@@ -11,9 +11,10 @@ import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.TestList.Part;
 
 /**
- * Creates default grading plans. For the course's labs, a plan has the course's tests plus scenario
- * tests: the kit's script and contract tests, and the torture tests that catch mutants. For a
- * custom lab it has every test, with equal points.
+ * Creates default grading plans. For the course's labs, a plan has MIT's original tests plus the
+ * kit's scenario tests, which each set up one particular situation: all script and contract tests,
+ * and those torture tests that catch mutants (copies of the reference solution with one planted
+ * bug). For a custom lab it has every test, with equal points.
  *
  * <p>No part is a prerequisite of another, because a bug in one part should not cost the next.
  * {@code make marks-of-mistakes} prints the grade that each mutant earns.
@@ -25,16 +26,16 @@ public final class DefaultPlan {
 
   private static final String CONTRACT_TEST_PREFIX = "TestContract";
 
-  /** Scenario tests expose bugs sooner, so they get only this share of the seeds. */
+  /** Scenario tests expose bugs sooner, so they get only this fraction of the seeds. */
   private static final double SCENARIO_SEED_SHARE = 0.25;
 
   /** The course's tests must also catch bugs for which there is no mutant. */
-  private static final int MIN_SEEDS = 6;
+  private static final int MIN_COURSE_SEEDS = 6;
 
-  /** A scenario test targets specific mutants, which a script may already catch. */
+  /** A scenario test needs only enough seeds for its own mutants, and it may have none. */
   private static final int MIN_SCENARIO_SEEDS = 1;
 
-  private static final double POINTS = 2;
+  private static final double COURSE_TEST_POINTS = 2;
   private static final double SCENARIO_POINTS = 1;
 
   /** Applied to a part with any failed run, because a rare bug is still a bug. */
@@ -42,7 +43,7 @@ public final class DefaultPlan {
 
   private DefaultPlan() {}
 
-  /** The plan for some labs or parts of them, such as 3, 4A or backup. */
+  /** The plan for some labs or parts of them, such as 3, 4A or a custom lab's name. */
   public static Plan of(TestList testList, List<String> labs) {
     return withNeededSeeds(of(testList, labs, DEFAULT_SEEDS));
   }
@@ -60,7 +61,7 @@ public final class DefaultPlan {
 
   private static int neededSeeds(String test) {
     return TestPower.seeds(
-        test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_SEEDS, DEFAULT_SEEDS);
+        test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_COURSE_SEEDS, DEFAULT_SEEDS);
   }
 
   /** A plan with this many seeds for each of the course's tests. */
@@ -73,23 +74,29 @@ public final class DefaultPlan {
                         requested -> part.matches(requested) && !isExtension(part, requested)))
             .map(part ->
                 new LabPart(
-                    part.name(), List.of(), FAILURE_MULTIPLIER, tests(testList, part, seeds)))
+                    part.name(),
+                    List.of(),
+                    FAILURE_MULTIPLIER,
+                    plannedTests(testList, part, seeds)))
             .toList();
     String name = String.join("and", labs);
     return withDefaults(name.matches("\\d.*") ? "lab" + name : name, parts);
   }
 
-  /** Whether this is a custom part added to one of the course's labs, such as the 5D example. */
+  /**
+   * Whether this is a custom part added to one of the course's labs, such as 5D, that the user did
+   * not request by name.
+   */
   private static boolean isExtension(Part part, String requested) {
     return !part.name().equalsIgnoreCase(requested)
         && CoursePart.named(part.name()).isEmpty()
         && CoursePart.ALL.stream().anyMatch(known -> known.name().startsWith(part.lab()));
   }
 
-  private static List<PlannedTest> tests(TestList testList, Part part, int seeds) {
+  private static List<PlannedTest> plannedTests(TestList testList, Part part, int seeds) {
     List<String> all = testList.tests(part);
     if (CoursePart.named(part.name()).isEmpty()) {
-      return all.stream().map(test -> test(test, POINTS, seeds)).toList();
+      return all.stream().map(test -> plannedTest(test, COURSE_TEST_POINTS, seeds)).toList();
     }
     return Stream.of(
             all.stream().filter(test -> !TestList.isScenario(test)),
@@ -98,11 +105,14 @@ public final class DefaultPlan {
         .flatMap(tests -> tests)
         .distinct()
         .map(test ->
-            test(test, TestList.isScenario(test) ? SCENARIO_POINTS : POINTS, seeds(test, seeds)))
+            plannedTest(
+                test,
+                TestList.isScenario(test) ? SCENARIO_POINTS : COURSE_TEST_POINTS,
+                seeds(test, seeds)))
         .toList();
   }
 
-  private static PlannedTest test(String name, double points, int seeds) {
+  private static PlannedTest plannedTest(String name, double points, int seeds) {
     return new PlannedTest(
         name, points, seeds, TestMetadata.floor(name), TestMetadata.after(name).orElse(null));
   }
@@ -116,7 +126,10 @@ public final class DefaultPlan {
     return TestList.isScript(test) || test.startsWith(CONTRACT_TEST_PREFIX);
   }
 
-  /** A plan with default settings. Drops each {@code after} that names a part not in the plan. */
+  /**
+   * A plan with default settings. A test's dependency on an earlier part ({@link
+   * PlannedTest#after}) is dropped if the plan lacks that part.
+   */
   static Plan withDefaults(String name, List<LabPart> parts) {
     return new Plan(
         name,
@@ -125,10 +138,12 @@ public final class DefaultPlan {
         AuditChoice.PROCESSES,
         RunLimits.DEFAULT,
         StopRules.DEFAULT,
-        parts.stream().map(part -> part.mapTests(test -> dropUnknownAfter(parts, test))).toList());
+        parts.stream()
+            .map(part -> part.mapTests(test -> dropUnknownDependency(parts, test)))
+            .toList());
   }
 
-  private static PlannedTest dropUnknownAfter(List<LabPart> parts, PlannedTest test) {
+  private static PlannedTest dropUnknownDependency(List<LabPart> parts, PlannedTest test) {
     return parts.stream().anyMatch(part -> part.name().equals(test.after()))
         ? test
         : new PlannedTest(test.name(), test.points(), test.seeds(), test.floor());

@@ -12,9 +12,10 @@ import java.util.List;
  * Versions the grader's stored files. The format number is the first field of each JSON file and
  * journal line, and defaults to 1. The grader never changes a file in a newer format.
  *
- * <p>Format 2 adds runs that do not apply: the outcome {@code SKIPPED} in a journal, and the field
- * {@code skipped} in a result. Only lines and results with such runs use it, so all other files
- * stay byte for byte as earlier kits wrote them.
+ * <p>Format 2 adds skipped runs, in which the solution never reached the state that the test
+ * checks: the outcome {@code SKIPPED} in a journal, and the field {@code skipped} in a result. Only
+ * lines and results with such runs use it, so all other files stay byte for byte as earlier kits
+ * wrote them.
  *
  * <p>An optional field, such as {@code kitVersion} or {@code outdated}, needs no new number. Files
  * without it are unchanged, and an older kit rejects a file with it instead of misreading it.
@@ -35,19 +36,19 @@ public final class FileFormat {
 
   private static final int LATEST = WITH_SKIPPED_RUNS;
 
-  private static final String FIELD = "format";
-  private static final String SKIPPED = "skipped";
-  private static final String OUTDATED = "outdated";
+  private static final String FORMAT_FIELD = "format";
+  private static final String SKIPPED_FIELD = "skipped";
+  private static final String OUTDATED_FIELD = "outdated";
 
   /** Fields that are left out of a file when they are null. */
-  private static final List<String> OPTIONAL = List.of("kitVersion", OUTDATED);
+  private static final List<String> OPTIONAL_FIELDS = List.of("kitVersion", OUTDATED_FIELD);
 
-  /** Results without the field {@code outdated} store this exact value in {@code why} instead. */
+  /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */
   private static final JsonPrimitive LEGACY_OUTDATED =
       new JsonPrimitive("this mark is that of an earlier plan; runs for the new one are missing");
 
-  /** Matches the start of a journal line in a supported format. */
-  static final String SUPPORTED_PREFIX = "\\{\"" + FIELD + "\":[1-" + LATEST + "],";
+  /** A regular expression for the start of a journal line in a supported format. */
+  static final String SUPPORTED_PREFIX = "\\{\"" + FORMAT_FIELD + "\":[1-" + LATEST + "],";
 
   private FileFormat() {}
 
@@ -65,7 +66,7 @@ public final class FileFormat {
   }
 
   static void requireSupported(String location, JsonElement json) throws UnknownFormatException {
-    JsonElement number = json instanceof JsonObject object ? object.get(FIELD) : null;
+    JsonElement number = json instanceof JsonObject object ? object.get(FORMAT_FIELD) : null;
     if (number == null) {
       return;
     }
@@ -86,7 +87,7 @@ public final class FileFormat {
       throws UnknownFormatException {
     requireSupported(location, json);
     if (json instanceof JsonObject object) {
-      object.remove(FIELD);
+      object.remove(FORMAT_FIELD);
     }
     return json;
   }
@@ -94,31 +95,31 @@ public final class FileFormat {
   /** Adds the fields that an earlier format did not have. */
   static JsonElement upgraded(JsonElement json, Class<? extends Record> type) {
     if (type == SubmissionResult.class && json instanceof JsonObject result) {
-      if (!result.has(SKIPPED)) {
-        result.add(SKIPPED, new JsonArray());
+      if (!result.has(SKIPPED_FIELD)) {
+        result.add(SKIPPED_FIELD, new JsonArray());
       }
       if (result.get("why") instanceof JsonArray why && why.contains(LEGACY_OUTDATED)) {
-        result.addProperty(OUTDATED, true);
+        result.addProperty(OUTDATED_FIELD, true);
       }
     }
     return json;
   }
 
   static String linePrefix(int format) {
-    return "{\"" + FIELD + "\":" + format + ",";
+    return "{\"" + FORMAT_FIELD + "\":" + format + ",";
   }
 
-  /** A copy in the oldest format that can represent the object, with that number first. */
+  /** A copy in the oldest format that can represent the object, with the format number first. */
   static JsonObject withFormat(JsonElement json) {
     JsonObject fields = json.getAsJsonObject();
-    boolean hasSkipped = fields.get(SKIPPED) instanceof JsonArray runs && !runs.isEmpty();
+    boolean hasSkipped = fields.get(SKIPPED_FIELD) instanceof JsonArray runs && !runs.isEmpty();
     JsonObject versioned = new JsonObject();
-    versioned.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : ORIGINAL);
+    versioned.addProperty(FORMAT_FIELD, hasSkipped ? WITH_SKIPPED_RUNS : ORIGINAL);
     fields.asMap().forEach(versioned::add);
     if (!hasSkipped) {
-      versioned.remove(SKIPPED);
+      versioned.remove(SKIPPED_FIELD);
     }
-    OPTIONAL.forEach(name -> versioned.asMap().remove(name, JsonNull.INSTANCE));
+    OPTIONAL_FIELDS.forEach(name -> versioned.asMap().remove(name, JsonNull.INSTANCE));
     return versioned;
   }
 }

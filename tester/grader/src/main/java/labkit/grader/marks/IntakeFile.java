@@ -10,8 +10,12 @@ import labkit.grader.marks.SubmissionResult.Status;
  * {@code OUT/ID/intake.json}: the outcome of reading, compiling and verifying a submission. With
  * it, results can be recomputed without the submission's files.
  *
+ * @param source the path of the folder or archive that was submitted
  * @param submission the hash of its files; empty if they could not be read
- * @param status GRADED if it can be run; otherwise why it cannot
+ * @param kit the hash of the kit that compiled it
+ * @param status GRADED if the submission can be run, even though no test has run yet; otherwise
+ *     REFUSED or NOT_COMPILED
+ * @param why the reasons for rejecting the submission
  */
 public record IntakeFile(
     String id, String source, String submission, String kit, Status status, List<String> why) {

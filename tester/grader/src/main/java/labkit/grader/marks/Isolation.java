@@ -7,7 +7,7 @@ import java.util.Locale;
  * How a submission is isolated from the machine, the kit and other submissions. Strictest first.
  */
 public enum Isolation {
-  /** Bubblewrap: no network, no other processes, and only the files that it needs. */
+  /** A bubblewrap sandbox: no network, no other processes, and only the necessary files. */
   @SerializedName("box")
   BOX,
   /** A separate user, who can read public files but cannot touch others' files or processes. */

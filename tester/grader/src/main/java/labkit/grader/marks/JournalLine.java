@@ -25,9 +25,9 @@ final class JournalLine {
 
   static String format(CompletedRun run) {
     String json = GSON.toJson(run);
-    String start =
+    String prefix =
         FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL);
-    return "%s\"check\":\"%s\",\"run\":%s}".formatted(start, ShortHash.of(json), json);
+    return "%s\"check\":\"%s\",\"run\":%s}".formatted(prefix, ShortHash.of(json), json);
   }
 
   /**
@@ -37,11 +37,11 @@ final class JournalLine {
    */
   static CompletedRun parse(String location, String line)
       throws ParseException, UnknownFormatException {
-    Matcher parts = LINE.matcher(line);
-    if (!parts.matches() || !parts.group(1).equals(ShortHash.of(parts.group(2)))) {
+    Matcher matcher = LINE.matcher(line);
+    if (!matcher.matches() || !matcher.group(1).equals(ShortHash.of(matcher.group(2)))) {
       throw new ParseException(describeCorruption(location, line), 0);
     }
-    return JsonFile.convert(location, JsonParser.parseString(parts.group(2)), CompletedRun.class);
+    return JsonFile.convert(location, JsonParser.parseString(matcher.group(2)), CompletedRun.class);
   }
 
   /** Checks the format first, so that a newer kit's line is not reported as corrupt. */

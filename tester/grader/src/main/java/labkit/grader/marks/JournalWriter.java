@@ -25,8 +25,8 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a new journal file in a submission's folder. It never appends to an existing one, which
-   * an earlier process with the same pid may have left with a partial line.
+   * Creates a new journal file in a submission's folder. An existing file is never reused, because
+   * an earlier process with the same pid may have left a partial line in it.
    */
   public static JournalWriter create(Path folder) throws IOException {
     String name = RunJournal.PREFIX + host() + "-" + ProcessHandle.current().pid();
@@ -52,7 +52,7 @@ public final class JournalWriter implements AutoCloseable {
 
   /** Appends a run. If that fails, say because the disk is full, the run does not count. */
   public synchronized void add(CompletedRun run) throws IOException {
-    long before = file.position();
+    long lineStart = file.position();
     ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
     try {
       while (line.hasRemaining()) {
@@ -60,7 +60,7 @@ public final class JournalWriter implements AutoCloseable {
       }
       file.force(false);
     } catch (IOException e) {
-      file.truncate(before); // readers would report a partial line as corrupt
+      file.truncate(lineStart); // readers would report a partial line as corrupt
       throw e;
     }
   }

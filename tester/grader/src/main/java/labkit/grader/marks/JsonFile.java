@@ -138,7 +138,7 @@ public final class JsonFile {
     }
   }
 
-  /** Reformats a file as one line, without adding or removing fields. */
+  /** Returns a file's JSON as one line, without adding or removing fields. */
   public static String readAsOneLine(Path file) throws BrokenFileException {
     return COMPACT_GSON.toJson(readJson(file));
   }
@@ -157,12 +157,12 @@ public final class JsonFile {
     if (Files.notExists(file)) {
       return;
     }
-    int number = 0;
+    int lineNumber = 0;
     for (String line : readLines(file)) {
-      number++;
-      if (!line.startsWith(
-          FileFormat.linePrefix(FileFormat.ORIGINAL))) { // avoids parsing most lines
-        FileFormat.requireSupported(file + ", line " + number, parse(line));
+      lineNumber++;
+      // Most lines are in the original format, and need not be parsed.
+      if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
+        FileFormat.requireSupported(file + ", line " + lineNumber, parse(line));
       }
     }
   }

@@ -64,17 +64,17 @@ final class JsonShape {
     } else if (type == int.class || type == long.class) {
       long max = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
       boolean isTooLarge = isNumber(json) && json.getAsDouble() > max;
-      String range = isTooLarge ? "an integer up to " + max : "a nonnegative integer";
-      expect(isIntegerInRange(json, 0, max), path, range, json);
+      String expected = isTooLarge ? "an integer up to " + max : "a nonnegative integer";
+      expect(isIntegerInRange(json, 0, max), path, expected, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
     } else if (type == Boolean.class) {
       expect(json instanceof JsonPrimitive value && value.isBoolean(), path, "true or false", json);
     } else if (type == String.class) {
       expect(isString(json), path, "a string", json);
-    } else if (type instanceof Class<?> choices && choices.isEnum()) {
-      if (!isString(json) || GSON.fromJson(json, choices) == null) {
-        expect(false, path, "one of " + names(choices), json);
+    } else if (type instanceof Class<?> enumType && enumType.isEnum()) {
+      if (!isString(json) || GSON.fromJson(json, enumType) == null) {
+        expect(false, path, "one of " + jsonNames(enumType), json);
       }
     } else if (json instanceof JsonObject object) {
       checkFields(object, COMPONENTS.get((Class<?>) type), path);
@@ -105,17 +105,17 @@ final class JsonShape {
     unknown.forEach(name -> problems.add("unknown field " + prefix + PlainText.line(name, 40)));
   }
 
-  private void checkMap(JsonElement json, Type value, String path) {
+  private void checkMap(JsonElement json, Type valueType, String path) {
     expect(json.isJsonObject(), path, "an object", json);
     if (json instanceof JsonObject object) {
       object
           .asMap()
-          .forEach((name, each) -> check(each, value, path + "." + PlainText.line(name, 80)));
+          .forEach((name, each) -> check(each, valueType, path + "." + PlainText.line(name, 80)));
     }
   }
 
   /** Messages identify an element by its name if it has one, and otherwise by its index. */
-  private void checkList(JsonElement json, Type element, String path) {
+  private void checkList(JsonElement json, Type elementType, String path) {
     if (!(json instanceof JsonArray array)) {
       expect(false, path, "a list", json);
       return;
@@ -126,7 +126,7 @@ final class JsonShape {
           nameField != null && isString(nameField)
               ? PlainText.line(nameField.getAsString(), 40)
               : String.valueOf(i);
-      check(array.get(i), element, path + "[" + name + "]");
+      check(array.get(i), elementType, path + "[" + name + "]");
     }
   }
 
@@ -150,8 +150,8 @@ final class JsonShape {
   }
 
   /** The JSON names of an enum's constants, sorted. */
-  private static Set<String> names(Class<?> choices) {
-    return Arrays.stream(choices.getEnumConstants())
+  private static Set<String> jsonNames(Class<?> enumType) {
+    return Arrays.stream(enumType.getEnumConstants())
         .map(choice -> GSON.toJsonTree(choice).getAsString())
         .collect(Collectors.toCollection(TreeSet::new));
   }

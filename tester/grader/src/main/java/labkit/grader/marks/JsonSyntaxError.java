@@ -26,11 +26,14 @@ final class JsonSyntaxError {
     }
     String before = String.join("\n", lines.subList(0, line - 1));
     String current = lines.get(line - 1);
-    int rejected = Math.clamp(Integer.parseInt(location.group(2)) - 2, 0, current.length());
-    String rest = current.substring(rejected).strip();
-    return "line " + line + ": " + reason((before + current.substring(0, rejected)).strip(), rest);
+    // Subtract 1 because columns count from 1, and 1 more to get back to the rejected character.
+    int errorIndex = Math.clamp(Integer.parseInt(location.group(2)) - 2, 0, current.length());
+    String rest = current.substring(errorIndex).strip();
+    String accepted = (before + current.substring(0, errorIndex)).strip();
+    return "line " + line + ": " + reason(accepted, rest);
   }
 
+  /** Guesses the cause from the text before the error and the rest of its line. */
   private static String reason(String before, String rest) {
     if (before.endsWith(",") && (rest.startsWith("]") || rest.startsWith("}"))) {
       return "trailing comma before '" + rest.charAt(0) + "'";

@@ -7,7 +7,7 @@ import java.util.List;
  * Computes a part's points from the tests that count, and explains the arithmetic.
  *
  * @param earned the points that those tests earned, out of {@code possible}
- * @param floor the points that they earn even if the part is unimplemented
+ * @param floor the points that those tests would earn even if the part were unimplemented
  * @param maxPoints what the whole part is worth
  * @param multiplier the penalty factor for failed runs; 1 if there is no penalty
  */
@@ -20,8 +20,8 @@ record PartCalculation(
   }
 
   double points() {
-    double share = isSum() ? earned : (earned - floor) / (possible - floor) * maxPoints;
-    return earned <= floor ? 0 : Math.min(Scorer.rounded(share * multiplier), maxPoints);
+    double unpenalized = isSum() ? earned : (earned - floor) / (possible - floor) * maxPoints;
+    return earned <= floor ? 0 : Math.min(Scorer.rounded(unpenalized * multiplier), maxPoints);
   }
 
   List<String> explain(String part) {
@@ -30,17 +30,18 @@ record PartCalculation(
         "You earned %s of %s points on this part's scored tests."
             .formatted(format(earned), format(possible)));
     if (floor > 0) {
-      String without = "Even a solution that skips %s would earn %s".formatted(part, format(floor));
+      String floorSentence =
+          "Even a solution that skips %s would earn %s".formatted(part, format(floor));
       sentences.add(
           earned <= floor
-              ? without + ", and you get credit only for points beyond that."
+              ? floorSentence + ", and you get credit only for points beyond that."
               : "%s, so you get credit for %s of the other %s."
-                  .formatted(without, format(earned - floor), format(possible - floor)));
+                  .formatted(floorSentence, format(earned - floor), format(possible - floor)));
     }
     if (earned <= floor) {
       return sentences;
     }
-    String product =
+    String formula =
         isSum()
             ? format(earned)
             : "%s / %s × %s"
@@ -49,9 +50,9 @@ record PartCalculation(
       sentences.add(
           "Because at least one run failed, the score is reduced by %s%%."
               .formatted(format(100 * (1 - multiplier))));
-      product += " × " + format(multiplier);
+      formula += " × " + format(multiplier);
     }
-    sentences.add("The score for %s is %s = %s points.".formatted(part, product, format(points())));
+    sentences.add("The score for %s is %s = %s points.".formatted(part, formula, format(points())));
     return sentences;
   }
 

@@ -25,8 +25,9 @@ final class PartScorer {
   private final Map<String, PartResult> results = new LinkedHashMap<>();
 
   /**
-   * For each part, the tests that may reveal a bug: those that failed, and those that were excluded
-   * because of a failure in an earlier part.
+   * For each part, its suspects: the tests that failed, and those that were excluded because of a
+   * failure in an earlier part. A suspect can excuse the tests of later parts that depend on this
+   * one.
    */
   private final Map<String, List<PlannedTest>> suspectsByPart = new HashMap<>();
 
@@ -41,15 +42,16 @@ final class PartScorer {
   /** Scores every part of the plan for one submission. */
   static List<PartResult> score(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
     PartScorer scorer = new PartScorer(plan, testList, id, tests);
-    plan.parts().forEach(scorer::add);
+    plan.parts().forEach(scorer::scorePart);
     return List.copyOf(scorer.results.values());
   }
 
-  private void add(LabPart part) {
+  private void scorePart(LabPart part) {
     List<PlannedTest> eligible = part.tests().stream().filter(this::isEligible).toList();
     List<PlannedTest> unaffected =
         eligible.stream().filter(test -> !hasEarlierSuspect(test)).toList();
-    // Exclude the affected tests only if the rest can still show that the part works.
+    // Exclude the tests that an earlier part's bug may affect, but only if the rest can still show
+    // that the part works.
     List<PlannedTest> counted = pointsAboveFloor(part, unaffected) > 0 ? unaffected : eligible;
     boolean hasPassed = counted.stream().allMatch(test -> result(test).hasPassed());
     suspectsByPart.put(
@@ -57,16 +59,16 @@ final class PartScorer {
         eligible.stream()
             .filter(test -> !counted.contains(test) || !result(test).hasPassed())
             .toList());
-    List<String> unmet =
+    List<String> unmetPrerequisites =
         part.needs().stream()
             .filter(prerequisite ->
                 !hasHalfItsPoints(Objects.requireNonNull(results.get(prerequisite))))
             .toList();
     results.put(
         part.name(),
-        unmet.isEmpty()
-            ? result(part, eligible, counted, hasPassed)
-            : withUnmetPrerequisite(part, unmet));
+        unmetPrerequisites.isEmpty()
+            ? partResult(part, eligible, counted, hasPassed)
+            : withUnmetPrerequisite(part, unmetPrerequisites));
   }
 
   private ScoredTest scored(PlannedTest test) {
@@ -81,7 +83,7 @@ final class PartScorer {
     return waived.contains(test.name());
   }
 
-  /** Whether the test counts, unless a bug in an earlier part excuses it. */
+  /** Whether the test can count at all: it is not waived, and not all of its runs were skipped. */
   private boolean isEligible(PlannedTest test) {
     return !isWaived(test) && result(test).applies();
   }
@@ -90,7 +92,10 @@ final class PartScorer {
     return earlierSuspects(test).findAny().isPresent();
   }
 
-  /** The suspect tests in this test's {@code after} part whose bugs could also affect it. */
+  /**
+   * The suspects in the earlier part that this test depends on ({@link PlannedTest#after}), limited
+   * to those whose bugs could also affect this test.
+   */
   private Stream<PlannedTest> earlierSuspects(PlannedTest test) {
     return test.after() == null
         ? Stream.empty()
@@ -118,39 +123,40 @@ final class PartScorer {
     return prerequisite.points() * 2 >= prerequisite.maxPoints();
   }
 
-  private PartResult withUnmetPrerequisite(LabPart part, List<String> unmet) {
+  private PartResult withUnmetPrerequisite(LabPart part, List<String> unmetPrerequisites) {
     String why =
         "Your %3$s points in %1$s do not count until you earn at least half of the points in %2$s."
             .formatted(
                 part.name(),
-                String.join(" and ", unmet),
+                String.join(" and ", unmetPrerequisites),
                 PlainText.number(points(part.tests()), 4));
     return new PartResult(part.name(), 0, Scorer.rounded(part.maxPoints()), why);
   }
 
   // ---- Points and explanations
 
-  private PartResult result(
+  private PartResult partResult(
       LabPart part, List<PlannedTest> eligible, List<PlannedTest> counted, boolean hasPassed) {
     double maxPoints = Scorer.rounded(part.maxPoints());
     List<String> why = whyTestsDoNotCount(part);
     if (eligible.isEmpty()) {
-      return withoutTests(part, why);
+      return scoreWithoutTests(part, why);
     }
     List<PlannedTest> excused = eligible.stream().filter(test -> !counted.contains(test)).toList();
-    List<PlannedTest> failedAfterOthers =
+    List<PlannedTest> possiblyInherited =
         failed(eligible).stream().filter(this::hasEarlierSuspect).toList();
     if (!excused.isEmpty() && points(eligible) > 0 && !failed(eligible).isEmpty()) {
       why.add(whyExcused(excused));
-    } else if (excused.isEmpty() && !failedAfterOthers.isEmpty()) {
+    } else if (excused.isEmpty() && !possiblyInherited.isEmpty()) {
       why.add(
           "A bug in %s may have caused failures in this part too. Those tests still count, because no others can verify this part."
-              .formatted(namesOfFailedParts(failedAfterOthers)));
+              .formatted(namesOfFailedParts(possiblyInherited)));
     }
     double multiplier = hasPassed ? 1 : part.failureMultiplier();
     PartCalculation calculation =
         new PartCalculation(
             points(counted), possiblePoints(counted), floor(part, counted), maxPoints, multiplier);
+    // Show the arithmetic only if a floor or a penalty lowered the score.
     if (calculation.earned() > 0
         && (calculation.points() == 0
             || (!hasPassed && (calculation.floor() > 0 || multiplier < 1)))) {
@@ -161,9 +167,10 @@ final class PartScorer {
 
   /**
    * Scores a part in which no test counts. It earns its points only if the instructor waived every
-   * test, because a solution that never gets far enough for a run to apply has shown nothing.
+   * test, because a solution that never reaches the state that the tests check has shown nothing.
+   * Runs skipped under file format 1 count as waived, so that stored grades do not change.
    */
-  private PartResult withoutTests(LabPart part, List<String> why) {
+  private PartResult scoreWithoutTests(LabPart part, List<String> why) {
     double maxPoints = Scorer.rounded(part.maxPoints());
     if (part.tests().stream()
         .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
@@ -217,7 +224,11 @@ final class PartScorer {
     return counted.stream().mapToDouble(PlannedTest::points).sum();
   }
 
-  /** The points that these tests earn even if the part is unimplemented. */
+  /**
+   * The points that these tests earn even if the part is unimplemented. Returns 0 for a part
+   * without a failure multiplier ({@link LabPart#withFailures}), where each test's points already
+   * exclude them.
+   */
   private static double floor(LabPart part, List<PlannedTest> counted) {
     return part.withFailures() == null
         ? 0

@@ -15,14 +15,15 @@ public final class PlainText {
 
   /** Replaces control characters other than newlines and tabs, and truncates the text. */
   public static String of(String text, int maxLength) {
-    String shown = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
-    if (shown.length() <= maxLength) {
-      return shown;
+    String printable = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
+    if (printable.length() <= maxLength) {
+      return printable;
     }
-    int end = Character.isHighSurrogate(shown.charAt(maxLength - 1)) ? 1 : 0;
-    return shown.substring(0, maxLength - end) + "…";
+    int splitSurrogate = Character.isHighSurrogate(printable.charAt(maxLength - 1)) ? 1 : 0;
+    return printable.substring(0, maxLength - splitSurrogate) + "…";
   }
 
+  /** Like {@link #of}, but also collapses all whitespace into single spaces. */
   public static String line(String text, int maxLength) {
     return of(text.strip().replaceAll("\\s+", " "), maxLength);
   }

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * A grading plan: which tests run, and what they are worth.
  *
- * @param name also determines the hidden seeds, so renaming the plan changes them
+ * @param name also determines the secret seeds that grading uses, so renaming the plan changes them
  * @param raft whether Lab 4's tests run on the student's Raft, the kit's or both
  * @param isolation the weakest isolation that is acceptable
+ * @param audit whether to check that the servers share no memory
  * @param stops when to stop running a failing test early
  * @param allowed exceptions for individual submissions, by id; see {@link #allowed(String)}
  * @param given packages that students received precompiled; a submission that lacks one is graded
@@ -47,7 +48,7 @@ public record Plan(
     given = List.copyOf(given);
   }
 
-  /** A plan with no allowances and no given packages. */
+  /** A plan with no per-student exceptions and no precompiled packages. */
   public Plan(
       String name,
       RaftSetting raft,
@@ -62,10 +63,11 @@ public record Plan(
   /**
    * A part of a lab, such as 4A.
    *
-   * @param needs prerequisites: this part counts only if each of them earns half its points
-   * @param withFailures multiplies the part's points if any run fails. If set, floors apply to the
-   *     part as a whole instead of to each test. Null is not stored, so older plans keep their
-   *     hash.
+   * @param needs prerequisites: this part counts only if each of these parts earns at least half
+   *     its points
+   * @param withFailures multiplies the part's points if any run fails. If set, the tests' floors
+   *     ({@link PlannedTest#floor}) are deducted from the part's total instead of from each test.
+   *     If null, the field is left out of the JSON, so older plans keep their hash.
    */
   public record LabPart(
       String name, List<String> needs, @Nullable Double withFailures, List<PlannedTest> tests) {
@@ -105,11 +107,12 @@ public record Plan(
    * A test in a plan.
    *
    * @param points awarded in full only if every seed passes
-   * @param floor the share of seeds that pass even if the part is unimplemented; they earn nothing
-   * @param after keeps one bug from being penalized twice. If this earlier part has a failure, even
-   *     one inherited through its own {@code after}, this test is excluded and its points go to the
-   *     rest of its part. Lab 3 failures do not excuse a test that runs on the kit's Raft. Null is
-   *     not stored.
+   * @param floor the fraction of seeds that pass even if the part is unimplemented; those earn
+   *     nothing
+   * @param after the name of an earlier part whose bugs also fail this test, or null. To avoid
+   *     penalizing one bug twice, this test is excluded if that part, or a part that it depends on
+   *     in turn, has a failure. The test's points then go to the rest of its own part. Lab 3
+   *     failures do not excuse a test that runs on the kit's Raft.
    */
   public record PlannedTest(
       String name, double points, int seeds, double floor, @Nullable String after) {
@@ -120,7 +123,7 @@ public record Plan(
     }
   }
 
-  /** The Raft that a submission's Lab 4 runs on. */
+  /** The Raft implementation that a submission's Lab 4 runs on: the student's or the kit's. */
   public enum RaftChoice {
     @SerializedName("own")
     OWN,
@@ -129,7 +132,7 @@ public record Plan(
     GIVEN
   }
 
-  /** A plan's choice of Rafts for Lab 4's tests. */
+  /** Which Raft implementations a plan uses for Lab 4's tests. */
   public enum RaftSetting {
     @SerializedName("own")
     OWN(RaftChoice.OWN),
@@ -178,8 +181,8 @@ public record Plan(
     }
 
     /**
-     * A worker that is silent for this long is considered dead. It leaves time for the worker to
-     * start, and for its own watchdog to report a {@link #timeout} first.
+     * A worker that is silent for this long is considered dead. The limit leaves time for the
+     * worker to start, and for its own watchdog to report a {@link #timeout} first.
      */
     public Duration maxSilence() {
       return Duration.ofSeconds(Math.max(MIN_SILENCE_SECONDS, 3L * timeoutSeconds));
@@ -202,7 +205,9 @@ public record Plan(
   /** The settings that affect a run's outcome. Points and the number of seeds do not. */
   private record RunSettings(String name, RunLimits limits) {}
 
-  /** Hashes everything that affects grades, except allowances, which are stored per student. */
+  /**
+   * Hashes everything that affects grades, except the per-student exceptions in {@code allowed}.
+   */
   public String hash() {
     return ShortHash.of(
         GSON.toJson(
@@ -222,7 +227,10 @@ public record Plan(
     return json;
   }
 
-  /** A submission's allowances: extra classes and members that it may use, and waived tests. */
+  /**
+   * A submission's allowances, or exceptions to the rules: otherwise forbidden classes and members
+   * that it may use, and waived tests.
+   */
   public List<String> allowed(String id) {
     return allowed.getOrDefault(id, List.of());
   }
@@ -256,7 +264,7 @@ public record Plan(
     return tests().filter(planned -> planned.name().equals(test)).findFirst();
   }
 
-  /** The Rafts that a lab's tests run on. Lab 3 always uses the submission's own. */
+  /** The Raft implementations that a lab's tests run on. Lab 3 always uses the submission's own. */
   public List<RaftChoice> rafts(Lab lab) {
     return buildsOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
   }
@@ -303,15 +311,15 @@ public record Plan(
         name, raft, isolation, audit, limits, stops, parts, allowed, List.copyOf(packages));
   }
 
-  /** A copy with this many seeds for each of the course's tests, and fewer for scenario tests. */
+  /** A copy with this many seeds for each of the course's tests, and fewer for the kit's own. */
   public Plan withSeeds(int seeds) {
     return mapParts(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)));
   }
 
   /**
-   * A copy with these floors; tests not in the map keep theirs. In a part that sets {@code
-   * withFailures} a floor is never lowered, because the skeleton passes fewer seeds than a solution
-   * that lacks only that part.
+   * A copy with these floors; tests not in the map keep theirs. The floors are measured on the
+   * skeleton, which passes fewer seeds than a solution that lacks only one part. So in a part that
+   * sets {@code withFailures}, as the default plan's parts do, a floor is never lowered.
    */
   public Plan withFloors(Map<String, Double> floors) {
     return mapParts(part ->

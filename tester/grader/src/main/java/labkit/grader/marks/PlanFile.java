@@ -100,12 +100,12 @@ public final class PlanFile {
     JsonElement seeds = plan.remove("seeds");
     Map<String, Object> testDefaults =
         Map.of("seeds", seeds == null ? DefaultPlan.DEFAULT_SEEDS : seeds, "floor", 0);
-    // An empty name or part list is rejected later.
+    // These defaults have an empty name and no parts, which validation rejects later.
     Plan defaults = DefaultPlan.withDefaults("", List.of());
     addMissing(plan, GSON.toJsonTree(defaults).getAsJsonObject().asMap());
-    for (JsonObject part : objects(plan, "parts")) {
+    for (JsonObject part : objectsIn(plan, "parts")) {
       addMissing(part, Map.of("needs", List.of()));
-      objects(part, "tests").forEach(test -> addMissing(test, testDefaults));
+      objectsIn(part, "tests").forEach(test -> addMissing(test, testDefaults));
     }
   }
 
@@ -118,7 +118,7 @@ public final class PlanFile {
   }
 
   /** The objects in an array field; empty if the field is not an array. */
-  private static List<JsonObject> objects(JsonObject json, String name) {
+  private static List<JsonObject> objectsIn(JsonObject json, String name) {
     return json.get(name) instanceof JsonArray array
         ? array.asList().stream()
             .filter(JsonElement::isJsonObject)
@@ -134,7 +134,7 @@ public final class PlanFile {
     checkParts();
     Set<String> seen = new HashSet<>();
     for (PlannedTest test : plan.tests().toList()) {
-      check(test, testList);
+      checkTest(test, testList);
       require(seen.add(test.name()), "%s is listed twice", test.name());
     }
     require(!seen.isEmpty(), "the plan contains no tests");
@@ -164,27 +164,30 @@ public final class PlanFile {
 
   /** A part may depend only on earlier parts, which rules out cycles. */
   private void checkParts() {
-    Set<String> before = new HashSet<>();
+    Set<String> partsSoFar = new HashSet<>();
     for (LabPart part : plan.parts()) {
       require(!part.name().isBlank(), "each part needs a name");
       for (String needed : part.needs()) {
         require(
-            before.contains(needed),
+            partsSoFar.contains(needed),
             "part %s depends on %s, but a part can depend only on parts listed before it",
             part.name(),
             needed);
       }
-      require(before.add(part.name()), "two parts are named %s", part.name());
+      require(partsSoFar.add(part.name()), "two parts are named %s", part.name());
       require(
           part.failureMultiplier() >= 0 && part.failureMultiplier() <= 1,
           "part %s: 'withFailures' is %s; it must be between 0 and 1",
           part.name(),
           part.failureMultiplier());
-      part.tests().forEach(test -> checkAfter(test, before));
+      part.tests().forEach(test -> checkAfter(test, partsSoFar));
     }
   }
 
-  /** {@code after} may name a part that is not in the plan; the test then always counts. */
+  /**
+   * Checks that the part a test depends on ({@code after}) comes earlier. That part may also be
+   * absent from the plan, in which case the test always counts.
+   */
   private void checkAfter(PlannedTest test, Set<String> partsSoFar) {
     String after = test.after();
     boolean isLater =
@@ -202,7 +205,7 @@ public final class PlanFile {
         after);
   }
 
-  private void check(PlannedTest test, TestList testList) {
+  private void checkTest(PlannedTest test, TestList testList) {
     String name = test.name();
     testList.problem(name).ifPresent(problems::add);
     require(

@@ -21,23 +21,23 @@ final class PlanFormatter {
 
   private PlanFormatter() {}
 
-  /** Modifies its argument, which must have every field. */
+  /** Formats a plan that has all of its fields. Removes the default values from the argument. */
   static String format(JsonObject plan) {
     List<JsonObject> tests =
-        objects(plan, "parts").flatMap(part -> objects(part, "tests")).toList();
-    JsonObject text = new JsonObject();
+        objectsIn(plan, "parts").flatMap(part -> objectsIn(part, "tests")).toList();
+    JsonObject compactPlan = new JsonObject();
     plan.entrySet()
         .forEach(field -> {
-          text.add(field.getKey(), field.getValue());
+          compactPlan.add(field.getKey(), field.getValue());
           if (field.getKey().equals("name") && !tests.isEmpty()) {
             JsonElement seeds = mostCommon(tests.stream().map(test -> test.get("seeds")).toList());
-            text.add("seeds", seeds);
+            compactPlan.add("seeds", seeds);
             tests.forEach(test -> removeIfEqual(test, "seeds", seeds));
           }
         });
     tests.forEach(test -> removeIfEqual(test, "floor", new JsonPrimitive(0.0)));
-    objects(plan, "parts").forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
-    return prettyPrint(text, "");
+    objectsIn(plan, "parts").forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
+    return prettyPrint(compactPlan, "");
   }
 
   /** Breaks ties in favor of the larger number. */
@@ -49,7 +49,7 @@ final class PlanFormatter {
         .orElseThrow();
   }
 
-  private static Stream<JsonObject> objects(JsonObject json, String name) {
+  private static Stream<JsonObject> objectsIn(JsonObject json, String name) {
     return json.getAsJsonArray(name).asList().stream().map(JsonElement::getAsJsonObject);
   }
 
@@ -63,16 +63,17 @@ final class PlanFormatter {
 
   private static String prettyPrint(JsonElement json, String indent) {
     String line = oneLine(json);
-    boolean isLong = indent.length() + line.length() > MAX_LINE_LENGTH || indent.isEmpty();
-    String deeper = indent + "  ";
+    boolean shouldWrap = indent.length() + line.length() > MAX_LINE_LENGTH || indent.isEmpty();
+    String innerIndent = indent + "  ";
     return switch (json) {
-      case JsonObject object when isLong ->
+      case JsonObject object when shouldWrap ->
           object.entrySet().stream()
-              .map(field -> deeper + name(field) + prettyPrint(field.getValue(), deeper))
+              .map(field ->
+                  innerIndent + keyPrefix(field) + prettyPrint(field.getValue(), innerIndent))
               .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
-      case JsonArray array when isLong ->
+      case JsonArray array when shouldWrap ->
           array.asList().stream()
-              .map(each -> deeper + prettyPrint(each, deeper))
+              .map(each -> innerIndent + prettyPrint(each, innerIndent))
               .collect(Collectors.joining(",\n", "[\n", "\n" + indent + "]"));
       default -> line;
     };
@@ -82,17 +83,17 @@ final class PlanFormatter {
     return switch (json) {
       case JsonObject object ->
           object.entrySet().stream()
-              .map(field -> name(field) + oneLine(field.getValue()))
+              .map(field -> keyPrefix(field) + oneLine(field.getValue()))
               .collect(Collectors.joining(", ", "{", "}"));
       case JsonArray array ->
           array.asList().stream()
               .map(PlanFormatter::oneLine)
               .collect(Collectors.joining(", ", "[", "]"));
-      default -> json.toString().replaceFirst("^(\\d+)\\.0$", "$1");
+      default -> json.toString().replaceFirst("^(\\d+)\\.0$", "$1"); // 2.0 becomes 2
     };
   }
 
-  private static String name(Map.Entry<String, JsonElement> field) {
+  private static String keyPrefix(Map.Entry<String, JsonElement> field) {
     return new JsonPrimitive(field.getKey()) + ": ";
   }
 }

@@ -10,7 +10,9 @@ import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
  * {@code OUT/ID/replays.json}: commands that let a student reproduce failures. They are kept apart
- * from the result because they are found later and do not affect it.
+ * from the result because they are found later and do not affect the grade.
+ *
+ * @param submission the hash of the submission's files
  */
 public record ReplaysFile(String submission, List<Replay> lines) {
 
@@ -25,35 +27,35 @@ public record ReplaysFile(String submission, List<Replay> lines) {
   /**
    * The command that reproduces one failure.
    *
-   * @param run identifies the failure: see {@link FailureGroup#run}
+   * @param run which of the test's seeds failed during grading, counting from 1
    * @param line the command; empty if none was found
    */
   public record Replay(String test, int run, Seed seed, String line) {
 
-    private boolean reproduces(String testName, FailureGroup failure) {
+    private boolean isFor(String testName, FailureGroup failure) {
       return run == failure.run() && test.equals(testName);
     }
   }
 
   /** Where the command's seed comes from. */
   public enum Seed {
-    /** A public seed whose run fails in the same way. */
+    /** A seed that grading does not use, so students may see it, and that fails in the same way. */
     @SerializedName("public")
     PUBLIC,
-    /** The hidden seed of the run itself, revealed after the deadline. */
+    /** The secret seed of the graded run, revealed after the deadline. */
     @SerializedName("revealed")
     REVEALED
   }
 
   public Optional<Replay> replayFor(String test, FailureGroup failure) {
     return lines.stream()
-        .filter(line -> line.reproduces(test, failure) && !line.line().isEmpty())
+        .filter(replay -> replay.isFor(test, failure) && !replay.line().isEmpty())
         .findFirst();
   }
 
-  /** Whether this failure has been searched for, even without success. */
+  /** Whether the grader has already looked for a command that reproduces this failure. */
   public boolean wasSearched(String test, FailureGroup failure) {
-    return lines.stream().anyMatch(line -> line.reproduces(test, failure));
+    return lines.stream().anyMatch(replay -> replay.isFor(test, failure));
   }
 
   public void write(Path folder) throws IOException {
@@ -68,7 +70,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
     if (Files.notExists(file)) {
       return NONE;
     }
-    ReplaysFile read = JsonFile.read(file, ReplaysFile.class);
-    return read.submission().equals(result.submission()) ? read : NONE;
+    ReplaysFile stored = JsonFile.read(file, ReplaysFile.class);
+    return stored.submission().equals(result.submission()) ? stored : NONE;
   }
 }

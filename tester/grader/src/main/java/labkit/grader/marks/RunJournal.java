@@ -32,15 +32,18 @@ public final class RunJournal {
 
   public static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
 
-  /** A list, because several files may record the same run. */
+  /** Each key has a list, because several files may record the same run. */
   private final Map<RunKey, List<CompletedRun>> runs = new HashMap<>();
 
   private final List<String> corruptLines = new ArrayList<>();
-  private final List<String> ignored = new ArrayList<>();
+  private final List<String> ignoredRunNotes = new ArrayList<>();
 
   public RunJournal() {}
 
-  /** Reads a submission's journal, ignoring runs with another identity or weaker isolation. */
+  /**
+   * Reads a submission's journal, ignoring runs that used other inputs (files, plan, kit or seed
+   * key) or weaker isolation.
+   */
   public static RunJournal read(Path folder, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
     RunJournal journal = new RunJournal();
@@ -73,53 +76,57 @@ public final class RunJournal {
 
   private void readFile(Path file, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
-    Map<String, Integer> others = new TreeMap<>();
-    int number = 0;
+    Map<String, Integer> ignoredByReason = new TreeMap<>();
+    int lineNumber = 0;
     for (String line : JsonFile.readLines(file)) {
-      number++;
+      lineNumber++;
       if (line.isEmpty()) {
         continue;
       }
       try {
-        CompletedRun run = JournalLine.parse(file + ", line " + number, line);
+        CompletedRun run = JournalLine.parse(file + ", line " + lineNumber, line);
         if (!run.identity().equals(identity)) {
-          others.merge(run.identity().describeDifference(identity), 1, Integer::sum);
+          ignoredByReason.merge(run.identity().describeDifference(identity), 1, Integer::sum);
         } else if (!run.isolation().isAtLeast(minIsolation)) {
-          others.merge("weaker isolation than the plan requires", 1, Integer::sum);
+          ignoredByReason.merge("weaker isolation than the plan requires", 1, Integer::sum);
         } else {
           add(run);
         }
       } catch (ParseException e) {
         corruptLines.add(
             "%s, line %d %s; ignoring that run"
-                .formatted(file.getFileName(), number, e.getMessage()));
+                .formatted(file.getFileName(), lineNumber, e.getMessage()));
       }
     }
-    others.forEach((what, lines) ->
-        ignored.add(
+    ignoredByReason.forEach((reason, count) ->
+        ignoredRunNotes.add(
             "%s: ignoring %d %s that used %s"
-                .formatted(file.getFileName(), lines, lines == 1 ? "run" : "runs", what)));
+                .formatted(file.getFileName(), count, count == 1 ? "run" : "runs", reason)));
   }
 
   public void add(CompletedRun run) {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
-  /** Returns empty if the run has not completed, and a failure if its records disagree. */
+  /**
+   * Returns the recorded run, or empty if it has not completed. A run that was recorded more than
+   * once with different results is marked as failed, because it is nondeterministic.
+   */
   public Optional<CompletedRun> find(RunKey key) {
-    List<CompletedRun> same = runs.getOrDefault(key, List.of());
-    return same.stream()
+    List<CompletedRun> records = runs.getOrDefault(key, List.of());
+    return records.stream()
         .min(CompletedRun.CANONICAL_ORDER)
         .map(first ->
-            same.stream().allMatch(first::matches)
+            records.stream().allMatch(first::matches)
                 ? first
                 : first.asNondeterministic(
                     "not deterministic: the same seed produced different runs"));
   }
 
   /**
-   * The runs of one test that count, in seed order. Runs past the plan's stopping point never count
-   * even if they exist, so the result does not depend on which runs finished first.
+   * The runs of one test that count, in seed order. The plan stops a test early after too many
+   * failures. Runs past that point never count even if they exist, so the result does not depend on
+   * which runs finished first.
    *
    * @param nextSeed the number of the next seed to run; empty if the test is complete
    */
@@ -138,7 +145,7 @@ public final class RunJournal {
     List<CompletedRun> counted = new ArrayList<>();
     Map<String, Integer> crashes = new HashMap<>();
     boolean hasPassed = false;
-    int applicable = 0;
+    int unskipped = 0;
     for (int k = 1; k <= test.seeds(); k++) {
       Optional<CompletedRun> found = find(new RunKey(test.name(), raft, k));
       if (found.isEmpty()) {
@@ -149,9 +156,9 @@ public final class RunJournal {
       if (run.isSkipped()) {
         continue;
       }
-      applicable++;
+      unskipped++;
       hasPassed |= run.hasPassed();
-      boolean allFailed = !hasPassed && applicable == stops.maxInitialFailures();
+      boolean allFailed = !hasPassed && unskipped == stops.maxInitialFailures();
       boolean tooManyCrashes =
           run.outcome() == Outcome.CRASHED
               && crashes.merge(run.groupingKey(), 1, Integer::sum) == stops.maxSimilarCrashes();
@@ -164,7 +171,7 @@ public final class RunJournal {
 
   /** Messages about lines that were ignored. */
   public List<String> problems() {
-    return Stream.concat(corruptLines.stream(), ignored.stream()).toList();
+    return Stream.concat(corruptLines.stream(), ignoredRunNotes.stream()).toList();
   }
 
   public List<String> corruptLines() {

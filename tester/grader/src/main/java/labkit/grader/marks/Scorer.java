@@ -27,12 +27,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes a submission's result from its journal, according to a plan.
  *
- * @param key the hash of the seed key
+ * @param kit the hash of the kit that ran the tests
+ * @param key the hash of the secret key from which the seeds are derived
  * @param kitVersion the version of the kit that ran the tests; null if unknown
  */
 public record Scorer(
     Plan plan, TestList testList, String kit, String key, @Nullable String kitVersion) {
 
+  /** The significance level for a 95% confidence interval of a test's pass rate. */
   private static final double ALPHA = 0.05;
 
   private static final double MAX_CREDIT_WITH_FAILURE = 0.9;
@@ -48,7 +50,12 @@ public record Scorer(
     return new GradingIdentity(submission, plan.runSettingsHash(), kit, key);
   }
 
-  /** Computes the result before any audit. It has no grade if runs are missing. */
+  /**
+   * Computes the result, which has no grade if runs are missing. The audit for shared state is
+   * applied later.
+   *
+   * @param intake the outcome of compiling and verifying the submission
+   */
   public SubmissionResult score(IntakeFile intake, RunJournal journal) {
     if (!intake.isRunnable()) {
       List<PartResult> parts =
@@ -125,7 +132,7 @@ public record Scorer(
 
   /**
    * Which Raft (the student's or the kit's) the test needs to run on next; empty if the test is
-   * complete. A test that passes every applicable run on one is not run on the other.
+   * complete. A test that passes every applicable run on one Raft is not run on the other.
    */
   public Optional<RaftChoice> nextRaftToRun(PlannedTest test, RunJournal journal) {
     for (RaftChoice raft : plan.rafts(testList.lab(test.name()))) {
@@ -147,22 +154,26 @@ public record Scorer(
         : plan.rafts(testList.lab(test.name())).stream()
             .map(raft -> journal.countedRuns(test, raft, plan.stops()))
             .filter(counted -> counted.nextSeed().isEmpty())
-            .map(counted -> new ScoredTest(result(part, test, counted), skipped(part, counted)))
+            .map(counted -> new ScoredTest(testResult(part, test, counted), skipped(part, counted)))
             .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
   }
 
-  /** Prefers more credit, but never lets a Raft on which nothing ran hide the other's failures. */
+  /**
+   * Prefers more credit, but replaces a result in which nothing ran, so that it cannot hide real
+   * failures.
+   */
   private static boolean isBetter(TestResult next, TestResult best) {
     return next.credit() > best.credit() || best.seeds() == 0 || best.failedForMissingClasses();
   }
 
-  private static TestResult result(LabPart part, PlannedTest test, CountedRuns counted) {
+  private static TestResult testResult(LabPart part, PlannedTest test, CountedRuns counted) {
     int passed = counted.passed();
     int seeds = test.seeds() - counted.skipped();
     if (seeds == 0) {
       return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
     }
     Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ALPHA);
+    // In a part with a failure multiplier, PartScorer deducts the floors from the total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
     double credit = credit(passed, seeds, floor);
     return new TestResult(
@@ -175,13 +186,13 @@ public record Scorer(
         credit,
         rounded(credit * test.points()),
         test.points(),
-        groupByCause(counted, CompletedRun::hasFailed).map(Scorer::group).toList());
+        groupByCause(counted, CompletedRun::hasFailed).map(Scorer::toFailureGroup).toList());
   }
 
   /**
-   * The share of a test's points that it earns, from 0 to 1.
+   * The fraction of a test's points that it earns, from 0 to 1.
    *
-   * @param floor the share of seeds that the skeleton passes, which earns nothing
+   * @param floor the fraction of seeds that even the starter code passes; those earn nothing
    */
   private static double credit(int passed, int seeds, double floor) {
     if (passed == seeds) {
@@ -218,7 +229,7 @@ public record Scorer(
         .toList();
   }
 
-  private static FailureGroup group(List<CompletedRun> runs) {
+  private static FailureGroup toFailureGroup(List<CompletedRun> runs) {
     CompletedRun first = runs.getFirst();
     return new FailureGroup(
         first.kind(),

@@ -15,15 +15,17 @@ import org.jspecify.annotations.Nullable;
  * determined by the files, the plan, the kit and the seed key.
  *
  * @param id the submission's id, which is also its folder name
+ * @param submission the hash of the submitted files
+ * @param kit the hash of the kit that ran the tests
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
- * @param keyHash the hash of the seed key
+ * @param keyHash the hash of the secret key from which the seeds are derived
  * @param isolation the weakest isolation of any run
  * @param why the reasons for the status, one sentence each
  * @param points the grade; empty if grading is incomplete or needs review
- * @param tests the tests that had at least one applicable run
- * @param skipped the runs that did not apply, across all tests
- * @param outdated true if the plan has changed since this grade was computed; otherwise null, which
- *     is not stored
+ * @param tests the tests that had at least one run that was not skipped
+ * @param skipped the runs in which the solution never reached the state that the test checks
+ * @param outdated true if the plan has changed since this grade was computed; otherwise null, so
+ *     that the file omits the field
  */
 public record SubmissionResult(
     String id,
@@ -83,23 +85,23 @@ public record SubmissionResult(
 
   /** Zeroes the cost, so that results from two grading runs can be compared. */
   public SubmissionResult withoutCost() {
-    return with(status, why, points, audit, new Cost(0, 0));
+    return copyWith(status, why, points, audit, new Cost(0, 0));
   }
 
   public SubmissionResult with(Audit newAudit) {
-    return with(status, why, points, newAudit, cost);
+    return copyWith(status, why, points, newAudit, cost);
   }
 
   /** Adds a sentence to {@link #why}. */
   public SubmissionResult withNote(String sentence) {
     List<String> sentences = new ArrayList<>(why);
     sentences.add(sentence);
-    return with(status, sentences, points, audit, cost);
+    return copyWith(status, sentences, points, audit, cost);
   }
 
   /** Withholds the grade because the audit is unfinished or has failed. */
   public SubmissionResult withoutGrade(Status newStatus, String sentence, Audit newAudit) {
-    return with(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost);
+    return copyWith(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost);
   }
 
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
@@ -132,7 +134,7 @@ public record SubmissionResult(
     return status == Status.GRADED && Boolean.TRUE.equals(outdated);
   }
 
-  private SubmissionResult with(
+  private SubmissionResult copyWith(
       Status newStatus,
       List<String> newWhy,
       OptionalDouble newPoints,
@@ -192,7 +194,8 @@ public record SubmissionResult(
   }
 
   /**
-   * Whether tests still pass with each server in a separate process.
+   * Whether tests still pass with each server in a separate process, where servers cannot share
+   * memory.
    *
    * @param tests the tests that failed
    */
@@ -204,6 +207,7 @@ public record SubmissionResult(
       tests = List.copyOf(tests);
     }
 
+    /** Whether the audit's outcome agrees with the simulated runs. */
     public enum Verdict {
       AGREES,
       DIFFERS,
@@ -211,7 +215,7 @@ public record SubmissionResult(
     }
   }
 
-  /** What grading consumed, which may vary even when everything else is identical. */
+  /** The resources that grading used, which may vary even when everything else is identical. */
   public record Cost(int runs, double cpuSeconds) {
 
     public Cost {

@@ -40,7 +40,7 @@ public final class TestList {
     all.forEach(test -> byName.putIfAbsent(test.name(), test));
   }
 
-  /** A test, its source file, and the first lab that includes it. */
+  /** A test, its source file, and the first lab that includes the test. */
   private record Entry(String name, Path file, Lab lab) {
 
     Part part() {
@@ -51,8 +51,9 @@ public final class TestList {
 
     /** Follows the course's convention that a test in part 5A has a name ending in 5A. */
     private Optional<String> partInName() {
-      String end = name.substring(Math.max(0, name.length() - lab.part().length() - 1));
-      return Optional.of(end)
+      // Lab.part() is the lab's number, such as 5.
+      String suffix = name.substring(Math.max(0, name.length() - lab.part().length() - 1));
+      return Optional.of(suffix)
           .filter(part -> part.startsWith(lab.part()) && part.matches("\\d+[A-Z]"));
     }
   }
@@ -60,7 +61,7 @@ public final class TestList {
   /**
    * A part that a plan can grade.
    *
-   * @param lab the second column of {@code build/labs}, such as 3
+   * @param lab the lab's number, such as 3, or a custom lab's name
    * @param name such as 3A, or the lab's name if its tests name no parts
    */
   public record Part(String lab, String name) {
@@ -117,7 +118,8 @@ public final class TestList {
   }
 
   /**
-   * Sorts tests by lab, with each lab's scripts first because they are quick and catch many bugs.
+   * Sorts tests by lab, with each lab's scripted tests first because they are quick and catch many
+   * bugs.
    */
   public int sortIndex(String test) {
     return 2 * labs.indexOf(lab(test)) + (isScript(test) ? 0 : 1);
@@ -128,8 +130,8 @@ public final class TestList {
   }
 
   /**
-   * Whether a test is a script, contract or torture test. These set up a particular situation, and
-   * a run does not apply if a solution never reaches it.
+   * Whether a test is a script, contract or torture test. Unlike the course's tests, these set up
+   * one particular situation, and a run is skipped if the solution never gets there.
    */
   public static boolean isScenario(String test) {
     return isScript(test) || test.startsWith("TestContract") || test.startsWith("TestTorture");
@@ -145,7 +147,11 @@ public final class TestList {
     return TestMetadata.after(test).filter(part::equals).isPresent();
   }
 
-  /** The command that replays a run. Each extra make variable must be followed by a space. */
+  /**
+   * The command that replays a run.
+   *
+   * @param variables extra make variables, each followed by a space, such as {@code "RAFT=dir "}
+   */
   public String replayCommand(String variables, String test, long seed) {
     return "make %sSIM=1 SEED=%d RUN=\"-run '^%s$'\" %s"
         .formatted(variables, seed, test, lab(test).name());

@@ -14,15 +14,16 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * One line of {@code tests.txt}, whose header explains the format.
+ * Default grading settings for some tests: one line of {@code tests.txt}, whose header explains the
+ * format.
  *
  * @param name matches the names of the tests that the line applies to
- * @param attributes such as {@code after=3C}
+ * @param attributes the line's keys and values, such as {@code after 3C}
  */
 record TestMetadata(Pattern name, Map<String, String> attributes) {
 
   private static final String FILE = "tests.txt";
-  private static final String IN = "in";
+  private static final String PART_KEY = "in";
   private static final Pattern LINE =
       Pattern.compile("[\\w*]+(?= )(?: in \\w+)?(?: floor [0-9.]+)?(?: after \\w+)?");
 
@@ -30,8 +31,8 @@ record TestMetadata(Pattern name, Map<String, String> attributes) {
       readTable(FILE).stream().map(TestMetadata::parse).toList();
 
   /** Reads a resource in this package, skipping comments and blank lines. */
-  static List<String> readTable(String table) {
-    try (InputStream file = TestMetadata.class.getResourceAsStream(table)) {
+  static List<String> readTable(String resource) {
+    try (InputStream file = TestMetadata.class.getResourceAsStream(resource)) {
       return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
           .lines()
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -53,15 +54,15 @@ record TestMetadata(Pattern name, Map<String, String> attributes) {
     return new TestMetadata(Pattern.compile(words[0].replace("*", "\\w*")), attributes);
   }
 
-  /** The tests that the file assigns to this part, regardless of their names. */
+  /** The tests that the file assigns to this part, whatever their names end in. */
   static List<String> listedIn(String part) {
     return ALL.stream()
-        .filter(test -> part.equals(test.attributes.get(IN)))
+        .filter(test -> part.equals(test.attributes.get(PART_KEY)))
         .map(test -> test.name.pattern())
         .toList();
   }
 
-  /** The share of seeds on which the test passes even if its part is unimplemented. */
+  /** The fraction of seeds on which the test passes even if its part is unimplemented. */
   static double floor(String test) {
     return attribute(test, "floor").map(Double::valueOf).orElse(0.0);
   }

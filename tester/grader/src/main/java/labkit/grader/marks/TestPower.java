@@ -5,8 +5,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How often a mutant fails the test that is meant to catch it. These rates determine how many seeds
- * each test needs. {@code make power} measures them and writes {@code power.txt}.
+ * A test's statistical power: how often it catches a mutant, which is a copy of the reference
+ * solution with one planted bug. These rates determine how many seeds each test needs. {@code make
+ * power} measures them and writes {@code power.txt}.
  *
  * @param failed the number of seeds that failed, out of {@code runs}
  * @param mistake the mutant's name
@@ -22,6 +23,7 @@ public record TestPower(String test, int failed, int runs, String mistake) {
     return Table.ALL;
   }
 
+  /** Loads the file on first use. */
   private static final class Table {
 
     private static final List<TestPower> ALL =
@@ -29,15 +31,15 @@ public record TestPower(String test, int failed, int runs, String mistake) {
   }
 
   private static TestPower parse(String line) {
-    Matcher parts = LINE.matcher(line);
-    if (!parts.matches()) {
+    Matcher matcher = LINE.matcher(line);
+    if (!matcher.matches()) {
       throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
     }
     return new TestPower(
-        parts.group(1),
-        Integer.parseInt(parts.group(2)),
-        Integer.parseInt(parts.group(3)),
-        parts.group(4));
+        matcher.group(1),
+        Integer.parseInt(matcher.group(2)),
+        Integer.parseInt(matcher.group(3)),
+        matcher.group(4));
   }
 
   /** Formats this as a line of {@code power.txt}. */

@@ -9,10 +9,11 @@ import org.apache.commons.lang3.Validate;
 /**
  * The result of one test across all its seeds.
  *
- * @param seeds the planned seeds minus the runs that did not apply; includes any that an early stop
- *     left unrun
+ * @param seeds the planned seeds minus the skipped runs; includes seeds that never ran because the
+ *     test was stopped after too many failures
  * @param low the lower end of the 95% confidence interval for the pass rate
- * @param credit the share of its points that the test earns, from 0 to 1
+ * @param high the upper end of that interval
+ * @param credit the fraction of its points that the test earns, from 0 to 1
  * @param failures most frequent first
  */
 public record TestResult(
@@ -92,7 +93,10 @@ public record TestResult(
     return seeds > 0 && format1SkipReason().isEmpty();
   }
 
-  /** In format 1, a test did not count if all its failures were runs that did not apply. */
+  /**
+   * File format 1 stored skipped runs as failures, and excluded a test that had no other failures.
+   * Returns the reason for skipping in that case, and otherwise empty.
+   */
   Optional<String> format1SkipReason() {
     return failures.stream().allMatch(group -> group.kind().equals(CompletedRun.DOES_NOT_APPLY))
         ? failures.stream().map(FailureGroup::reason).findFirst()
@@ -109,12 +113,12 @@ public record TestResult(
     return failures.stream().mapToInt(FailureGroup::count).sum();
   }
 
-  /** The number of seeds that an early stop left unrun. */
+  /** The number of seeds that never ran because the test was stopped after too many failures. */
   public int notRun() {
     return seeds - passed - failed();
   }
 
-  /** The share of seeds that passed; 0 if there were none. */
+  /** The fraction of seeds that passed; 0 if there were none. */
   public double rate() {
     return seeds == 0 ? 0 : (double) passed / seeds;
   }

@@ -22,8 +22,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Packages the grader for a hosted autograder. The folder holds the host's scripts, the plan, the
- * key and the compiled kit, so the host needs only a JDK.
+ * Packages the grader for a hosted autograder (Gradescope or PrairieLearn). The folder holds the
+ * host's scripts, the plan, the secret seed key and the compiled kit, so the host needs only a JDK.
  */
 public final class Autograders {
 
@@ -33,15 +33,15 @@ public final class Autograders {
    */
   private static final List<String> RUNTIME_FILES = List.of("build", "src", "pom.xml", "LICENSE");
 
-  private static final String KIT = "kit";
-  private static final String PLAN = "plan.json";
-  private static final String KEY = "plan.json.key";
-  private static final String INFO = "info.json";
-  private static final String QUESTION = "question.html";
+  private static final String KIT_FOLDER = "kit";
+  private static final String PLAN_FILE = "plan.json";
+  private static final String KEY_FILE = "plan.json.key";
+  private static final String INFO_FILE = "info.json";
+  private static final String QUESTION_FILE = "question.html";
 
   /** The top-level entries of a PrairieLearn export. */
   private static final Set<String> PRAIRIELEARN_FILES =
-      Set.of("Dockerfile", "grade.sh", QUESTION, INFO, KIT, PLAN, KEY);
+      Set.of("Dockerfile", "grade.sh", QUESTION_FILE, INFO_FILE, KIT_FOLDER, PLAN_FILE, KEY_FILE);
 
   private static final int MODE_EXECUTABLE = 0755;
   private static final int MODE_PRIVATE = 0600;
@@ -52,7 +52,7 @@ public final class Autograders {
     /** The scripts are at the root of the uploaded zip. */
     GRADESCOPE("setup.sh", "run_autograder"),
     /** A question, and the Docker image that grades it. */
-    PRAIRIELEARN("Dockerfile", "grade.sh", QUESTION);
+    PRAIRIELEARN("Dockerfile", "grade.sh", QUESTION_FILE);
 
     private final List<String> files;
 
@@ -84,11 +84,11 @@ public final class Autograders {
       Path key,
       Path to)
       throws IOException {
-    boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO));
+    boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO_FILE));
     requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
     Files.createDirectories(to);
     for (String file : host.files) {
-      if (isReexport && file.equals(QUESTION) && Files.exists(to.resolve(file))) {
+      if (isReexport && file.equals(QUESTION_FILE) && Files.exists(to.resolve(file))) {
         continue;
       }
       try (InputStream from = Autograders.class.getResourceAsStream(host + "/" + file)) {
@@ -97,19 +97,20 @@ public final class Autograders {
             to.resolve(file),
             StandardCopyOption.REPLACE_EXISTING);
       }
-      if (file.equals(QUESTION)) {
+      if (file.equals(QUESTION_FILE)) {
         fillInPackages(packages, to.resolve(file));
       } else if (!file.equals("Dockerfile")) {
         Files.setPosixFilePermissions(
             to.resolve(file), PosixFilePermissions.fromString("rwxr-xr-x"));
       }
     }
-    writeKit(libraries, to.resolve(KIT));
-    Files.copy(plan, to.resolve(PLAN), StandardCopyOption.REPLACE_EXISTING);
-    Files.copy(key, to.resolve(KEY), StandardCopyOption.REPLACE_EXISTING);
-    Files.setPosixFilePermissions(to.resolve(KEY), PosixFilePermissions.fromString("rw-------"));
+    writeKit(libraries, to.resolve(KIT_FOLDER));
+    Files.copy(plan, to.resolve(PLAN_FILE), StandardCopyOption.REPLACE_EXISTING);
+    Files.copy(key, to.resolve(KEY_FILE), StandardCopyOption.REPLACE_EXISTING);
+    Files.setPosixFilePermissions(
+        to.resolve(KEY_FILE), PosixFilePermissions.fromString("rw-------"));
     if (host == Host.PRAIRIELEARN && !isReexport) {
-      Files.writeString(to.resolve(INFO), questionInfo(planName));
+      Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));
     }
   }
 
@@ -161,7 +162,7 @@ public final class Autograders {
 
   /**
    * The {@code info.json} for a new question. Its UUID depends only on the plan's name, so it stays
-   * the same when points, seeds or floors change.
+   * the same when the rest of the plan changes.
    */
   private static String questionInfo(String planName) {
     return """

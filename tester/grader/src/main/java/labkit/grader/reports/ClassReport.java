@@ -20,8 +20,8 @@ import labkit.grader.marks.SubmissionResult;
  * Writes the class report, {@code OUT/report.html}, and each student's feedback page, {@code
  * OUT/ID/feedback/index.html}.
  *
- * <p>Each template sees only its view. The view passes all text from a submission through {@link
- * PlainText}, and the template engine escapes it as HTML.
+ * <p>Each template sees only its view object. The view passes all text from a submission through
+ * {@link PlainText}, and the template engine escapes it as HTML.
  */
 public final class ClassReport {
 

@@ -95,13 +95,17 @@ public final class ClassView {
         results.stream().mapToDouble(SubmissionResult::maxPoints).max().orElse(0));
   }
 
+  /** The submissions that need the instructor's attention, grouped by the reason. */
   public List<Triage.Group> triage() {
     return new Triage(all, code).groups();
   }
 
   // ---- Failures
 
-  /** The submissions that lack some parts, grouped by those parts, such as {@code 3C to 3D}. */
+  /**
+   * The submissions that have not implemented some lab parts, grouped by those parts, such as
+   * {@code 3C to 3D}.
+   */
   public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
         .filter(result -> !code.unimplementedRanges(result).isEmpty())
@@ -113,6 +117,8 @@ public final class ClassView {
    * Failures with a common cause, described by one of them.
    *
    * @param violation the first invariant violation; empty if none was detected
+   * @param runs the number of failed runs
+   * @param replay the command that reproduces one of the failures
    */
   public record Bug(
       String violation,
@@ -123,7 +129,7 @@ public final class ClassView {
       String replay,
       List<SubmissionLink> submissions) {}
 
-  /** The bug that the most submissions have comes first. */
+  /** The class's bugs, starting with those that affect the most submissions. */
   public List<Bug> bugs() {
     return FailureCause.bugs(allFailures(), code)
         .map(this::bug)
@@ -149,7 +155,7 @@ public final class ClassView {
 
   public record FailureKind(String description, int submissions, int runs) {}
 
-  /** The kind that the most submissions have comes first. */
+  /** The kinds of failure, starting with those that affect the most submissions. */
   public List<FailureKind> failureKinds() {
     return FailureCause.groupBy(allFailures(), FailureGroup::kind)
         .map(group ->
@@ -170,7 +176,7 @@ public final class ClassView {
   /**
    * How the class did on one test.
    *
-   * @param submissions the number of submissions to which the test applied
+   * @param submissions the number of submissions that have a result for the test
    * @param failing how many of those did not pass every run
    * @param neverPassing how many of those passed no run at all
    * @param passPercent the mean pass rate of those submissions
@@ -183,7 +189,9 @@ public final class ClassView {
       int neverPassing,
       double passPercent) {}
 
-  /** The test that the most submissions fail comes first. Ties go to the lower pass rate. */
+  /**
+   * The tests, starting with those that the most submissions fail. Ties go to the lower pass rate.
+   */
   public List<TestRow> tests() {
     return all.results().stream()
         .flatMap(result -> result.tests().stream())

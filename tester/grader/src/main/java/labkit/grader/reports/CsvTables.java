@@ -37,6 +37,7 @@ final class CsvTables {
     List<String> parts = all.parts();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     parts.forEach(part -> header.add(cell(part)));
+    // The last four columns are hashes that identify what was graded, and how.
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
     List<List<Object>> rows = new ArrayList<>();
     all.results().forEach(result -> rows.add(gradeRow(result, parts)));
@@ -147,13 +148,14 @@ final class CsvTables {
         test.maxPoints(),
         cell(
             test.failures().stream()
-                .map(f -> f.count() + " " + f.kind())
+                .map(group -> group.count() + " " + group.kind())
                 .collect(Collectors.joining("; "))),
+        // The first invariant violation and the message of the most frequent failure.
         cell(test.failures().isEmpty() ? "" : test.failures().getFirst().firstWrong()),
         cell(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
   }
 
-  /** One row per submission, test and reason for skipping runs. Empty if all runs applied. */
+  /** One row per submission, test and reason for skipping runs. Empty if no run was skipped. */
   static String skipped(ClassResults all) throws IOException {
     List<List<Object>> rows = new ArrayList<>();
     for (SubmissionResult result : all.results()) {

@@ -25,16 +25,16 @@ public final class Exports {
   private Exports() {}
 
   public enum Format {
-    /** {@code OUT/grades.csv} and {@code OUT/tests.csv}. */
+    /** Tables for the whole class, such as {@code OUT/grades.csv}. */
     CSV("csv"),
-    /** {@code OUT/grades-excel.csv} and {@code OUT/tests-excel.csv}. */
+    /** The same tables, encoded for Excel, such as {@code OUT/grades-excel.csv}. */
     EXCEL("csv"),
     GRADESCOPE("gradescope.json"),
     PRAIRIELEARN("prairielearn.json"),
     AUTOLAB("autolab.txt"),
     JUNIT("junit.xml");
 
-    /** The file's name in a submission's {@code exports} folder. */
+    /** The file's name in a submission's {@code exports} folder; unused for CSV and EXCEL. */
     private final String fileName;
 
     Format(String fileName) {

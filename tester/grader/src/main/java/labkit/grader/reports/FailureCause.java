@@ -21,15 +21,16 @@ record FailureCause(List<Occurrence> occurrences) {
   /**
    * One way in which one submission failed one test.
    *
-   * @param replay a replay command that the student may see; empty if no public seed fails this way
+   * @param replay a replay command that the student may see; empty if the failure is known only for
+   *     a secret seed
    */
   record Occurrence(
       SubmissionResult result, TestResult test, FailureGroup failure, String replay) {}
 
   /**
-   * Groups failures by their first violation, or by their message if no violation was detected.
-   * Numbers in the text are ignored. Failures due to unimplemented code are not bugs, so they are
-   * left out.
+   * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by
+   * their message if no violation was detected. Numbers in the text are ignored. Failures due to
+   * unimplemented code are not bugs, so they are left out.
    */
   static Stream<FailureCause> bugs(Stream<Occurrence> failures, SubmittedCode code) {
     return groupBy(

@@ -42,6 +42,7 @@ final class FeedbackText {
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
         .forEach(part -> lines.add(part.name() + ": " + explanation(part)));
+    // A test whose runs were all skipped is already covered by its part's explanation.
     result.skipped().stream()
         .filter(runs -> result.tests().stream().anyMatch(test -> test.name().equals(runs.test())))
         .forEach(runs -> lines.add(describeSkipped(runs)));
@@ -94,7 +95,8 @@ final class FeedbackText {
   }
 
   /**
-   * The student's name and id. They are shortened separately, so a long name cannot hide the id.
+   * The student's name and id, which are truncated separately so that a long name cannot hide the
+   * id.
    */
   static String label(SubmissionResult result, Optional<AboutFile> about) {
     return about
@@ -134,16 +136,19 @@ final class FeedbackText {
   }
 
   private static String describeFailure(FailureGroup failure, int maxLength) {
-    String first =
+    String headline =
         failure.firstWrong().isBlank()
             ? failure.kind()
             : Certainty.SURE.prefix + firstViolation(failure, maxLength);
     return "%s: %s\n  %s"
         .formatted(
-            count(failure.count(), "run"), first, PlainText.line(failure.reason(), maxLength));
+            count(failure.count(), "run"), headline, PlainText.line(failure.reason(), maxLength));
   }
 
-  /** The first violation without its {@code first wrong:} prefix; empty if none was detected. */
+  /**
+   * The first invariant violation without its {@code first wrong:} prefix; empty if none was
+   * detected.
+   */
   static String firstViolation(FailureGroup failure, int maxLength) {
     return PlainText.line(
         Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.prefix), maxLength);

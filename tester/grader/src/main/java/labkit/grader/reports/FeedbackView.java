@@ -24,8 +24,11 @@ public final class FeedbackView {
   private static final int MAX_MESSAGE_LENGTH = 2000;
   private static final int MAX_SKIP_REASON_LENGTH = 400;
 
-  /** Results from earlier versions include this phrase even for tests that passed. */
-  private static final Pattern LEGACY_EXCUSE =
+  /**
+   * A phrase in the score explanations that earlier kits stored. It is reworded for display,
+   * because it claims that a test failed even if the test passed.
+   */
+  private static final Pattern LEGACY_WORDING =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
 
   private final SubmissionResult result;
@@ -127,7 +130,7 @@ public final class FeedbackView {
         FeedbackText.points(part.maxPoints()),
         tone,
         outcome,
-        LEGACY_EXCUSE
+        LEGACY_WORDING
             .matcher(FeedbackText.explanation(part))
             .replaceAll("a bug in an earlier part could also affect $1"),
         failed.isEmpty() && !hasFullCredit);
@@ -141,7 +144,8 @@ public final class FeedbackView {
    * @param part the earliest part in which the bug shows
    * @param violation the first invariant violation; empty if none was detected
    * @param suspected whether the violation is only suspicious, rather than certainly a bug
-   * @param replay the command that reproduces the failure; empty if no public seed does
+   * @param replay the command that reproduces the failure; empty if it is known only for a secret
+   *     seed
    */
   public record Bug(
       String part,
@@ -176,7 +180,7 @@ public final class FeedbackView {
         .noneMatch(part -> affected.contains(part.name()) && part.points() < part.maxPoints());
   }
 
-  /** A submission's failures are listed in the order of the plan. */
+  /** The first occurrence is in the earliest part, because failures are in plan order. */
   private static String earliestPart(FailureCause cause) {
     return cause.occurrences().getFirst().test().part();
   }
@@ -230,7 +234,10 @@ public final class FeedbackView {
         .toList();
   }
 
-  /** Runs of one test that did not apply, all for the same reason. */
+  /**
+   * Runs of one test that were skipped, all for the same reason, because the solution never reached
+   * the state that the test checks.
+   */
   public record Skip(String test, int runs, String reason) {}
 
   public List<Skip> skips() {

@@ -9,7 +9,7 @@ import java.util.Optional;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 
-/** Writes {@code /autograder/results/results.json} for Gradescope. */
+/** Formats a result as {@code /autograder/results/results.json} for Gradescope. */
 final class GradescopeOutput {
 
   private static final int MAX_MESSAGE_LENGTH = 2000;
@@ -69,7 +69,10 @@ final class GradescopeOutput {
     return tests;
   }
 
-  /** Gradescope stores this with the score, so that a grade can be traced later. */
+  /**
+   * Gradescope stores this with the score, so that a grade can be traced later. The submission, kit
+   * and key are given as hashes.
+   */
   private static Map<String, String> extraData(SubmissionResult result) {
     Map<String, String> data = new LinkedHashMap<>();
     data.put("submission", result.submission());

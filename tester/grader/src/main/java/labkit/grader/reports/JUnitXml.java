@@ -42,6 +42,7 @@ final class JUnitXml {
         result.tests().isEmpty() || result.status() != SubmissionResult.Status.GRADED;
     long passed = result.tests().stream().filter(TestResult::hasPassed).count();
     long failed = result.tests().stream().filter(test -> test.failed() > 0).count();
+    // Tests with no failed run, but with seeds that have not run.
     long undecided = result.tests().size() - passed - failed;
     out.writeStartDocument("UTF-8", "1.0");
     out.writeStartElement("testsuites");

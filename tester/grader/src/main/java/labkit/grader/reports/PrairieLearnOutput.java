@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 
-/** Writes {@code /grade/results/results.json} for PrairieLearn. */
+/** Formats a result as {@code /grade/results/results.json} for PrairieLearn. */
 final class PrairieLearnOutput {
 
   /** PrairieLearn refuses larger files. */

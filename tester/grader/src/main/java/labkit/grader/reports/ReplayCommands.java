@@ -43,15 +43,18 @@ final class ReplayCommands {
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
-        String line = replays.replayFor(test.name(), failure).map(Replay::line).orElse("");
+        String command = replays.replayFor(test.name(), failure).map(Replay::line).orElse("");
         failures.add(
-            new Occurrence(result, test, failure, PlainText.line(line, MAX_COMMAND_LENGTH)));
+            new Occurrence(result, test, failure, PlainText.line(command, MAX_COMMAND_LENGTH)));
       }
     }
     return failures.stream();
   }
 
-  /** Uses the public seed if there is one. Otherwise, the command needs the plan's secret key. */
+  /**
+   * Runs the student's replay command on the stored submission. If there is no such command, the
+   * result is a grader command that needs the secret seed key.
+   */
   String forInstructor(Occurrence occurrence) {
     if (occurrence.replay().isEmpty()) {
       return "build/grade replay %s %s %s %d --key KEY"

@@ -44,7 +44,7 @@ public final class SubmittedCode {
   private final List<String> standardParts =
       testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
 
-  /** By submission id. Includes the parts that were not submitted. */
+  /** Each submission's unimplemented parts, including those that were not submitted at all. */
   private final Map<String, SortedSet<String>> unimplementedById = new HashMap<>();
 
   private final Map<String, SortedSet<String>> notSubmittedById = new HashMap<>();
@@ -54,13 +54,13 @@ public final class SubmittedCode {
 
   public SubmittedCode(ClassResults all) throws IOException {
     plan = readPlan(all.out().resolve(PlanFile.NAME));
-    UnimplementedParts finder = new UnimplementedParts();
+    UnimplementedParts detector = new UnimplementedParts();
     for (SubmissionResult result : all.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
         Path sources = all.folder(result).resolve("src");
-        SortedSet<String> missing = finder.notSubmitted(sources);
+        SortedSet<String> missing = detector.notSubmitted(sources);
         notSubmittedById.put(result.id(), missing);
-        SortedSet<String> parts = finder.unchangedIn(sources);
+        SortedSet<String> parts = detector.unchangedIn(sources);
         parts.removeIf(part -> isProvenByTests(result, part));
         parts.addAll(missing);
         unimplementedById.put(result.id(), parts);
@@ -68,7 +68,10 @@ public final class SubmittedCode {
     }
   }
 
-  /** Whether the tests prove that a part is implemented, even if outside the skeleton's methods. */
+  /**
+   * Whether the tests prove that a part is implemented, even if the student left the starter code's
+   * methods unchanged.
+   */
   private boolean isProvenByTests(SubmissionResult result, String part) {
     List<TestResult> tests =
         result.tests().stream().filter(test -> labPart(test).equals(part)).toList();
@@ -85,7 +88,7 @@ public final class SubmittedCode {
   }
 
   /** Whether a test also ran on the kit's Raft, where it does not depend on the student's Lab 3. */
-  private boolean isOnGivenRaft(TestResult test) {
+  private boolean ranOnKitRaft(TestResult test) {
     return plan.isPresent()
         && testList.has(test.name())
         && plan.get().rafts(testList.lab(test.name())).contains(RaftChoice.GIVEN);
@@ -114,7 +117,7 @@ public final class SubmittedCode {
     Set<String> parts = unimplementedById.getOrDefault(result.id(), new TreeSet<>());
     Set<String> needed = partsNeededBy(test);
     if (Set.of("4A", "4B").contains(labPart(test))) {
-      needed.remove("3D");
+      needed.remove("3D"); // snapshots are not needed before 4C
       if (!TestList.dependsOnPart(test.name(), "3C")) {
         needed.remove("3C"); // only tests that restart servers need persistence
       }
@@ -123,7 +126,7 @@ public final class SubmittedCode {
         && !notSubmittedById.getOrDefault(result.id(), new TreeSet<>()).contains(labPart(test))) {
       needed.remove(labPart(test));
     }
-    if (isOnGivenRaft(test)) {
+    if (ranOnKitRaft(test)) {
       needed.removeIf(part -> part.startsWith("3"));
     }
     return parts.stream().anyMatch(needed::contains);

@@ -90,7 +90,7 @@ public final class Triage {
         .toList();
   }
 
-  /** The unimplemented parts, and the failure in the test that lost the most points. */
+  /** The unimplemented parts, and the cause of failure in the test that lost the most points. */
   private List<String> lowScoreReasons(SubmissionResult result) {
     List<String> reasons = new ArrayList<>();
     String unimplemented = code.unimplementedRanges(result);

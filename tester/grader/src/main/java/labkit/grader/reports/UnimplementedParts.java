@@ -25,14 +25,17 @@ import javax.tools.ToolProvider;
 import labkit.ProjectLayout;
 
 /**
- * Finds the lab parts that a submission has not started, by comparing it with the skeleton. A part
- * counts as unimplemented if none of the skeleton's methods for it has changed.
+ * Finds the lab parts that a submission has not started, by comparing it with the starter code (the
+ * skeleton). A part counts as unimplemented if none of the skeleton's methods for it has changed.
  */
 final class UnimplementedParts {
 
   private static final Path SKELETON = ProjectLayout.CURRENT.skeletons();
 
-  /** The skeleton's placeholder comment. A method belongs to the first part that it names. */
+  /**
+   * The skeleton's placeholder comment. A method belongs to the first lab part that its placeholder
+   * names.
+   */
   private static final Pattern YOUR_CODE = Pattern.compile("Your code here \\((\\d[A-Z])");
 
   /** Any code that persists Raft's state makes this call, even outside the skeleton's method. */
@@ -40,7 +43,7 @@ final class UnimplementedParts {
 
   private static final String PERSISTENCE_PART = "3C";
 
-  /** A method's body without comments, and its full source with them. */
+  /** A method: {@code code} is its body without comments, and {@code source} is its full text. */
   private record Method(String code, String source) {}
 
   /** The skeleton's files, relative to the source root. */
@@ -48,7 +51,7 @@ final class UnimplementedParts {
 
   private final Map<String, Method> skeleton;
 
-  /** Reads the skeleton. Without one, no part counts as unimplemented. */
+  /** Reads the skeleton. If it is missing, no part counts as unimplemented. */
   UnimplementedParts() throws IOException {
     files = javaFiles(SKELETON);
     skeleton = parseMethods(SKELETON, files);
@@ -128,7 +131,7 @@ final class UnimplementedParts {
           public Void visitMethod(MethodTree method, Void argument) {
             int start = (int) positions.getStartPosition(unit, method);
             int end = (int) positions.getEndPosition(unit, method);
-            boolean isConstructor = method.getReturnType() == null; // every part changes it
+            boolean isConstructor = method.getReturnType() == null; // every part edits these
             if (method.getBody() != null && !isConstructor && 0 <= start && start < end) {
               methods.put(
                   "%s %s %d".formatted(file, method.getName(), method.getParameters().size()),

@@ -4,8 +4,9 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 
 /**
- * Marks a top-level grader class that chooses seeds, or compiles, limits or judges a run. Changing
- * such a class changes the {@link KitHash}, so stored runs are repeated.
+ * Marks a top-level grader class that chooses seeds, or compiles, limits or judges a run. Unlike
+ * the rest of the grader, such a class is part of the {@link KitHash}, so any change to it
+ * invalidates all stored runs.
  */
 @Retention(RetentionPolicy.RUNTIME)
 public @interface AffectsRuns {}

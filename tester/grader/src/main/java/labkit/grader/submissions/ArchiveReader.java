@@ -30,15 +30,15 @@ final class ArchiveReader {
       Pattern.compile("(?is)(.+?)\\.(zip|tar|tgz|tar\\.gz|tbz2?|tar\\.bz2)");
   private static final Pattern UNSUPPORTED_NAME =
       Pattern.compile("(?is).+\\.(rar|7z|gz|xz|txz|zst)");
-  private static final String GZIP = "1f8b";
-  private static final String BZIP2 = "425a";
+  private static final String GZIP_MAGIC = "1f8b";
+  private static final String BZIP2_MAGIC = "425a";
 
   /** The encoding of file names in zips that do not declare one. */
   private static final Charset LEGACY_CHARSET = Charset.forName("IBM437");
 
   // Bits of a Unix file mode.
   private static final int FILE_TYPE_MASK = 0170000;
-  private static final int PLAIN_FILE = 0100000;
+  private static final int REGULAR_FILE = 0100000;
   private static final int FOLDER = 0040000;
 
   private ArchiveReader() {}
@@ -83,7 +83,7 @@ final class ArchiveReader {
     } catch (SubmissionRejectedException e) {
       throw e;
     } catch (IOException | RuntimeException e) {
-      // The library throws both for invalid archives.
+      // Commons Compress throws both kinds of exception for invalid archives.
       String why = SubmissionNames.quoted(String.valueOf(e.getMessage()));
       throw new SubmissionRejectedException(
           "cannot be read as a %s archive: %s".formatted(isZip(name) ? "zip" : "tar", why));
@@ -97,9 +97,10 @@ final class ArchiveReader {
     content.add(path, kind(entry), entry.getTime(), () -> open(zip, entry));
   }
 
+  /** The entry's name, decoded with the legacy charset if it is not valid UTF-8. */
   static String name(ZipArchiveEntry entry) {
-    boolean isReadable = entry.getName().indexOf('\uFFFD') < 0 || entry.getRawName() == null;
-    return isReadable ? entry.getName() : new String(entry.getRawName(), LEGACY_CHARSET);
+    boolean isDecoded = entry.getName().indexOf('\uFFFD') < 0 || entry.getRawName() == null;
+    return isDecoded ? entry.getName() : new String(entry.getRawName(), LEGACY_CHARSET);
   }
 
   private static Kind kind(ZipArchiveEntry entry) {
@@ -110,7 +111,7 @@ final class ArchiveReader {
     if (entry.isDirectory() || type == FOLDER) {
       return Kind.FOLDER;
     }
-    return type == 0 || type == PLAIN_FILE ? Kind.FILE : Kind.OTHER;
+    return type == 0 || type == REGULAR_FILE ? Kind.FILE : Kind.OTHER;
   }
 
   private static InputStream open(ZipFile zip, ZipArchiveEntry entry) throws IOException {
@@ -144,15 +145,15 @@ final class ArchiveReader {
 
   private static InputStream decompress(InputStream bytes) throws IOException {
     bytes.mark(2);
-    String start = HexFormat.of().formatHex(bytes.readNBytes(2));
+    String magic = HexFormat.of().formatHex(bytes.readNBytes(2));
     bytes.reset();
-    return switch (start) {
-      case GZIP ->
+    return switch (magic) {
+      case GZIP_MAGIC ->
           GzipCompressorInputStream.builder()
               .setInputStream(bytes)
               .setDecompressConcatenated(true)
               .get();
-      case BZIP2 -> new BZip2CompressorInputStream(bytes, true);
+      case BZIP2_MAGIC -> new BZip2CompressorInputStream(bytes, true);
       default -> bytes;
     };
   }

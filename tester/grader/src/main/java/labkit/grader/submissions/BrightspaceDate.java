@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Parses the dates in Brightspace's file names, which use the instructor's language and omit
- * colons: {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM}, {@code 5 mars 2026 18 h 12},
- * {@code 2026年3月5日 1812}.
+ * Parses the dates in the file names of the LMS Brightspace, which use the instructor's language
+ * and omit colons: {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM}, {@code 5 mars 2026 18
+ * h 12}, {@code 2026年3月5日 1812}.
  */
 final class BrightspaceDate {
 
@@ -52,8 +52,8 @@ final class BrightspaceDate {
   }
 
   private static final Pattern MONTH = anyWord(MONTHS.keySet().stream());
-  private static final Pattern MORNING = anyWord(amPmMarkers(0));
-  private static final Pattern AFTERNOON = anyWord(amPmMarkers(1));
+  private static final Pattern AM_MARKER = anyWord(amPmMarkers(0));
+  private static final Pattern PM_MARKER = anyWord(amPmMarkers(1));
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   private BrightspaceDate() {}
@@ -62,12 +62,16 @@ final class BrightspaceDate {
     return text.toLowerCase(Locale.ROOT).replaceAll("[\\s\\h]+", " ");
   }
 
+  /** Each language's word for AM (index 0) or PM (index 1). */
   private static Stream<String> amPmMarkers(int amOrPm) {
     return LANGUAGES.stream()
         .map(language -> normalize(new DateFormatSymbols(language).getAmPmStrings()[amOrPm]));
   }
 
-  /** Matches any of these strings, unless it is part of a longer word or number. */
+  /**
+   * Matches any of these strings, unless it is part of a longer word or number. The Chinese
+   * characters for year, month and day may follow directly.
+   */
   private static Pattern anyWord(Stream<String> texts) {
     return Pattern.compile(
         texts
@@ -92,8 +96,10 @@ final class BrightspaceDate {
     try {
       String year =
           numbers.stream().filter(number -> number.length() == 4).findFirst().orElseThrow();
-      boolean isYearFirst = numbers.indexOf(year) == 0; // otherwise 05.03. could be March or May
-      numbers.remove(year); // only the first match, because a time can look like a year
+      boolean isYearFirst = numbers.indexOf(year) == 0;
+      numbers.remove(year); // removes only the first, because a time can look like a year
+      // Accept a numeric month only after the year, because 05.03.2026 could be in March or May.
+      // Month.of(0) throws, which rejects the date.
       Month month =
           hasMonthName
               ? Objects.requireNonNull(MONTHS.get(name.group()))
@@ -108,14 +114,14 @@ final class BrightspaceDate {
     }
   }
 
-  /** Converts a time such as 612 to minutes since midnight. */
+  /** Converts a time such as 612 (6:12) to minutes since midnight. */
   private static int minutesSinceMidnight(String time, String text) {
     int number = Integer.parseInt(time);
-    boolean isAfternoon = AFTERNOON.matcher(text).find();
+    boolean isAfternoon = PM_MARKER.matcher(text).find();
     int hour = number / 100;
     return number % 100
         + 60
-            * (isAfternoon || MORNING.matcher(text).find()
+            * (isAfternoon || AM_MARKER.matcher(text).find()
                 ? hour % 12 + (isAfternoon ? 12 : 0)
                 : hour);
   }

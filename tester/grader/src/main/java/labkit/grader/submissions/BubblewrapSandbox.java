@@ -14,7 +14,7 @@ import labkit.grader.marks.Isolation;
 
 /**
  * A bubblewrap sandbox, with no network, no other processes, and only the files that the process
- * needs. It ends when its process or this JVM does.
+ * needs. The sandbox ends when its process or this JVM does.
  *
  * <p>If this JVM runs as root, there is no user namespace and the process runs as an otherwise
  * unused user, because root is exempt from the process limit. Files that this user cannot read are
@@ -29,7 +29,10 @@ final class BubblewrapSandbox extends Sandbox {
 
   private final Path program;
 
-  /** Varies by version: 0.4 lacks {@code --perms}, and 0.6 lacks {@code --size}. */
+  /**
+   * The options of this bubblewrap version: 0.4 lacks {@code --perms}, and 0.6 lacks {@code
+   * --size}.
+   */
   private final Set<String> supportedOptions;
 
   private BubblewrapSandbox(Path program, Set<String> supportedOptions, Optional<SandboxUser> user)
@@ -61,23 +64,23 @@ final class BubblewrapSandbox extends Sandbox {
     mounts.addSystem();
     writable.forEach(mounts::addWritable);
     mounts.addReadOnly(readOnly);
-    List<String> all = new ArrayList<>(List.of("/usr/bin/setsid", "/usr/bin/env", "-i"));
-    SandboxUser.ENVIRONMENT.forEach((name, value) -> all.add(name + "=" + value));
-    all.add(program.toString());
-    all.addAll(List.of("--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts"));
-    all.addAll(List.of("--unshare-cgroup-try", "--die-with-parent"));
+    List<String> wrapped = new ArrayList<>(List.of("/usr/bin/setsid", "/usr/bin/env", "-i"));
+    SandboxUser.ENVIRONMENT.forEach((name, value) -> wrapped.add(name + "=" + value));
+    wrapped.add(program.toString());
+    wrapped.addAll(List.of("--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts"));
+    wrapped.addAll(List.of("--unshare-cgroup-try", "--die-with-parent"));
     if (user.isEmpty()) {
-      all.add("--unshare-user");
+      wrapped.add("--unshare-user");
     }
-    all.addAll(mounts.arguments());
-    all.addAll(List.of("--chdir", KIT.toString(), "--"));
-    user.ifPresent(other -> {
-      all.addAll(mounts.commandPrefix());
-      all.addAll(other.commandPrefix());
+    wrapped.addAll(mounts.arguments());
+    wrapped.addAll(List.of("--chdir", KIT.toString(), "--"));
+    user.ifPresent(sandboxUser -> {
+      wrapped.addAll(mounts.commandPrefix());
+      wrapped.addAll(sandboxUser.commandPrefix());
     });
-    all.addAll(limits.commandPrefix());
-    all.addAll(command);
-    return List.copyOf(all);
+    wrapped.addAll(limits.commandPrefix());
+    wrapped.addAll(command);
+    return List.copyOf(wrapped);
   }
 
   /** The path itself, or a copy if the sandbox's user cannot read it. */
@@ -101,9 +104,8 @@ final class BubblewrapSandbox extends Sandbox {
   @Override
   void kill(ProcessHandle process) throws IOException, InterruptedException {
     String group = "-" + process.pid();
-    for (int i = 0;
-        i < MAX_KILL_ATTEMPTS && process.isAlive();
-        i++) { // the group doesn't exist until setsid has run
+    // Retry, because the group doesn't exist until setsid has run.
+    for (int i = 0; i < MAX_KILL_ATTEMPTS && process.isAlive(); i++) {
       new ProcessBuilder("/bin/sh", "-c", "kill -KILL \"$0\"", group)
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -120,12 +122,12 @@ final class BubblewrapSandbox extends Sandbox {
 
   /** Recognizes the two typical errors from Ubuntu's AppArmor restrictions on bubblewrap. */
   @Override
-  String advice(String why) {
-    if (why.contains("setting up uid map") || why.contains("Failed RTM_NEWADDR")) {
+  String advice(String error) {
+    if (error.contains("setting up uid map") || error.contains("Failed RTM_NEWADDR")) {
       return "on Ubuntu, AppArmor blocks bubblewrap for ordinary users: run 'sudo build/box' to load the profile"
           + " bwrap-userns-restrict from the package apparmor-profiles";
     }
-    if (why.startsWith("setpriv:")) {
+    if (error.startsWith("setpriv:")) {
       return "on Ubuntu, the AppArmor profile bwrap-userns-restrict blocks the sandbox for root only: grade as"
           + " another user, or try ISOLATION=uid";
     }

@@ -26,7 +26,7 @@ public final class FileNames {
     return decode(uriPath.substring(uriPath.lastIndexOf('/') + 1));
   }
 
-  /** Always uses forward slashes. */
+  /** The file's path relative to the folder, always with forward slashes. */
   static String relativePath(Path folder, Path file) {
     return decode(uriPath(file).substring(uriPath(folder).length() + 1));
   }
@@ -52,6 +52,7 @@ public final class FileNames {
 
   /** A live view of the entries whose paths are under this folder. */
   static <T> SortedMap<String, T> filesUnder(String folder, SortedMap<String, T> files) {
+    // The upper bound is the first string that sorts after everything with this prefix.
     return files.subMap(folder + '/', folder + (char) ('/' + 1));
   }
 

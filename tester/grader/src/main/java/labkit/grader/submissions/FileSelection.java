@@ -18,8 +18,8 @@ import labkit.solution.SourceNames;
 import labkit.solution.UsedPackages;
 
 /**
- * Selects the files to grade: the labs' packages and any others that they mention, minus copies of
- * the kit's files.
+ * Selects the files to grade: the labs' packages and any other packages that those refer to, minus
+ * copies of the kit's files.
  */
 final class FileSelection {
 
@@ -50,7 +50,7 @@ final class FileSelection {
         unused.add(path);
       }
     });
-    note(unused, "ignored these files, because no lab package refers to them");
+    addNote(unused, "ignored these files, because no lab package refers to them");
     checkLimits();
     return new Submission(id, name, origin, selected, refusals, notes);
   }
@@ -69,15 +69,17 @@ final class FileSelection {
         .filter(KitFiles::isKitFile)
         .forEach(copies::add);
     for (Path copy : copies) {
+      // A contract is an interface or message type that the kit provides.
       if (KitFiles.isEditedContract(copy, text(files, copy))) {
         edited.add(copy.toString());
       }
       files.remove(copy.toString());
     }
-    note(edited, "ignored your changes to these files, because grading uses the kit's originals");
+    addNote(
+        edited, "ignored your changes to these files, because grading uses the kit's originals");
   }
 
-  /** Outside the graded labs, a package with a lab's name may be the student's own. */
+  /** Outside the graded labs, a file that has a kit file's path may be the student's own. */
   private boolean isInGradedPackage(Path file) {
     return content.packages().contains(file.getName(0).toString());
   }
@@ -86,7 +88,7 @@ final class FileSelection {
     return SourceText.of(Objects.requireNonNull(files.get(file.toString())).bytes()).text();
   }
 
-  private void note(List<String> paths, String message) {
+  private void addNote(List<String> paths, String message) {
     if (!paths.isEmpty()) {
       notes.add(message + ": " + SourceNames.abbreviate(paths));
     }
@@ -97,7 +99,7 @@ final class FileSelection {
     Map<String, List<byte[]>> byPackage = new HashMap<>();
     files.forEach((path, file) ->
         byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
-    // Larger submissions are refused anyway.
+    // The search may stop at the size limit, because larger submissions are refused anyway.
     return UsedPackages.reachableFrom(content.packages(), byPackage, SourceText::of, MAX_BYTES);
   }
 
@@ -113,13 +115,15 @@ final class FileSelection {
     } else if (source.isTooLarge()) {
       refuse(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
     } else {
-      SourceText read = SourceText.of(source.bytes());
-      if (!read.isUtf()) {
+      SourceText decoded = SourceText.of(source.bytes());
+      if (!decoded.isUtf()) {
         notes.add(
             path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
       }
+      // Convert the file to UTF-8 unless javac can read it as it is.
       selected.put(
-          path, read.isPlain() ? source.bytes() : read.text().getBytes(StandardCharsets.UTF_8));
+          path,
+          decoded.isPlain() ? source.bytes() : decoded.text().getBytes(StandardCharsets.UTF_8));
     }
   }
 

@@ -18,39 +18,43 @@ final class GradescopeStudents {
   static final String FILE = "submission_metadata.yml";
 
   private static final Pattern FOLDER = Pattern.compile("(\\S.*?):\\s*");
-  private static final Pattern FIELD =
+  private static final Pattern STUDENT_FIELD =
       Pattern.compile("\\s+(?<first>- )?:?(?<name>name|sid|email):\\s*(?<value>.*?)\\s*");
 
-  /** Ends the list of submitters. Later fields also have names, of graders and past submitters. */
-  private static final Pattern OTHER_FIELD = Pattern.compile("  :?[a-z_]+:.*");
+  /**
+   * A direct field of a submission. Only the field {@code submitters} matters; others also contain
+   * names, of graders and past submitters.
+   */
+  private static final Pattern SUBMISSION_FIELD = Pattern.compile("  :?[a-z_]+:.*");
 
   private GradescopeStudents() {}
 
   static Map<String, List<Student>> parse(byte[] file) {
-    Map<String, List<Student>> all = new LinkedHashMap<>();
+    Map<String, List<Student>> byFolder = new LinkedHashMap<>();
     List<Student> students = new ArrayList<>();
     boolean inSubmitters = false;
     for (String line : SourceText.of(file).text().lines().toList()) {
       Matcher matcher = FOLDER.matcher(line);
       if (matcher.matches()) {
         students = new ArrayList<>();
-        all.put(matcher.group(1), students);
+        byFolder.put(matcher.group(1), students);
         continue;
       }
-      if (OTHER_FIELD.matcher(line).matches()) {
+      if (SUBMISSION_FIELD.matcher(line).matches()) {
         inSubmitters = line.contains("submitters:");
       }
-      matcher = FIELD.matcher(line);
+      matcher = STUDENT_FIELD.matcher(line);
       if (inSubmitters && matcher.matches()) {
-        Student before =
+        // A leading dash starts a new student. Other lines add a field to the last student.
+        Student current =
             matcher.group("first") == null && !students.isEmpty()
                 ? students.removeLast()
                 : new Student("", "", "");
-        students.add(withField(before, matcher.group("name"), unquote(matcher.group("value"))));
+        students.add(withField(current, matcher.group("name"), unquote(matcher.group("value"))));
       }
     }
-    all.values().removeIf(List::isEmpty);
-    return all;
+    byFolder.values().removeIf(List::isEmpty);
+    return byFolder;
   }
 
   private static Student withField(Student student, String field, String value) {

@@ -30,7 +30,7 @@ import labkit.solution.TaskCalls;
  */
 public final class KitClasses {
 
-  private static final Path HOME = ProjectLayout.CURRENT.target().resolve("grader");
+  private static final Path CACHE_FOLDER = ProjectLayout.CURRENT.target().resolve("grader");
   private static final String TEST_SOURCES = "test-sources";
 
   private final String hash;
@@ -46,30 +46,33 @@ public final class KitClasses {
   /** Opens the kit in the working directory, compiling the tests if necessary. */
   public static KitClasses open() throws IOException {
     try {
+      // Validates the list of classes that submissions may use.
       AllowList.ofKit();
     } catch (IllegalArgumentException e) { // fail now, or every submission would be blamed
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     Submission reference = readKitSources(Lab.MAIN);
     String hash = KitHash.ofThisKit().compute(reference.hash());
-    Path folder = HOME.resolve("tests-" + hash);
-    FileTree.createOnce(folder, fresh -> compileAll(reference, fresh));
-    RewrittenClasses.ensureCached(); // sandboxed workers can read this cache but not write it
+    Path folder = CACHE_FOLDER.resolve("tests-" + hash);
+    FileTree.createOnce(folder, newFolder -> compileAll(reference, newFolder));
+    // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
+    RewrittenClasses.ensureCached();
     return new KitClasses(hash, reference, folder);
   }
 
   private static Submission readKitSources(Path sources) throws IOException {
-    Submission own = Submission.read(sources);
-    if (own.isRefused()) {
-      throw new IOException(String.join("; ", own.refusals()));
+    Submission submission = Submission.read(sources);
+    if (submission.isRefused()) {
+      throw new IOException(String.join("; ", submission.refusals()));
     }
-    return own;
+    return submission;
   }
 
   /** The starter code, as a submission. */
   public static Submission skeleton() throws IOException {
-    Submission own = readKitSources(Lab.SKELETONS);
-    return new Submission("skeleton", "skeleton", own.source(), own.files(), List.of(), List.of());
+    Submission submission = readKitSources(Lab.SKELETONS);
+    return new Submission(
+        "skeleton", "skeleton", submission.source(), submission.files(), List.of(), List.of());
   }
 
   private static void compileAll(Submission reference, Path folder) throws IOException {
@@ -83,6 +86,7 @@ public final class KitClasses {
     for (Path test : KitFiles.tests()) {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
+    // As for a submission, make exceptions in executor tasks reach the tester.
     TaskCalls.instrumentFolder(referenceClasses, List.of());
   }
 
@@ -105,7 +109,10 @@ public final class KitClasses {
         List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
   }
 
-  /** A worker's class path for each choice of Raft; empty if the submission is not compiled. */
+  /**
+   * A worker's class path for each Raft implementation (the student's or the kit's); empty if the
+   * submission is not compiled.
+   */
   public Map<RaftChoice, String> classPaths(Path folder, Set<RaftChoice> rafts) {
     Map<RaftChoice, String> classPaths = new EnumMap<>(RaftChoice.class);
     for (RaftChoice raft : rafts) {
@@ -132,7 +139,10 @@ public final class KitClasses {
     return folder.resolve(TEST_SOURCES);
   }
 
-  /** Fills in any given packages that the submission lacks from the reference solution. */
+  /**
+   * Adds the reference solution's version of each package that students received precompiled,
+   * unless the submission has its own.
+   */
   public Submission addGivenPackages(Submission submission, Collection<String> given) {
     List<String> missing = given.stream().filter(name -> !submission.hasPackage(name)).toList();
     return submission.isRefused() ? submission : withReferencePackages(submission, missing);

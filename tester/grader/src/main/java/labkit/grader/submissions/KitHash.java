@@ -25,7 +25,10 @@ import labkit.solution.KitFiles;
  */
 record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
 
-  /** Scoring, reports and the handout can be corrected without repeating any run. */
+  /**
+   * Left out of the hash unless annotated with {@link AffectsRuns}, so that scoring, reports and
+   * the handout can be corrected without repeating any run.
+   */
   private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
   static KitHash ofThisKit() throws IOException {
@@ -51,7 +54,8 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     for (Lab lab : labs) {
       hash.add(lab.name()).add(lab.testClass()).add(String.join(",", lab.packages()));
     }
-    // A library's folder and class path position differ in an exported autograder.
+    // Use only file names, in sorted order, because an exported autograder has the libraries in
+    // another folder and order.
     for (Path library :
         libraries.stream().sorted(Comparator.comparing(Path::getFileName)).toList()) {
       CRC32 checksum = new CRC32(); // SHA-256 of all libraries would delay every start
@@ -76,10 +80,11 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   private static boolean affectsRuns(JarEntry entry) {
     String name = entry.getName();
     return !entry.isDirectory()
-        && (!GRADER_FILES.matcher(name).matches() || (name.endsWith(".class") && isMarked(name)));
+        && (!GRADER_FILES.matcher(name).matches()
+            || (name.endsWith(".class") && isAnnotated(name)));
   }
 
-  private static boolean isMarked(String classFile) {
+  private static boolean isAnnotated(String classFile) {
     String topLevel = classFile.replaceFirst("[$.].*", "").replace('/', '.');
     try {
       return Class.forName(topLevel, false, KitHash.class.getClassLoader())

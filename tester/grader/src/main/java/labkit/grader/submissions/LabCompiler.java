@@ -40,15 +40,16 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     if (error.isEmpty()) {
       return error;
     }
+    // Start by excluding every lab package, and let packages back in one lab at a time.
     Set<String> excluded = new TreeSet<>(Lab.packagesOf(labs));
     excluded.removeIf(name -> !Files.isDirectory(sources.resolve(name)));
     boolean anyLabCompiles = false;
     for (Lab lab : fewestPackagesFirst()) {
-      Set<String> others = new TreeSet<>(excluded);
-      others.removeAll(lab.packages());
-      boolean isWorthTrying = excluded.contains(lab.testPackage()) && !others.isEmpty();
-      if (isWorthTrying && compiler.compile(sources, classes, others).isEmpty()) {
-        excluded = others;
+      Set<String> stillExcluded = new TreeSet<>(excluded);
+      stillExcluded.removeAll(lab.packages());
+      boolean isWorthTrying = excluded.contains(lab.testPackage()) && !stillExcluded.isEmpty();
+      if (isWorthTrying && compiler.compile(sources, classes, stillExcluded).isEmpty()) {
+        excluded = stillExcluded;
         anyLabCompiles = true;
       }
     }
@@ -81,11 +82,11 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
                 .toList();
     List<String> testClasses = submitted.stream().map(Lab::testClass).toList();
     Map<String, String> problems = problems(testClasses, tests, classes);
-    List<String> sentences = LabTestCheck.describeProblems(problems, submitted);
+    List<String> messages = LabTestCheck.describeProblems(problems, submitted);
     if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
-      return sentences;
+      return messages;
     }
-    notes.addAll(sentences);
+    notes.addAll(messages);
     return List.of();
   }
 
@@ -102,7 +103,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
       PROBLEM
           .matcher(result.output())
           .results()
-          .forEach(it -> problems.put(it.group(1), it.group(2)));
+          .forEach(match -> problems.put(match.group(1), match.group(2)));
     } else {
       testClasses.forEach(test ->
           problems.put(test, "the compiler exited with status %d".formatted(result.status())));

@@ -9,7 +9,7 @@ import java.util.Map;
 /** Transliterates names to ASCII, where a customary spelling exists. */
 final class LatinLetters {
 
-  private static final Map<Integer, String> LETTERS = new HashMap<>();
+  private static final Map<Integer, String> LATIN_BY_CODE_POINT = new HashMap<>();
 
   static {
     add("ßæœøłđðþıħ", "ss ae oe o l d d th i h");
@@ -24,7 +24,7 @@ final class LatinLetters {
   private static void add(String letters, String latin) {
     List<String> equivalents = List.of(latin.split(" "));
     for (int i = 0; i < letters.length(); i++) {
-      LETTERS.put((int) letters.charAt(i), equivalents.get(i));
+      LATIN_BY_CODE_POINT.put((int) letters.charAt(i), equivalents.get(i));
     }
   }
 
@@ -42,7 +42,7 @@ final class LatinLetters {
     if (c < 0x80) {
       return Character.toString(c);
     }
-    String latin = LETTERS.getOrDefault(Character.toLowerCase(c), "");
+    String latin = LATIN_BY_CODE_POINT.getOrDefault(Character.toLowerCase(c), "");
     return Character.isUpperCase(c) && !latin.isEmpty()
         ? latin.substring(0, 1).toUpperCase(Locale.ROOT) + latin.substring(1)
         : latin;

@@ -8,13 +8,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A parsed file or folder name from an LMS export. A student controls only the end of such a name,
- * so the first match is the one to trust.
+ * A parsed file or folder name from an LMS export. The end of such a name is the student's own file
+ * name, which could imitate the LMS's pattern, so the patterns take the earliest match.
  *
  * @param studentKey identifies the student within the class
  * @param name the student's name as the LMS spells it
  * @param number the student number; may be empty
- * @param attempt sorts chronologically; empty if the LMS exports only the last attempt
+ * @param attempt the upload's time, as a string that sorts chronologically; empty if the LMS
+ *     exports only the last attempt
  * @param file the file's original name; empty for a folder
  * @param isReceipt true for an LMS receipt or a text entry, rather than an uploaded file
  */
@@ -81,31 +82,32 @@ record LmsFileName(
     if (match.matches()) {
       boolean isReceipt = !match.group("type").equals("file");
       String number = groupOrEmpty(match, "number");
-      String student = "moodle " + (number.isEmpty() ? match.group("name") : number);
-      return Optional.of(of(match, student, "", isReceipt));
+      String studentKey = "moodle " + (number.isEmpty() ? match.group("name") : number);
+      return Optional.of(fromMatch(match, studentKey, "", isReceipt));
     }
     match = BLACKBOARD.matcher(name);
     if (match.matches()) {
-      String before = match.group("before");
+      String prefix = match.group("before");
       String file = groupOrEmpty(match, "file");
-      String user = before.substring(before.lastIndexOf('_') + 1);
+      String user = prefix.substring(prefix.lastIndexOf('_') + 1);
       return Optional.of(
-          new LmsFileName(before, user, "", match.group("attempt"), file, file.isEmpty(), false));
+          new LmsFileName(prefix, user, "", match.group("attempt"), file, file.isEmpty(), false));
     }
     match = BRIGHTSPACE.matcher(name);
     if (match.matches()) {
-      String student = "brightspace %s %s".formatted(match.group("number"), match.group("name"));
-      // Attempts that cannot be ordered are merged into one.
+      String studentKey = "brightspace %s %s".formatted(match.group("number"), match.group("name"));
+      // Uploads whose dates cannot be parsed count as a single attempt.
       String attempt = BrightspaceDate.sortKey(match.group("date")).orElse("");
-      return Optional.of(of(match, student, attempt, false));
+      return Optional.of(fromMatch(match, studentKey, attempt, false));
     }
     match = CANVAS.matcher(name);
     return isCanvas && match.matches() ? Optional.of(fromCanvasMatch(match)) : Optional.empty();
   }
 
-  private static LmsFileName of(Matcher match, String student, String attempt, boolean isReceipt) {
+  private static LmsFileName fromMatch(
+      Matcher match, String studentKey, String attempt, boolean isReceipt) {
     return new LmsFileName(
-        student,
+        studentKey,
         match.group("name"),
         groupOrEmpty(match, "number"),
         attempt,
@@ -120,12 +122,13 @@ record LmsFileName(
     String file = groupOrEmpty(match, "file");
     if (match.group("anonymous") == null) {
       String number = match.group("number");
-      String student = "canvas " + number;
-      return new LmsFileName(student, match.group("name"), number, "", file, isReceipt, isLate);
+      String studentKey = "canvas " + number;
+      return new LmsFileName(studentKey, match.group("name"), number, "", file, isReceipt, isLate);
     }
     String code = match.group("code");
-    String student = "canvas " + code.replaceAll("[A-Z]", "^$0"); // keys are compared ignoring case
-    return new LmsFileName(student, "anon", code, "", file, isReceipt, isLate);
+    // Codes are case-sensitive but keys are not, so mark each capital letter.
+    String studentKey = "canvas " + code.replaceAll("[A-Z]", "^$0");
+    return new LmsFileName(studentKey, "anon", code, "", file, isReceipt, isLate);
   }
 
   private static String groupOrEmpty(Matcher match, String group) {

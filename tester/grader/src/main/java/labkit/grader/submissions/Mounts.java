@@ -13,17 +13,20 @@ import java.util.stream.Stream;
 final class Mounts {
 
   private static final Path ROOT = Path.of("/");
-  private static final Path TEMPORARY = Path.of("/tmp");
+  private static final Path TMP = Path.of("/tmp");
 
   /** On most systems these are links into /usr. */
   private static final List<String> TOP_LEVEL_FOLDERS =
       List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32");
 
   private final List<String> arguments = new ArrayList<>();
+
+  /** The paths that already exist inside the sandbox. */
   private final Set<Path> created = new HashSet<>(Set.of(ROOT));
+
   private final List<String> tmpfsFolders = new ArrayList<>();
   private final Set<String> supportedOptions;
-  private final String temporaryBytes;
+  private final String tmpfsBytes;
   private final Source source;
 
   /** Maps a path to the source of its mount: the path itself or a readable copy. */
@@ -34,7 +37,7 @@ final class Mounts {
   Mounts(Set<String> supportedOptions, ProcessLimits limits, Source source) {
     this.supportedOptions = supportedOptions;
     this.source = source;
-    temporaryBytes = Long.toString((long) limits.temporaryMb() << 20);
+    tmpfsBytes = Long.toString((long) limits.temporaryMb() << 20);
   }
 
   /** Mounts the system's programs, the JDK and the kit. */
@@ -47,7 +50,7 @@ final class Mounts {
     created.addAll(List.of(Path.of("/proc"), Path.of("/dev")));
     addTmpfs(Path.of("/dev/shm"));
     arguments.addAll(List.of("--remount-ro", "/dev"));
-    addTmpfs(TEMPORARY);
+    addTmpfs(TMP);
     systemFiles().forEach(this::bindReadOnly);
     bindReadOnly(Path.of(System.getProperty("java.home")));
     addTmpfs(Sandbox.KIT.resolve("target"));
@@ -100,6 +103,7 @@ final class Mounts {
     if (supportedOptions.contains("--perms")) {
       return List.of();
     }
+    // The three arguments are the folders that addSystem mounts as tmpfs.
     String script = "chmod 1777 \"$1\" \"$2\" \"$3\" && shift 3 && exec \"$@\"";
     List<String> all = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh"));
     all.addAll(tmpfsFolders);
@@ -109,7 +113,7 @@ final class Mounts {
   private void addTmpfs(Path folder) {
     makeParents(folder);
     arguments.addAll(ifSupported("--perms", "1777"));
-    arguments.addAll(ifSupported("--size", temporaryBytes));
+    arguments.addAll(ifSupported("--size", tmpfsBytes));
     arguments.addAll(List.of("--tmpfs", folder.toString()));
     tmpfsFolders.add(folder.toString());
     created.add(folder);

@@ -16,27 +16,30 @@ import labkit.grader.marks.Isolation;
 
 /**
  * Isolates a process by running it as a separate user, for machines without bubblewrap. The files
- * it needs are copied to where that user can read them. Afterward, the user's remaining processes
- * are killed and its files in shared folders are deleted.
+ * that the process needs are copied to where that user can read them. Afterward, the user's
+ * remaining processes are killed and its files in shared folders are deleted.
  */
 final class OtherUserSandbox extends Sandbox {
 
   private static final List<Path> WORLD_WRITABLE_FOLDERS =
       List.of(Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm"));
 
-  /** The copy of the kit's folder. All other copies go in its sibling, other/. */
-  private final Path kit;
+  /**
+   * The copy of the kit's folder. Copies of any other files go in a sibling folder named {@code
+   * other}.
+   */
+  private final Path kitCopy;
 
   private final Map<Path, Path> copies = new LinkedHashMap<>();
 
   private OtherUserSandbox(SandboxUser user) throws IOException {
     super(Isolation.UID, Files.createTempDirectory("raft-box-"), Optional.of(user));
     ReadableFiles.createFolder(home);
-    kit = home.resolve("kit");
-    ReadableFiles.createFolder(kit);
+    kitCopy = home.resolve("kit");
+    ReadableFiles.createFolder(kitCopy);
     // The sticky bit lets the user add files next to the kit's, but not replace them.
-    Files.createDirectory(kit.resolve("target"));
-    Files.setAttribute(kit.resolve("target"), "unix:mode", 01777);
+    Files.createDirectory(kitCopy.resolve("target"));
+    Files.setAttribute(kitCopy.resolve("target"), "unix:mode", 01777);
     for (Path file : kitFiles()) {
       copy(file);
     }
@@ -67,12 +70,12 @@ final class OtherUserSandbox extends Sandbox {
       Path absolute = path.toAbsolutePath().normalize();
       replacements.put(absolute, copy(absolute));
     }
-    List<String> all = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kit.toString()));
-    SandboxUser.ENVIRONMENT.forEach((name, value) -> all.add(name + "=" + value));
-    all.addAll(user.orElseThrow().commandPrefix());
-    all.addAll(limits.commandPrefix());
-    command.forEach(argument -> all.add(redirectPaths(argument, replacements)));
-    return List.copyOf(all);
+    List<String> wrapped = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kitCopy.toString()));
+    SandboxUser.ENVIRONMENT.forEach((name, value) -> wrapped.add(name + "=" + value));
+    wrapped.addAll(user.orElseThrow().commandPrefix());
+    wrapped.addAll(limits.commandPrefix());
+    command.forEach(argument -> wrapped.add(redirectPaths(argument, replacements)));
+    return List.copyOf(wrapped);
   }
 
   /** Points paths at their copies, longest first so that no path is partially replaced. */
@@ -89,7 +92,7 @@ final class OtherUserSandbox extends Sandbox {
   private Path copy(Path from) throws IOException {
     Path to =
         from.startsWith(KIT)
-            ? kit.resolve(KIT.relativize(from))
+            ? kitCopy.resolve(KIT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
     ReadableFiles.copy(from, to);
     copies.put(from, to);
@@ -99,7 +102,7 @@ final class OtherUserSandbox extends Sandbox {
   @Override
   void cleanUp() throws IOException {
     user.orElseThrow().killAll();
-    deleteUserFiles(kit.resolve("target"));
+    deleteUserFiles(kitCopy.resolve("target"));
     for (Path folder : WORLD_WRITABLE_FOLDERS) {
       deleteUserFiles(folder);
     }

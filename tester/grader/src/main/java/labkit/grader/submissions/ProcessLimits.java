@@ -6,7 +6,8 @@ import java.util.List;
  * Resource limits for a sandboxed process.
  *
  * @param heapMb the JVM's heap, which the command must also set with {@code -Xmx}
- * @param processes applies to all of the user's processes together
+ * @param processes the maximum number of processes and threads, across all of the user's processes
+ * @param fileMb the maximum size of any one file
  * @param temporaryMb the space for temporary files
  */
 @AffectsRuns
@@ -31,7 +32,10 @@ public record ProcessLimits(
     return new ProcessLimits(heapMb, 1024, 64, 3600, 256);
   }
 
-  /** For one server or clerk process in an audit. They all share one user's process limit. */
+  /**
+   * For one server or clerk when a test is rerun with each of them in its own process. The process
+   * limit is high because they all run as one user.
+   */
   public static ProcessLimits ofNode() {
     return new ProcessLimits(128, 4096, 64, 600, 64);
   }

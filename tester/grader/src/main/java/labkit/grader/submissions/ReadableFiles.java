@@ -13,8 +13,9 @@ import labkit.FileTree;
 /** Makes files readable by a sandbox's user. Symbolic links are not followed. */
 public final class ReadableFiles {
 
-  private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("r--r--r--");
-  private static final Set<PosixFilePermission> FOLDER =
+  private static final Set<PosixFilePermission> FILE_PERMISSIONS =
+      PosixFilePermissions.fromString("r--r--r--");
+  private static final Set<PosixFilePermission> FOLDER_PERMISSIONS =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
   private ReadableFiles() {}
@@ -45,7 +46,7 @@ public final class ReadableFiles {
           createFolder(copy);
         } else {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-          Files.setPosixFilePermissions(copy, FILE);
+          Files.setPosixFilePermissions(copy, FILE_PERMISSIONS);
         }
       }
     }
@@ -62,6 +63,6 @@ public final class ReadableFiles {
   /** Creates a world-readable folder. */
   public static void createFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
-    Files.setPosixFilePermissions(folder, FOLDER);
+    Files.setPosixFilePermissions(folder, FOLDER_PERMISSIONS);
   }
 }

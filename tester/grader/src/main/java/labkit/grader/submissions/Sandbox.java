@@ -98,8 +98,8 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   static Path newHome() throws IOException {
-    Path all = KIT.resolve("target", "box");
-    return Files.createTempDirectory(Files.createDirectories(all), "box-");
+    Path parent = KIT.resolve("target", "box");
+    return Files.createTempDirectory(Files.createDirectories(parent), "box-");
   }
 
   /** The absolute paths of the kit and its libraries, which every process may read. */
@@ -126,7 +126,8 @@ public abstract sealed class Sandbox implements AutoCloseable
    * concurrently.
    *
    * @param command uses paths as seen from outside the sandbox
-   * @param writable folders from {@link #newFolder}; without one, the process cannot fill the disk
+   * @param writable folders from {@link #newFolder}; if there are none, the process cannot fill the
+   *     disk
    * @param readOnly what the process may read in addition to the JDK and the kit
    */
   public abstract List<String> command(
@@ -201,13 +202,13 @@ public abstract sealed class Sandbox implements AutoCloseable
             ProcessLimits.ofCompiler());
     try {
       if (!process.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
-        String why = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);
-        throw new MachineException(isolation, why, advice(why));
+        String error = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);
+        throw new MachineException(isolation, error, advice(error));
       }
       if (process.exitValue() != 0) {
-        byte[] error = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
-        String why = new String(error, StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
-        throw new MachineException(isolation, why, advice(why));
+        byte[] stderr = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
+        String error = new String(stderr, StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
+        throw new MachineException(isolation, error, advice(error));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -218,7 +219,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   /** What the user should do about this sandbox error. */
-  String advice(String why) {
+  String advice(String error) {
     return "grade as root, or on a machine where ISOLATION=box works";
   }
 }

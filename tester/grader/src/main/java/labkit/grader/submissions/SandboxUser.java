@@ -23,12 +23,12 @@ import labkit.grader.marks.Isolation;
  */
 final class SandboxUser implements AutoCloseable {
 
-  /** Not in the ranges that systemd assigns. */
+  /** The ids from here on are outside the ranges that systemd assigns. */
   private static final int FIRST_UID = 60_720;
 
   private static final int UID_COUNT = 400;
-  private static final Path LOCKS = Path.of("/run/raft-lab-kit");
-  private static final Path PROCESSES = Path.of("/proc");
+  private static final Path LOCK_FOLDER = Path.of("/run/raft-lab-kit");
+  private static final Path PROC = Path.of("/proc");
   private static final int MAX_KILL_ROUNDS = 100;
 
   /** A sandboxed process's entire environment. It inherits nothing from the grader. */
@@ -39,7 +39,7 @@ final class SandboxUser implements AutoCloseable {
    * The ids that this process holds. Their lock files must not be reopened, because closing the
    * second channel would release the lock.
    */
-  private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
+  private static final Set<Integer> HELD_IDS = ConcurrentHashMap.newKeySet();
 
   private final int id;
   private final FileChannel lock;
@@ -60,10 +60,11 @@ final class SandboxUser implements AutoCloseable {
   /** Reserves a free user id until it is closed or this process exits. Requires root. */
   static SandboxUser acquire(Isolation isolation) throws MachineException, IOException {
     Files.createDirectories(
-        LOCKS, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        LOCK_FOLDER,
+        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     for (int id = FIRST_UID; id < FIRST_UID + UID_COUNT; id++) {
-      if (TAKEN.add(id)) {
-        Path file = LOCKS.resolve(Integer.toString(id));
+      if (HELD_IDS.add(id)) {
+        Path file = LOCK_FOLDER.resolve(Integer.toString(id));
         FileChannel lock =
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() != null) {
@@ -72,7 +73,7 @@ final class SandboxUser implements AutoCloseable {
           return user;
         }
         lock.close(); // another process holds it
-        TAKEN.remove(id);
+        HELD_IDS.remove(id);
       }
     }
     throw new MachineException(
@@ -117,7 +118,7 @@ final class SandboxUser implements AutoCloseable {
       Process killer = new ProcessBuilder(command).start();
       try {
         killer.waitFor(1, TimeUnit.SECONDS);
-        Thread.sleep(round);
+        Thread.sleep(round); // back off a little more each round
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
         throw new IOException("interrupted while closing a sandbox", e);
@@ -126,7 +127,7 @@ final class SandboxUser implements AutoCloseable {
   }
 
   boolean hasProcesses() throws IOException {
-    try (Stream<Path> entries = Files.list(PROCESSES)) {
+    try (Stream<Path> entries = Files.list(PROC)) {
       for (Path entry : entries.toList()) {
         if (entry.getFileName().toString().matches("[0-9]+") && isLiveProcessOfUser(entry)) {
           return true;
@@ -145,7 +146,7 @@ final class SandboxUser implements AutoCloseable {
       if (Files.exists(process)) {
         throw e;
       }
-      return false; // it has just exited
+      return false; // the process has just exited
     }
   }
 
@@ -153,6 +154,6 @@ final class SandboxUser implements AutoCloseable {
   public void close() throws IOException {
     killAll();
     lock.close();
-    TAKEN.remove(id);
+    HELD_IDS.remove(id);
   }
 }

@@ -45,8 +45,8 @@ public final class SandboxedCompiler {
   }
 
   /**
-   * Compiles every Java file in a folder, and replaces the classes on success. Returns the
-   * compiler's errors or another failure message; empty on success.
+   * Compiles every Java file in a folder, and on success replaces the contents of the classes
+   * folder. Returns the compiler's errors or another failure message; empty on success.
    */
   public Optional<String> compile(Path sources, Path classes) throws IOException {
     return compile(sources, classes, Set.of());
@@ -55,15 +55,15 @@ public final class SandboxedCompiler {
   Optional<String> compile(Path sources, Path classes, Set<String> excludedPackages)
       throws IOException {
     try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), cpuLimit)) {
-      Path copies = javac.folder().resolve("src");
+      Path sourceCopy = javac.folder().resolve("src");
       Path output = Files.createDirectory(javac.folder().resolve("classes"));
-      ReadableFiles.copy(sources, copies);
+      ReadableFiles.copy(sources, sourceCopy);
       Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rwxrwxrwx"));
       Result result =
           javac.run(
-              arguments(javac.folder(), quotedSources(copies, excludedPackages), output),
+              arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
               List.of(),
-              copies);
+              sourceCopy);
       return switch (result.status()) {
         case 0 -> copyClasses(output, classes);
         case 1 -> Optional.of(result.output());
@@ -82,14 +82,14 @@ public final class SandboxedCompiler {
 
   private static List<String> arguments(Path folder, List<String> sources, Path classes)
       throws IOException {
-    Path noSources = folder.resolve("nothing");
-    ReadableFiles.createFolder(noSources);
+    Path emptySourcePath = folder.resolve("nothing");
+    ReadableFiles.createFolder(emptySourcePath);
     Path files = folder.resolve("files.args");
     Files.write(files, sources);
     Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r--r--r--"));
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
     arguments.addAll(OPTIONS);
-    arguments.addAll(List.of("-cp", classPath(), "-sourcepath", noSources.toString()));
+    arguments.addAll(List.of("-cp", classPath(), "-sourcepath", emptySourcePath.toString()));
     arguments.addAll(List.of("-d", classes.toString(), "@" + files));
     return arguments;
   }

@@ -21,7 +21,7 @@ import labkit.FileTree;
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
  * exhaust time or memory, so it runs in a sandbox.
  *
- * @param folder the sandbox folder that it may write to; deleted on close
+ * @param folder the sandbox folder that the program may write to; deleted on close
  * @param cpuLimit in CPU time rather than real time, because the machine may be busy
  */
 record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) implements Closeable {
@@ -33,7 +33,10 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
           ("-Xmx512m -Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
                   + " -XX:-StackTraceInThrowable -Duser.language=en")
               .split(" "));
+
+  /** The exit status after signal 9: 128 + 9. */
   private static final int SIGKILL_STATUS = 137;
+
   private static final int MAX_ATTEMPTS = 5;
 
   /** The real-time limit, as a multiple of the CPU limit. */
@@ -56,7 +59,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
    * Runs one of the kit's main classes on a submission's classes.
    *
    * @param arguments the main class and its arguments
-   * @param extraFolder a folder that it needs to read in addition to the classes
+   * @param extraFolder a folder that the program needs to read in addition to the classes
    */
   static Result runKitClass(Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes)
       throws IOException {
@@ -93,11 +96,11 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
           CompletableFuture.supplyAsync(
               () -> readOutput(process.getInputStream()).replace(strippedPath + "/", ""),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
-      String why = awaitExit(process);
-      int status = why.isEmpty() ? process.exitValue() : Result.STOPPED;
+      String exceededLimit = awaitExit(process);
+      int status = exceededLimit.isEmpty() ? process.exitValue() : Result.STOPPED;
       sandbox.terminate(process);
       String printed = output.join();
-      return new Result(status, why.isEmpty() ? printed : why);
+      return new Result(status, exceededLimit.isEmpty() ? printed : exceededLimit);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while compiling a submission", e);

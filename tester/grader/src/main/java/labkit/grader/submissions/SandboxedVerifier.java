@@ -8,7 +8,10 @@ import labkit.FileTree;
 import labkit.grader.submissions.SandboxedProgram.Result;
 import labkit.solution.VerifierCommand;
 
-/** Runs the verifier on a submission's classes, as {@code make check-submission} does. */
+/**
+ * Runs the verifier, which checks that a submission's bytecode follows the submission rules, as
+ * {@code make check-submission} does.
+ */
 public final class SandboxedVerifier {
 
   /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
@@ -30,14 +33,17 @@ public final class SandboxedVerifier {
     this.mainClass = mainClass;
   }
 
-  /** Verifies the classes, accepting the extra names that the plan allows this submission. */
+  /**
+   * Verifies the classes, accepting the extra classes and members that the plan allows this
+   * submission.
+   */
   VerifierResult verify(Path classes, List<String> allowed) throws IOException {
     Result result = run(classes, allowed);
     if (!hasSummaryLine(result)) {
       requireWorkingVerifier();
     }
     return switch (result.status()) {
-      case 0, 1 -> parse(result);
+      case 0, 1 -> parse(result); // accepted or refused
       case Result.STOPPED ->
           VerifierResult.refused(
               "the submission's classes cannot be verified: the verifier " + result.output());

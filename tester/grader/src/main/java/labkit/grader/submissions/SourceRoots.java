@@ -27,12 +27,12 @@ final class SourceRoots {
   private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
   /** What browsers and LMSs append to a duplicate file name. */
-  private static final Pattern COPY_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
+  private static final Pattern DUPLICATE_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
 
   private final SubmissionContent content;
   private final List<String> notes;
 
-  /** Adds a note whenever it has to choose between candidates. */
+  /** Each choice between several candidates is explained in a message added to {@code notes}. */
   SourceRoots(SubmissionContent content, List<String> notes) {
     this.content = content;
     this.notes = notes;
@@ -41,13 +41,13 @@ final class SourceRoots {
   /** A source root, its files by relative path, and the lab packages that it contains. */
   private record Root(String path, SortedMap<String, Source> files, List<String> labs) {
 
-    long time() {
+    long lastModified() {
       return files.values().stream().mapToLong(Source::time).max().orElse(0);
     }
 
     /** A package's files, including subpackages, in a form that supports equals. */
-    Map<String, ByteBuffer> contentsOf(String lab) {
-      return FileNames.filesUnder(lab, files).entrySet().stream()
+    Map<String, ByteBuffer> contentsOf(String labPackage) {
+      return FileNames.filesUnder(labPackage, files).entrySet().stream()
           .collect(
               Collectors.toMap(Map.Entry::getKey, it -> ByteBuffer.wrap(it.getValue().bytes())));
     }
@@ -100,27 +100,32 @@ final class SourceRoots {
 
   /** Takes each package from the most recent root that has it. */
   private SortedMap<String, Source> merge(List<Root> roots) throws SubmissionRejectedException {
-    List<Root> inOrder =
+    List<Root> oldestFirst =
         roots.stream()
             .sorted(
-                Comparator.comparingLong(Root::time)
+                Comparator.comparingLong(Root::lastModified)
                     .thenComparing(root -> naturalSortKey(root.path())))
             .toList();
     SortedMap<String, Source> merged = new TreeMap<>();
-    for (Root root : inOrder) {
-      root.labs().forEach(lab -> FileNames.filesUnder(lab, merged).clear());
+    for (Root root : oldestFirst) {
+      root.labs().forEach(labPackage -> FileNames.filesUnder(labPackage, merged).clear());
       merged.putAll(root.files());
     }
-    for (String lab : content.packages().stream().sorted().toList()) {
-      checkVersions(lab, inOrder);
+    for (String labPackage : content.packages().stream().sorted().toList()) {
+      checkVersions(labPackage, oldestFirst);
     }
     return merged;
   }
 
-  /** Throws if a package has several versions and it is unclear which is the latest. */
-  private void checkVersions(String lab, List<Root> inOrder) throws SubmissionRejectedException {
-    List<Root> candidates = inOrder.stream().filter(root -> root.labs().contains(lab)).toList();
-    if (candidates.stream().map(root -> root.contentsOf(lab)).distinct().count() < 2) {
+  /**
+   * Notes which version of a package is graded. Throws if one archive or folder contains several
+   * versions, because it is then unclear which is the latest.
+   */
+  private void checkVersions(String labPackage, List<Root> oldestFirst)
+      throws SubmissionRejectedException {
+    List<Root> candidates =
+        oldestFirst.stream().filter(root -> root.labs().contains(labPackage)).toList();
+    if (candidates.stream().map(root -> root.contentsOf(labPackage)).distinct().count() < 2) {
       return;
     }
     if (candidates.stream().map(root -> content.archiveOf(root.path)).distinct().count()
@@ -132,16 +137,20 @@ final class SourceRoots {
     notes.add(
         "found %d versions of package %s; grading the latest, in %s"
             .formatted(
-                candidates.size(), lab, SubmissionNames.quoted(candidates.getLast().path())));
+                candidates.size(),
+                labPackage,
+                SubmissionNames.quoted(candidates.getLast().path())));
   }
 
   /** Sorts {@code lab4} before {@code lab4-9}, and that before {@code lab4-10}. */
   private static String naturalSortKey(String path) {
-    String bare =
+    String withoutExtensions =
         Stream.of(path.split("/"))
             .map(ArchiveReader::withoutSuffix)
             .collect(Collectors.joining("/"));
-    return NUMBER.matcher(bare).replaceAll(number -> StringUtils.leftPad(number.group(), 20, '0'));
+    return NUMBER
+        .matcher(withoutExtensions)
+        .replaceAll(number -> StringUtils.leftPad(number.group(), 20, '0'));
   }
 
   // ---- Files without folders
@@ -157,7 +166,7 @@ final class SourceRoots {
         String path =
             declared.group(1).replace('.', '/')
                 + "/"
-                + COPY_SUFFIX.matcher(name).replaceFirst(".java");
+                + DUPLICATE_SUFFIX.matcher(name).replaceFirst(".java");
         placed.put(path, file.getValue());
         String other = origins.put(path, file.getKey());
         if (other != null) {
@@ -174,7 +183,7 @@ final class SourceRoots {
     if (placed.keySet().stream().noneMatch(path -> labs.contains(path.replaceFirst("/.*", "")))) {
       throw new SubmissionRejectedException(
           "contains no file named "
-              + joinWords(labs.stream().map(lab -> lab + "/NAME.java").toList(), "or")
+              + joinWords(labs.stream().map(labPackage -> labPackage + "/NAME.java").toList(), "or")
               + content.problems().stream().map(each -> "; " + each).collect(Collectors.joining()));
     }
     notes.add(

@@ -22,9 +22,10 @@ import labkit.grader.marks.StudentsFile.Student;
  *
  * @param id unique within the class, and made only of letters, digits and {@code . _ - + @ ,}
  * @param name the student's name as submitted, in any alphabet
- * @param source the folder or archive that it came from, which may hold other submissions too
+ * @param source the folder or archive that the submission came from, which may hold other
+ *     submissions too
  * @param files contents by relative path, such as {@code raft/Raft.java}
- * @param refusals the reasons why it cannot be graded; empty if it can
+ * @param refusals the reasons why the submission cannot be graded; empty if it can
  * @param notes remarks for the student and instructor that do not affect the grade
  * @param students its authors, if the LMS identifies them
  */
@@ -60,7 +61,8 @@ public record Submission(
    * Reads a class's submissions from a folder or an LMS zip, sorted by id. An error in one does not
    * affect the others.
    *
-   * @param hasResults whether an id has stored results, in which case a legacy id is kept
+   * @param hasResults whether an id has stored results, in which case the student keeps the id that
+   *     an earlier kit assigned
    * @param labs only these labs' packages and their dependencies are read
    */
   public static List<Submission> readAll(
@@ -119,7 +121,7 @@ public record Submission(
     return !refusals.isEmpty();
   }
 
-  /** Depends only on the files, not on the id or the packaging. Empty if refused. */
+  /** A hash that depends only on the files, not on the id or the packaging. Empty if refused. */
   public String hash() {
     if (isRefused()) {
       return "";

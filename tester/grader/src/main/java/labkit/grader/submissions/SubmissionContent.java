@@ -40,14 +40,14 @@ final class SubmissionContent {
   /** Some editors append .txt to a source file's name, and Windows hides the extension. */
   private static final Pattern JAVA_TXT = Pattern.compile("(?is)(?:.*/)?[^./][^/]*\\.java\\.txt");
 
-  private static final Pattern IN_PACKAGE =
+  private static final Pattern FILE_IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
 
   private final Set<String> packages;
   private final SortedMap<String, Source> sources = new TreeMap<>();
-  private final SortedMap<String, byte[]> archives = new TreeMap<>();
+  private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
   private final Set<String> openedArchives = new TreeSet<>();
-  private final Map<String, String> badArchives = new TreeMap<>();
+  private final Map<String, String> archiveProblems = new TreeMap<>();
   private final SortedSet<String> javaTxtFiles = new TreeSet<>();
   private long sourceBytes;
   private long archiveBytes;
@@ -107,14 +107,14 @@ final class SubmissionContent {
     }
   }
 
-  /** Adds an entry. Opens it only if it is a source or an archive. */
+  /** Adds an entry. The entry is opened only if it is a source or an archive. */
   void add(String path, Kind kind, long time, IOSupplier<InputStream> opener) throws IOException {
     if (++entryCount > MAX_ENTRIES) {
       throw tooManyEntries(MAX_ENTRIES);
     }
     boolean isSource = path.endsWith(".java");
     if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
-      badArchives.put(path, "was ignored, because only zip and tar archives are supported");
+      archiveProblems.put(path, "was ignored, because only zip and tar archives are supported");
     }
     if (kind == Kind.FILE && JAVA_TXT.matcher(path).matches()) {
       javaTxtFiles.add(path);
@@ -165,10 +165,10 @@ final class SubmissionContent {
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
     byte[] read = read(opener, (int) (MAX_BYTES - archiveBytes) + 1);
     if (archiveBytes + read.length > MAX_BYTES) {
-      badArchives.put(path, "is too large");
+      archiveProblems.put(path, "is too large");
     } else {
       archiveBytes += read.length;
-      archives.put(path, read);
+      unopenedArchives.put(path, read);
     }
   }
 
@@ -193,14 +193,17 @@ final class SubmissionContent {
   /** Opens nested archives, level by level, until a lab package turns up. */
   SubmissionContent openNestedArchives() {
     for (int depth = 0; depth < MAX_ARCHIVE_DEPTH && roots().isEmpty(); depth++) {
-      Map<String, byte[]> found = new TreeMap<>(archives);
-      archives.clear();
+      Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
+      unopenedArchives.clear();
       found.forEach(this::open);
     }
     return this;
   }
 
-  /** An unreadable archive is only noted, because another one may be fine. */
+  /**
+   * Adds a nested archive's contents. If it is unreadable, the submission is not refused, because
+   * another archive may be fine.
+   */
   private void open(String path, byte[] packed) {
     String prefix = path + "/";
     try {
@@ -208,7 +211,7 @@ final class SubmissionContent {
       openedArchives.add(prefix);
     } catch (SubmissionRejectedException e) {
       FileNames.filesUnder(path, sources).clear();
-      badArchives.put(path, String.valueOf(e.getMessage()));
+      archiveProblems.put(path, String.valueOf(e.getMessage()));
     }
   }
 
@@ -225,10 +228,13 @@ final class SubmissionContent {
         .collect(Collectors.toSet());
   }
 
-  /** The parent folders of lab packages. Each is empty or ends with a slash. */
+  /**
+   * The paths of the folders that contain lab packages. Each is an empty string or ends with a
+   * slash.
+   */
   List<String> roots() {
     return sources.keySet().stream()
-        .map(IN_PACKAGE::matcher)
+        .map(FILE_IN_PACKAGE::matcher)
         .filter(path -> path.matches() && packages.contains(path.group("package")))
         .map(path -> path.group("root"))
         .distinct()
@@ -258,10 +264,10 @@ final class SubmissionContent {
                   SubmissionNames.quoted(javaTxtFiles.first()),
                   more == 0 ? " was" : " and %d more like it were".formatted(more)));
     }
-    badArchives.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
-    if (!archives.isEmpty()) {
+    archiveProblems.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
+    if (!unopenedArchives.isEmpty()) {
       problems.add(
-          SubmissionNames.quoted(archives.firstKey())
+          SubmissionNames.quoted(unopenedArchives.firstKey())
               + " was not opened, because the lab packages were found outside it");
     }
     return problems;

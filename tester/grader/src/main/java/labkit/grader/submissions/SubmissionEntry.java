@@ -10,11 +10,12 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * A top-level file or folder in a {@link SubmissionsFolder}.
+ * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
  * @param name as the instructor or the LMS wrote it
  * @param source the file on disk, which is the enclosing zip for an entry inside one
- * @param time the modification time, which orders attempts when the names do not
+ * @param time the modification time, zero-padded so that it sorts as a string; empty inside a zip.
+ *     It orders a student's attempts if their names do not.
  */
 record SubmissionEntry(String name, boolean isFolder, Path source, String time, Reader reader) {
 
@@ -71,7 +72,7 @@ record SubmissionEntry(String name, boolean isFolder, Path source, String time, 
     return isFolder ? name : ArchiveReader.withoutSuffix(name);
   }
 
-  /** Whether this could be a submission on its own, unlike a receipt, a roster or a report. */
+  /** Whether this could be a submission on its own, unlike an LMS receipt, a roster or a report. */
   boolean isSubmission() {
     return isFolderOrArchive() || name.endsWith(".java");
   }

@@ -14,12 +14,15 @@ final class SubmissionNames {
   private static final Pattern VALID_ID =
       Pattern.compile("[A-Za-z0-9_](?:[A-Za-z0-9._+@,-]{0,98}[A-Za-z0-9_+@,-])?");
 
-  /** The grader's own files share a folder with the submissions' result folders. */
+  /**
+   * An id must not look like one of the grader's own files, which sit next to the submissions'
+   * result folders.
+   */
   private static final Pattern RESERVED_NAME =
       Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)", Pattern.CASE_INSENSITIVE);
 
   private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
-  private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
+  private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
   private static final int MAX_PATH_LENGTH = 1_000;
   private static final int MAX_SHOWN_LENGTH = 80;
   private static final int MAX_SHOWN_NAMES = 5;
@@ -47,15 +50,18 @@ final class SubmissionNames {
     return id + "-" + hash(key);
   }
 
-  /** The ids that earlier kits derived from this name: in a UTF-8 locale, and in any other. */
+  /**
+   * The ids that earlier kits derived from this name: one in a UTF-8 locale, and one in other
+   * locales, where Java garbled each non-ASCII byte.
+   */
   static List<String> legacyIds(String name) {
-    StringBuilder unreadable = new StringBuilder();
+    StringBuilder garbled = new StringBuilder();
     name.codePoints()
         .forEach(c -> {
           int bytes = Character.toString(c).getBytes(StandardCharsets.UTF_8).length;
-          unreadable.append(bytes == 1 ? Character.toString(c) : "\uFFFD".repeat(bytes));
+          garbled.append(bytes == 1 ? Character.toString(c) : "\uFFFD".repeat(bytes));
         });
-    return Stream.of(name, unreadable.toString())
+    return Stream.of(name, garbled.toString())
         .map(SubmissionNames::legacyId)
         .distinct()
         .toList();
@@ -95,7 +101,7 @@ final class SubmissionNames {
           "contains a path of more than %d characters: %s"
               .formatted(MAX_PATH_LENGTH, quoted(path)));
     }
-    if (path.startsWith("/") || path.indexOf('\\') >= 0 || DRIVE.matcher(path).matches()) {
+    if (path.startsWith("/") || path.indexOf('\\') >= 0 || WINDOWS_DRIVE.matcher(path).matches()) {
       throw new SubmissionRejectedException(
           "contains an absolute path or a path with a backslash: "
               + quoted(path)

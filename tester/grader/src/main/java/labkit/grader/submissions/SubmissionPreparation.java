@@ -27,6 +27,8 @@ public final class SubmissionPreparation {
 
   private static final int MAX_MESSAGES = 20;
   private static final String RAFT = "raft";
+
+  /** Holds a hash of the labs and the list of allowed classes that a compilation used. */
   private static final Path STAMP = Path.of("classes", "stamp");
 
   private final KitClasses kit;
@@ -49,10 +51,10 @@ public final class SubmissionPreparation {
 
   /**
    * Compiles and verifies a submission in its folder, and writes its notes there. The result says
-   * whether it can be run.
+   * whether the submission can be run.
    *
    * @param allowed extra classes and members that this submission may use
-   * @param labs the labs to test; each needs only its own packages to compile
+   * @param labs the labs to test; a lab can be tested as long as its own packages compile
    */
   public IntakeFile prepare(
       Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
@@ -77,7 +79,7 @@ public final class SubmissionPreparation {
       }
     }
     Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
-    return intake(job.submission, Status.GRADED, List.of());
+    return intake(job.submission, Status.GRADED, List.of()); // here, GRADED means runnable
   }
 
   /**
@@ -95,7 +97,10 @@ public final class SubmissionPreparation {
     return hash.toString();
   }
 
-  /** Prepares the classes for one Raft. Returns a refusal if they cannot be run. */
+  /**
+   * Prepares the classes to run on the student's own Raft or on the kit's (the given one). Returns
+   * a refusal if they cannot be run.
+   */
   private Optional<IntakeFile> compileAndVerify(Job job, RaftChoice raft) throws IOException {
     Path classes = KitClasses.classes(job.folder, raft);
     FileTree.delete(classes);
@@ -116,7 +121,7 @@ public final class SubmissionPreparation {
     } else {
       Optional<String> error = compiler.compile(sources, classes);
       if (error.isPresent()) {
-        return refusal(
+        return refusalIfAny(
             job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
       }
     }
@@ -125,8 +130,8 @@ public final class SubmissionPreparation {
     List<String> why =
         verified.refusals().isEmpty() ? instrumentTasks(classes) : verified.refusals();
     return why.isEmpty()
-        ? refusal(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
-        : refusal(job, Status.REFUSED, truncated(why));
+        ? refusalIfAny(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
+        : refusalIfAny(job, Status.REFUSED, truncated(why));
   }
 
   private static void noteMissingPackages(Job job) {
@@ -149,8 +154,8 @@ public final class SubmissionPreparation {
         && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();
   }
 
-  /** Returns empty if there are no reasons. */
-  private Optional<IntakeFile> refusal(Job job, Status status, List<String> why) {
+  /** A refusal for these reasons; empty if there are none. */
+  private Optional<IntakeFile> refusalIfAny(Job job, Status status, List<String> why) {
     return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
   }
 
@@ -174,7 +179,10 @@ public final class SubmissionPreparation {
     return all;
   }
 
-  /** Instruments executor tasks. Returns an error if a method is too large for the added calls. */
+  /**
+   * Instruments executor tasks so that their exceptions reach the tester. Returns an error if a
+   * method is too large for the added calls.
+   */
   private static List<String> instrumentTasks(Path classes) throws IOException {
     try {
       TaskCalls.instrumentFolder(classes, List.of());

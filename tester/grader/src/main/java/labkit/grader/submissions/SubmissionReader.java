@@ -45,7 +45,8 @@ final class SubmissionReader {
     }
 
     /**
-     * Whether the student uploaded this file. A report counts; a receipt or typed text does not.
+     * Whether the student uploaded this file, even if it is only a write-up. The LMS's receipts and
+     * text entries do not count.
      */
     boolean isStudentFile() {
       return !rawName.isReceipt() && (entry.isSubmission() || !rawName.file().isEmpty());
@@ -93,7 +94,7 @@ final class SubmissionReader {
   /** Reads a folder or archive as a single submission. */
   static Submission readOne(Path source, Set<String> packages) {
     try {
-      Upload upload = toUpload(SubmissionEntry.of(source), true, Map.of());
+      Upload upload = toUpload(SubmissionEntry.of(source), /* isCanvas= */ true, Map.of());
       return readAttempt(id(upload.name()), List.of(upload), packages);
     } catch (IOException _) {
       String name = FileNames.of(source);
@@ -114,10 +115,10 @@ final class SubmissionReader {
           new LmsFileName(entry.name(), names, folder.group(1), "", "", false, false);
       return new Upload(entry, name, group);
     }
-    String bare = entry.bareName();
+    String baseName = entry.bareName();
     LmsFileName name =
         LmsFileName.parse(entry.name(), isCanvas)
-            .orElse(new LmsFileName(bare, bare, "", entry.time(), "", false, false));
+            .orElse(new LmsFileName(baseName, baseName, "", entry.time(), "", false, false));
     Student student = new Student(name.normalized(Normalizer.Form.NFC).name(), name.number(), "");
     return new Upload(entry, name, List.of(student));
   }
@@ -128,21 +129,29 @@ final class SubmissionReader {
         : SubmissionNames.id(name.name(), name.number());
   }
 
-  /** Maps each student to an id, keeping a legacy id if results are stored under it. */
+  /**
+   * Maps each student to an id. If results are stored under the id that an earlier kit derived (a
+   * legacy id), the student keeps that id.
+   */
   Map<String, String> ids() {
-    Map<String, String> base = new HashMap<>();
-    Map<String, String> stored = new HashMap<>();
+    Map<String, String> preferredIds = new HashMap<>();
+    Map<String, String> storedLegacyIds = new HashMap<>();
     byStudent.forEach((student, uploads) -> {
-      base.put(student, id(uploads.getFirst().name()));
-      legacyIds(uploads).filter(hasResults).findFirst().ifPresent(id -> stored.put(student, id));
+      preferredIds.put(student, id(uploads.getFirst().name()));
+      legacyIds(uploads)
+          .filter(hasResults)
+          .findFirst()
+          .ifPresent(id -> storedLegacyIds.put(student, id));
     });
     Map<String, String> ids = new TreeMap<>();
-    base.forEach((student, id) -> {
+    preferredIds.forEach((student, id) -> {
       String unique =
-          isUniqueIgnoringCase(id, base.values()) ? id : SubmissionNames.distinctId(id, student);
-      String legacy = stored.getOrDefault(student, unique);
+          isUniqueIgnoringCase(id, preferredIds.values())
+              ? id
+              : SubmissionNames.distinctId(id, student);
+      String legacy = storedLegacyIds.getOrDefault(student, unique);
       boolean keepsLegacyId =
-          !hasResults.test(unique) && isUniqueIgnoringCase(legacy, stored.values());
+          !hasResults.test(unique) && isUniqueIgnoringCase(legacy, storedLegacyIds.values());
       ids.put(student, keepsLegacyId ? legacy : unique);
     });
     return ids;
@@ -176,26 +185,28 @@ final class SubmissionReader {
       byAttempt.computeIfAbsent(each.rawName().attempt(), _ -> new ArrayList<>()).add(each);
     }
     if (byAttempt.isEmpty()) {
-      Upload text = uploads.getLast();
+      Upload textEntry = uploads.getLast();
       String why =
           "no files were submitted, only a text entry: "
-              + SubmissionNames.quoted(text.entry.name());
-      return refused(id, text.name().name(), text.entry.source(), why);
+              + SubmissionNames.quoted(textEntry.entry.name());
+      return refused(id, textEntry.name().name(), textEntry.entry.source(), why);
     }
     List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values());
     List<Submission> read = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
     Submission chosen =
         read.stream().filter(each -> !each.isRefused()).findFirst().orElse(read.getFirst());
+    // The choice needs no note if all attempts have the same files.
     if (read.stream().map(Submission::hash).distinct().count() < 2) {
       return chosen;
     }
     int index = read.indexOf(chosen);
-    String which = SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
+    String fileNames =
+        SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
     return chosen.withNote(
         index == 0
-            ? "there are %d attempts; grading the latest, %s".formatted(read.size(), which)
+            ? "there are %d attempts; grading the latest, %s".formatted(read.size(), fileNames)
             : "grading an earlier attempt, %s, because the last of the %d attempts cannot be used: %s"
-                .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
+                .formatted(fileNames, read.size(), read.getFirst().refusals().getFirst()));
   }
 
   private static Submission readAttempt(String id, List<Upload> uploads, Set<String> packages) {
@@ -204,14 +215,14 @@ final class SubmissionReader {
     SubmissionContent content = new SubmissionContent(packages);
     try {
       for (Upload each : uploads) {
-        boolean isAlone = uploads.size() == 1 && !each.entry().name().endsWith(".java");
-        if (isAlone
+        boolean isWholeSubmission = uploads.size() == 1 && !each.entry().name().endsWith(".java");
+        if (isWholeSubmission
             && !each.entry().isFolder()
             && !ArchiveReader.isSupportedArchive(each.entry().name())) {
           throw new SubmissionRejectedException(
               "is not a folder or a .zip, .tar, .tar.gz or .tgz archive");
         }
-        each.entry().reader().readInto(content, isAlone ? "" : each.path());
+        each.entry().reader().readInto(content, isWholeSubmission ? "" : each.path());
       }
       Submission read = new FileSelection(content).toSubmission(id, name.name(), source);
       return name.isLate() ? read.withNote("the LMS marked this submission as late") : read;

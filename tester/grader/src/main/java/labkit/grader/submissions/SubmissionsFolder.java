@@ -25,7 +25,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
  * The top-level entries of the folder or zip that holds a class's submissions. If a folder contains
- * nothing but such a zip or folder, that one is opened instead.
+ * nothing but such a zip or folder, the inner one is opened instead.
  *
  * @param entries sorted by name
  * @param submitters maps each submission folder to its students, in a Gradescope export
@@ -121,7 +121,10 @@ record SubmissionsFolder(
     }
   }
 
-  /** The folder that wraps all files, with a slash; empty if none does or it is one student's. */
+  /**
+   * The folder that wraps all files, with a slash; empty if there is no such folder, or if it is a
+   * single student's upload.
+   */
   private static String commonFolder(SortedMap<String, ZipArchiveEntry> files) {
     String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");
     boolean isCommon = FileNames.filesUnder(name, files).size() == files.size();
@@ -147,11 +150,12 @@ record SubmissionsFolder(
         .anyMatch(it -> PROJECT_FILES.contains(it.name()) || labs.contains(it.name()));
   }
 
+  /** Whether two entries contain the same lab package, which suggests two students. */
   private boolean hasDuplicateLabPackage() {
     Set<String> labs = Lab.allPackages();
     Set<String> found = new HashSet<>();
     for (SubmissionEntry entry : submissions()) {
-      // Several archives in a folder may be one student's versions, so skip them.
+      // Skip archives in a plain folder, because they may be one student's successive versions.
       if (entry.isFolder() || zip.isPresent()) {
         SubmissionContent content = new SubmissionContent(labs);
         try {

@@ -2,7 +2,10 @@ package labkit.grader.submissions;
 
 import java.util.List;
 
-/** The verifier's verdict on a submission. Its classes may run if there are no refusals. */
+/**
+ * Whether a submission's bytecode follows the submission rules. Its classes may run if there are no
+ * refusals.
+ */
 record VerifierResult(List<String> refusals, List<String> notes) {
 
   static VerifierResult refused(String why) {
