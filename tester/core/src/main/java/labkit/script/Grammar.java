@@ -65,7 +65,7 @@ public record Grammar(String lab, List<Syntax> all) {
   /** Parses a line that has been split into words. */
   Action parse(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
-      if (word.startsWith("\"")) { // reserved for a later format
+      if (word.startsWith("\"")) { // quotes are reserved for a future script format
         throw new ScriptException(
             "remove the quotes at " + word + "...; arguments cannot be quoted or contain spaces");
       }

@@ -136,7 +136,7 @@ public final class ClerkRules {
             case MAYBE -> Long.MAX_VALUE; // unknown, so never too old
           };
       if (version < call.minVersion) {
-        String found =
+        String observation =
             "%s returned %s, but the Put that created version %d finished before the Get began"
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.

@@ -91,7 +91,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
     }
     ViolationKind kind =
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
-    String how = call.isAnswered ? "although it was sent only once" : "without receiving its reply";
+    String circumstance = call.isAnswered ? "although it was sent only once" : "without receiving its reply";
     reportViolation(Evidence.of(kind, OperationText.isPut(call.called.text()) ? "Put" : "Get"))
         .because(
             "%s by client %d returned %s %s", call.called.text(), client, returned.text(),

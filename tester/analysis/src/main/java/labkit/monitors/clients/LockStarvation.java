@@ -55,7 +55,7 @@ final class LockStarvation {
       return withDetails(
           Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId),
           "client %d released it with %s, but the waiting client, %d, has not sent a Put"
-              .formatted(last.client(), last.what(), clientId));
+              .formatted(lastWrite.client(), lastWrite.what(), clientId));
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version
         ? withDetails(
