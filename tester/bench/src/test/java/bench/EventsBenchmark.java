@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.events.EventLog;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.monitors.MonitorRunner;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Measures the cost of recording events. It simulates all tests of a lab on the same seeds at each
- * level of {@link Traces}, from no events, as in a sweep, to everything that a timeline needs.
+ * level of {@link TraceLevel}, from no events, as in a sweep, to everything that a timeline needs.
  *
  * <p>A simulation never waits, so these ratios are the worst case. Real-time tests mostly wait.
  */
@@ -34,8 +34,8 @@ public final class EventsBenchmark {
   private static final int WARM_UP_SEEDS = 1;
   private static final int SEEDS = 3;
 
-  private static final List<Traces> TRACE_LEVELS =
-      List.of(Traces.NONE, Traces.WATCHED, Traces.SKETCHED, Traces.KEPT);
+  private static final List<TraceLevel> TRACE_LEVELS =
+      List.of(TraceLevel.NONE, TraceLevel.MONITORS_ONLY, TraceLevel.EVENTS_ONLY, TraceLevel.FULL);
 
   private final PrintStream out = System.out;
   private final String testClass;
@@ -51,7 +51,7 @@ public final class EventsBenchmark {
             .sorted()
             .toList();
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.watchWith(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 
@@ -69,24 +69,24 @@ public final class EventsBenchmark {
 
   private void printRow(String lab) {
     for (int seed = 1; seed <= WARM_UP_SEEDS; seed++) {
-      for (Traces level : TRACE_LEVELS) {
+      for (TraceLevel level : TRACE_LEVELS) {
         timeAllTests(seed, level);
       }
     }
-    Map<Traces, List<Double>> seconds = new EnumMap<>(Traces.class);
+    Map<TraceLevel, List<Double>> seconds = new EnumMap<>(TraceLevel.class);
     for (int i = 0; i < SEEDS; i++) {
       for (int j = 0; j < TRACE_LEVELS.size(); j++) {
-        Traces level =
+        TraceLevel level =
             TRACE_LEVELS.get((i + j) % TRACE_LEVELS.size()); // rotate the order for fairness
         seconds
             .computeIfAbsent(level, _ -> new ArrayList<>())
             .add(timeAllTests(WARM_UP_SEEDS + 1 + i, level));
       }
     }
-    List<Double> without = Objects.requireNonNull(seconds.get(Traces.NONE));
-    List<Double> watched = Objects.requireNonNull(seconds.get(Traces.WATCHED));
-    List<Double> sketched = Objects.requireNonNull(seconds.get(Traces.SKETCHED));
-    List<Double> kept = Objects.requireNonNull(seconds.get(Traces.KEPT));
+    List<Double> without = Objects.requireNonNull(seconds.get(TraceLevel.NONE));
+    List<Double> watched = Objects.requireNonNull(seconds.get(TraceLevel.MONITORS_ONLY));
+    List<Double> sketched = Objects.requireNonNull(seconds.get(TraceLevel.EVENTS_ONLY));
+    List<Double> kept = Objects.requireNonNull(seconds.get(TraceLevel.FULL));
     out.printf(
         Locale.ROOT,
         "| %s | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f |%n",
@@ -115,7 +115,7 @@ public final class EventsBenchmark {
   }
 
   /** Returns CPU seconds rather than wall time, so that other load on the machine matters less. */
-  private double timeAllTests(long seed, Traces traces) {
+  private double timeAllTests(long seed, TraceLevel traces) {
     RunSettings settings = new RunSettings(seed, Set.of(), traces);
     long start = cpuNanos();
     for (String test : tests) {

@@ -8,7 +8,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import labkit.report.RunPage;
+import labkit.report.PlaygroundPage;
 import labkit.runner.execution.ScriptRunner;
 import labkit.runner.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptFile;
@@ -51,7 +51,7 @@ final class PlayBenchmark {
       long begin = cpuNanos();
       long wallBegin = System.nanoTime();
       ScriptRun run = raft.run(new ScriptFile("bench", script + "crash S" + round % 3 + "\n"));
-      RunPage.writeData(run.recording(), PASSED, data);
+      PlaygroundPage.writeData(run.recording(), PASSED, data);
       wallTimes.add((System.nanoTime() - wallBegin) / 1e6);
       times.add((cpuNanos() - begin) / 1e6);
     }

@@ -14,7 +14,7 @@ import java.util.Locale;
 import java.util.Set;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
@@ -49,7 +49,7 @@ public final class RacesBenchmark {
     PrintStream out = System.out;
     Path file = Path.of(arguments[2]);
     Measured measured = measure(arguments[1]);
-    if (Simulation.whyNoRaces().isPresent()) {
+    if (Simulation.raceDetectionOffReason().isPresent()) {
       measured.write(file);
     } else {
       Measured without = Measured.read(file);
@@ -87,7 +87,7 @@ public final class RacesBenchmark {
     long hash = 0;
     for (int seed = seedOffset + 1; seed <= lastSeed; seed++) {
       for (String test : tests) {
-        RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
+        RunSettings settings = new RunSettings(seed, Set.of(), TraceLevel.NONE);
         Simulation.Outcome outcome =
             Simulation.run(
                 seed,

@@ -17,7 +17,7 @@ import labkit.cluster.LabTest;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.cluster.raft.PlaysScript;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
@@ -142,7 +142,7 @@ public final class SimulationBenchmark {
   }
 
   private Simulation.Outcome run(LabMethod test, long seed) {
-    RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE); // as in a sweep
+    RunSettings settings = new RunSettings(seed, Set.of(), TraceLevel.NONE); // as in a sweep
     Simulation.Outcome outcome =
         Simulation.run(
             seed,

@@ -13,7 +13,7 @@ import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 
 /**
  * Measures the cost of running servers as processes: the time for a restart under load, and the
@@ -58,7 +58,7 @@ public final class ProcessBenchmark {
   }
 
   private static void run(Which mode, TestRun.Body body) throws Throwable {
-    RunSettings settings = new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(mode));
+    RunSettings settings = new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.of(mode));
     TestRun.execute(TEST_CLASS, "benchmark", settings, body);
   }
 

@@ -121,7 +121,7 @@ public enum CodeOrigin {
     if (isLibrary(className)) {
       return LIBRARY;
     }
-    if (!Standalone.hasHarness()) {
+    if (!Standalone.hasLabHarness()) {
       return className.startsWith(KIT_PREFIX) ? KIT : USER;
     }
     if (isInAny(OBSERVERS, className)) {
@@ -140,7 +140,7 @@ public enum CodeOrigin {
   private static boolean isLibrary(String className) {
     return Standalone.isOn()
         ? isInAny(TEST_TOOLS, className)
-            || (Standalone.hasHarness() && isInAny(HARNESS_LIBRARIES, className))
+            || (Standalone.hasLabHarness() && isInAny(HARNESS_LIBRARIES, className))
         : isInAny(LIBRARIES, className);
   }
 
@@ -150,7 +150,7 @@ public enum CodeOrigin {
   }
 
   /** The origin of a class named as in class files, with slashes. */
-  public static CodeOrigin ofInternal(String internalName) {
+  public static CodeOrigin ofInternalName(String internalName) {
     return of(internalName.replace('/', '.'));
   }
 

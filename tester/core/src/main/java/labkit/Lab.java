@@ -34,7 +34,7 @@ public record Lab(
    * The packages of labs added after the first release. A solution may contain them even if this
    * handout does not list those labs, and an older solution may use their names for something else.
    */
-  public static final Set<String> LATER_PACKAGES = Set.of("kvsrv", "mr", "shardkv");
+  public static final Set<String> PACKAGES_ADDED_LATER = Set.of("kvsrv", "mr", "shardkv");
 
   /** The suffix of a test class that runs scenario scripts ({@code .play} files). */
   public static final String SCRIPT_TEST = ".ScriptTest";
@@ -70,7 +70,7 @@ public record Lab(
   /** The labs whose tests are present. A handout may include only some. */
   public static List<Lab> all(ProjectLayout project) throws IOException {
     List<List<String>> rows = new ArrayList<>();
-    Set<String> packages = new TreeSet<>(LATER_PACKAGES);
+    Set<String> packages = new TreeSet<>(PACKAGES_ADDED_LATER);
     for (String rawLine : Files.readAllLines(project.labList())) {
       String line = rawLine.replace(BYTE_ORDER_MARK, ""); // which some editors write
       if (line.isBlank() || line.startsWith("#")) {

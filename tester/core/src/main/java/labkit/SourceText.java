@@ -16,10 +16,11 @@ import java.util.HexFormat;
  * without a byte order mark, or Windows-1252.
  *
  * @param text without a byte order mark
- * @param isUtf whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
- * @param isPlain whether the file is UTF-8 without a byte order mark, which javac can read directly
+ * @param isUnicode whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
+ * @param isPlainUtf8 whether the file is UTF-8 without a byte order mark, which javac can read
+ *     directly
  */
-public record SourceText(String text, boolean isUtf, boolean isPlain) {
+public record SourceText(String text, boolean isUnicode, boolean isPlainUtf8) {
 
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 

@@ -26,7 +26,7 @@ public final class Standalone {
    * Whether the labs' test harness is on the class path. If not, a class named like one of the
    * kit's, such as {@code raft.Persister}, belongs to the user.
    */
-  public static boolean hasHarness() {
+  public static boolean hasLabHarness() {
     return HAS_HARNESS;
   }
 }

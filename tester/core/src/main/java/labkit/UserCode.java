@@ -38,15 +38,15 @@ public final class UserCode {
    * project's libraries count as user code too, so a call inside one is described as {@code
    * Pool.java:10 of pool.jar via MyTest.java:20}.
    */
-  public static Optional<String> innermostIn(StackTraceElement[] frames) {
-    Optional<String> ownLine = innermostIn(frames, 1).stream().findFirst();
+  public static Optional<String> innermostLine(StackTraceElement[] frames) {
+    Optional<String> ownLine = innermostLinePerFile(frames, 1).stream().findFirst();
     if (!Standalone.isOn() || ownLine.isEmpty()) {
       return ownLine;
     }
     return Arrays.stream(frames)
         .filter(UserCode::isUserFrame)
         .findFirst()
-        .map(UserCode::place)
+        .map(UserCode::describeLocation)
         .map(line -> line.equals(ownLine.get()) ? line : line + " via " + ownLine.get());
   }
 
@@ -59,14 +59,14 @@ public final class UserCode {
   }
 
   /** The innermost location in each of the user's files, from the top of the stack down. */
-  public static List<String> innermostIn(StackTraceElement[] frames, int limit) {
+  public static List<String> innermostLinePerFile(StackTraceElement[] frames, int limit) {
     List<StackTraceElement> userFrames =
         Arrays.stream(frames).filter(UserCode::isUserFrame).toList();
     Set<String> files = new HashSet<>();
-    return withSource(userFrames).stream()
+    return preferFramesWithSource(userFrames).stream()
         .filter(frame -> files.add(String.valueOf(frame.getFileName())))
         .limit(limit)
-        .map(UserCode::place)
+        .map(UserCode::describeLocation)
         .toList();
   }
 
@@ -77,18 +77,18 @@ public final class UserCode {
   }
 
   /** The frames whose source the user has, or all frames if there are no such frames. */
-  public static List<StackTraceElement> withSource(List<StackTraceElement> userFrames) {
+  public static List<StackTraceElement> preferFramesWithSource(List<StackTraceElement> userFrames) {
     List<StackTraceElement> sourceFrames =
         userFrames.stream().filter(frame -> jarOf(frame.getClassName()).isEmpty()).toList();
     return sourceFrames.isEmpty() ? userFrames : sourceFrames;
   }
 
   /** A frame's file and line, plus its jar if it is precompiled. */
-  public static String place(StackTraceElement frame) {
-    return place(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
+  public static String describeLocation(StackTraceElement frame) {
+    return describeLocation(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
   }
 
-  public static String place(String className, String file, int line) {
+  public static String describeLocation(String className, String file, int line) {
     String jar = jarOf(className);
     return file + ":" + line + (jar.isEmpty() ? "" : " of " + jar);
   }

@@ -16,13 +16,14 @@ class UserCodeTest {
 
   @Test
   void prefersFramesWithSource() {
-    assertThat(UserCode.withSource(List.of(COMPILED, OWN))).containsExactly(OWN);
-    assertThat(UserCode.place(OWN)).isEqualTo("Rsm.java:80");
+    assertThat(UserCode.preferFramesWithSource(List.of(COMPILED, OWN))).containsExactly(OWN);
+    assertThat(UserCode.describeLocation(OWN)).isEqualTo("Rsm.java:80");
   }
 
   @Test
   void namesJarOfPrecompiledFrame() {
-    assertThat(UserCode.withSource(List.of(COMPILED))).containsExactly(COMPILED);
-    assertThat(UserCode.place(COMPILED)).matches("Raft\\.java:124 of junit-jupiter-api.*\\.jar");
+    assertThat(UserCode.preferFramesWithSource(List.of(COMPILED))).containsExactly(COMPILED);
+    assertThat(UserCode.describeLocation(COMPILED))
+        .matches("Raft\\.java:124 of junit-jupiter-api.*\\.jar");
   }
 }

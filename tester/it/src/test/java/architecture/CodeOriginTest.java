@@ -113,8 +113,8 @@ class CodeOriginTest {
   @Test
   void classifiesNestedClassesAndInternalNames() {
     assertThat(CodeOrigin.of("raft.ApplyChannel$Waiting")).isEqualTo(CodeOrigin.SIMULATED_KIT);
-    assertThat(CodeOrigin.ofInternal("raft/ApplyChannel")).isEqualTo(CodeOrigin.SIMULATED_KIT);
-    assertThat(CodeOrigin.ofInternal("labkit/simulator/hooks/Hooks")).isEqualTo(CodeOrigin.KIT);
+    assertThat(CodeOrigin.ofInternalName("raft/ApplyChannel")).isEqualTo(CodeOrigin.SIMULATED_KIT);
+    assertThat(CodeOrigin.ofInternalName("labkit/simulator/hooks/Hooks")).isEqualTo(CodeOrigin.KIT);
   }
 
   @Test
@@ -143,7 +143,7 @@ class CodeOriginTest {
                   .map(JarEntry::getName)
                   .filter(name -> name.endsWith(".class") && name.contains("/"))
                   .filter(name -> !name.startsWith("META-INF/"))
-                  .filter(name -> CodeOrigin.ofInternal(name) != CodeOrigin.LIBRARY))
+                  .filter(name -> CodeOrigin.ofInternalName(name) != CodeOrigin.LIBRARY))
           .isEmpty();
     }
   }

@@ -50,7 +50,7 @@ class EnvironmentTest {
   @Test
   void acceptsEveryKnownVariable() throws Exception {
     Stream<String> others = Stream.of("TZ", "V", "RACES_IN", "PARTS", "MISTAKE", "MVN", "SOLUTION");
-    List<String> names = Stream.concat(Flags.variables().stream(), others).toList();
+    List<String> names = Stream.concat(Flags.variableNames().stream(), others).toList();
     assertThat(names).contains("SIM", "DEBUG_SERVER");
     String assignments = String.join("= ", names) + "=";
     assertThat(ShellCommand.run("make " + assignments + " help").text()).startsWith("Usage: make");

@@ -5,7 +5,7 @@ import java.util.Optional;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
 import mistakes.MutantSearch.Detection;
 
 /**
@@ -60,7 +60,7 @@ final class CauseTable {
             mutant.detector().seed(),
             options.lastSeed.orElse(MutantSearch.LAST_SEED),
             0,
-            options.minimizeThoroughly ? Search.ASKED : Search.IF_CHEAP));
+            options.minimizeThoroughly ? Minimization.THOROUGH : Minimization.IF_CHEAP));
   }
 
   private static String row(MutantSearch search) {

@@ -25,13 +25,13 @@ class DefaultPlanTest {
     assertThat(TestPower.all())
         .hasSizeGreaterThan(100)
         .allSatisfy(power -> {
-          Detector detector = PatchedSolution.named(power.mistake(), mutants).detector();
+          Detector detector = PatchedSolution.named(power.mutant(), mutants).detector();
           assertThat(TestList.isScript(power.test()) || power.test().equals(detector.test()))
               .as(power.toLine())
               .isTrue();
           assertThat(plan.test(power.test()).orElseThrow().seeds())
               .as(power.toLine())
-              .isGreaterThanOrEqualTo(Math.min(power.seeds(), DefaultPlan.DEFAULT_SEEDS));
+              .isGreaterThanOrEqualTo(Math.min(power.seedsNeeded(), DefaultPlan.DEFAULT_SEEDS));
         });
   }
 

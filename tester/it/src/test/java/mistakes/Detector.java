@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
-import labkit.runner.workers.WorkerSetup.Races;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 
 /**
  * The test that catches a mutant, and labels that rate how helpful its failure report is.
@@ -93,7 +93,7 @@ record Detector(Symptom symptom, Lab lab, String test, int seed, List<LabelRule>
     return symptom == Symptom.FAILURE && !test.isEmpty();
   }
 
-  Races races() {
-    return symptom == Symptom.RACE ? Races.LOOKED_FOR : Races.IGNORED;
+  RaceDetection races() {
+    return symptom == Symptom.RACE ? RaceDetection.ON : RaceDetection.OFF;
   }
 }

@@ -11,8 +11,8 @@ import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 
 /**
  * The result of simulating some labs' tests on several seeds, for a solution that should pass them
@@ -57,7 +57,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
       PatchedSolution solution, List<String> targets, Predicate<String> tests, int lastSeed) {
     Path copy = SOLUTION_COPIES.resolve(solution.title());
     List<String> command =
-        SimulationWorker.command(Optional.of(solution.compileIn(copy)), Races.IGNORED);
+        SimulationWorker.command(Optional.of(solution.compileIn(copy)), RaceDetection.OFF);
     int runs = 0;
     List<Failed> failed = new ArrayList<>();
     Duration cpu = Duration.ZERO;
@@ -67,7 +67,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
           new SimulationWorker(
               lastSeed >= MANY_SEEDS ? WorkerCommand.withJit(Jit.LIGHT, command) : command,
               lab.testClass(),
-              SimulationWorker.simulation(Races.IGNORED, "", Search.NONE))) {
+              SimulationWorker.simulation(RaceDetection.OFF, "", Minimization.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
           for (int seed = 1; seed <= lastSeed; seed++) {
             runs++;
@@ -90,6 +90,6 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
             lab.testClass(),
             List.of("SOLUTION=" + PatchedSolution.sourcesIn(copy), "SIM=1"),
             "-run '^" + test + "$'")
-        .with(seed, "");
+        .forSeed(seed, "");
   }
 }

@@ -16,7 +16,7 @@ import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.RunJournal;
 import labkit.grader.marks.Scorer;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -135,14 +135,14 @@ record MeasuredGrades(
   /** How many consecutive seeds, starting at 1, the journal has for a test. */
   private static int seedsRun(PlannedTest test, RunJournal journal) {
     int seeds = 0;
-    while (journal.find(new RunKey(test.name(), RaftChoice.OWN, seeds + 1)).isPresent()) {
+    while (journal.find(new RunKey(test.name(), RaftImplementation.OWN, seeds + 1)).isPresent()) {
       seeds++;
     }
     return seeds;
   }
 
   private static CompletedRun passed(PlannedTest test) {
-    RunKey key = new RunKey(test.name(), RaftChoice.OWN, 1);
+    RunKey key = new RunKey(test.name(), RaftImplementation.OWN, 1);
     return new CompletedRun(
         NO_IDENTITY, key, Isolation.NONE, Outcome.PASSED, "", "", "", "", 0, 0, 0, 0);
   }

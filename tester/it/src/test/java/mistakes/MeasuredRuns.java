@@ -7,13 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
-import labkit.grader.RunResults;
+import labkit.grader.RunResultConverter;
 import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.JournalWriter;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.RunJournal;
 import labkit.runner.workers.TaskResult;
 
@@ -53,7 +53,7 @@ final class MeasuredRuns implements AutoCloseable {
 
   /** Returns the cached run, or else runs the test and journals the result. */
   CompletedRun run(Lab lab, String test, int seed) throws IOException {
-    RunKey key = new RunKey(test, RaftChoice.OWN, seed);
+    RunKey key = new RunKey(test, RaftImplementation.OWN, seed);
     Optional<CompletedRun> cached = journal.find(key);
     if (cached.isPresent()) {
       return cached.get();
@@ -67,8 +67,8 @@ final class MeasuredRuns implements AutoCloseable {
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);
     CompletedRun run =
-        new RunResults(identity, Isolation.NONE, lab, key)
-            .of(result, cpu.isNegative() ? Duration.ZERO : cpu);
+        new RunResultConverter(identity, Isolation.NONE, lab, key)
+            .convert(result, cpu.isNegative() ? Duration.ZERO : cpu);
     if (writer.isEmpty()) {
       writer = Optional.of(JournalWriter.create(folder));
     }

@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.NeededChoices;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.TaskResult.MinimizedFailure;
+import labkit.runner.workers.WorkerSetup.Minimization;
 
 /**
  * The result of running tests on a mutant, seed by seed, until one catches it.
@@ -51,15 +51,20 @@ record MutantSearch(
    * @param minimization how much effort to spend on minimizing the failure
    */
   record Plan(
-      Optional<String> tests, int firstSeed, int lastSeed, int seedsToCount, Search minimization) {}
+      Optional<String> tests,
+      int firstSeed,
+      int lastSeed,
+      int seedsToCount,
+      Minimization minimization) {}
 
   /** Tries the seed that is known to catch the mutant, and falls back to the others. */
   static MutantSearch runFromKnownSeed(PatchedSolution mutant) {
     int known = mutant.detector().seed();
-    MutantSearch search = run(mutant, new Plan(Optional.empty(), known, known, 0, Search.NONE));
+    MutantSearch search =
+        run(mutant, new Plan(Optional.empty(), known, known, 0, Minimization.NONE));
     return search.detection.isPresent()
         ? search
-        : run(mutant, new Plan(Optional.empty(), 1, LAST_SEED, 0, Search.NONE));
+        : run(mutant, new Plan(Optional.empty(), 1, LAST_SEED, 0, Minimization.NONE));
   }
 
   static MutantSearch run(PatchedSolution mutant, Plan plan) {
@@ -94,7 +99,7 @@ record MutantSearch(
         TaskResult result = process.run(test, seed);
         Optional<String> line = firstLine(result, detector);
         if (line.isPresent()) {
-          NeededChoices choices = result.details().choices();
+          MinimizedFailure choices = result.details().minimized();
           return Optional.of(
               new Detection(test, seed, line.get(), choices == null ? List.of() : choices.lines()));
         }

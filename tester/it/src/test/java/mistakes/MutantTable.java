@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
 import mistakes.Detector.Symptom;
 
 /**
@@ -27,7 +27,7 @@ final class MutantTable {
     int lastSeed = options.lastSeed.orElse(MutantSearch.LAST_SEED);
     MutantSearch.Plan plan =
         new MutantSearch.Plan(
-            options.tests, 1, lastSeed, options.seedsToCount.orElse(0), Search.NONE);
+            options.tests, 1, lastSeed, options.seedsToCount.orElse(0), Minimization.NONE);
     System.out.println(HEADER);
     List<MutantSearch> searches =
         options.printRows(

@@ -17,7 +17,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import labkit.grader.marks.ShortHash;
-import labkit.solution.TaskCalls;
+import labkit.solution.TaskInstrumenter;
 
 /**
  * A base solution with patches: a mutant, a correct variant, or a solution that lacks some parts.
@@ -88,7 +88,7 @@ public record PatchedSolution(
     Path classes = compileUninstrumented(copy);
     String classPath = System.getProperty("java.class.path");
     try {
-      TaskCalls.instrumentFolder(
+      TaskInstrumenter.instrumentFolder(
           classes, Arrays.stream(classPath.split(File.pathSeparator)).map(Path::of).toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestPower;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
 
 /**
  * {@code make power}: measures how often each mutant fails a script or its own test, and writes the
@@ -68,7 +68,7 @@ final class PowerTable {
   private static TestPower measureDetectingTest(PatchedSolution mutant, int seeds) {
     MutantSearch search =
         MutantSearch.run(
-            mutant, new MutantSearch.Plan(Optional.empty(), 1, seeds, seeds, Search.NONE));
+            mutant, new MutantSearch.Plan(Optional.empty(), 1, seeds, seeds, Minimization.NONE));
     return new TestPower(
         mutant.detector().test(), search.failingSeeds().orElse(0), seeds, mutant.title());
   }

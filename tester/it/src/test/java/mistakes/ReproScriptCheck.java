@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.cluster.ProcessMode;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.ChoiceList;
@@ -16,11 +16,11 @@ import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
-import labkit.timeline.EventFormatter.Messages;
+import labkit.timeline.EventFormatter.MessageDetail;
 import labkit.timeline.ScriptCommand;
 
 /**
@@ -65,19 +65,19 @@ record ReproScriptCheck(
     WorkerSetup setup =
         new WorkerSetup(
             testClass,
-            WorkerSetup.Monitors.defaultFor(testClass),
-            Traces.KEPT,
+            WorkerSetup.MonitorMode.defaultFor(testClass),
+            TraceLevel.FULL,
             Set.of(),
             new FailureArtifacts(
-                FailureArtifacts.Timelines.FAILED, timeline.toString(), Messages.SHORT),
+                FailureArtifacts.TimelinePolicy.FAILED, timeline.toString(), MessageDetail.SHORT),
             ProcessMode.NONE,
-            SimulationWorker.simulation(Races.IGNORED, "", Search.IF_CHEAP),
+            SimulationWorker.simulation(RaceDetection.OFF, "", Minimization.IF_CHEAP),
             List.of());
     ReplayLine replay =
         new ReplayLine("make", "", new ScriptCommand("make", "", ""), testClass, List.of(), "");
     try (Worker worker =
         Worker.start(
-            SimulationWorker.command(Optional.of(classes), Races.IGNORED),
+            SimulationWorker.command(Optional.of(classes), RaceDetection.OFF),
             setup,
             new Worker.Listener() {},
             SimulationWorker.SILENCE_TIMEOUT)) {

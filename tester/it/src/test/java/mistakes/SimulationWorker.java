@@ -17,8 +17,8 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.script.ScriptFile;
 
@@ -52,11 +52,11 @@ final class SimulationWorker implements AutoCloseable {
    * @param classes the solution's class folder; empty for the reference
    */
   SimulationWorker(Optional<Path> classes, String testClass) {
-    this(classes, testClass, simulation(Races.IGNORED, "", Search.NONE));
+    this(classes, testClass, simulation(RaceDetection.OFF, "", Minimization.NONE));
   }
 
   SimulationWorker(Optional<Path> classes, String testClass, SimulationSetup simulation) {
-    this(command(classes, simulation.races()), testClass, simulation);
+    this(command(classes, simulation.raceDetection()), testClass, simulation);
   }
 
   /** Starts a worker with a custom JVM command. */
@@ -71,7 +71,7 @@ final class SimulationWorker implements AutoCloseable {
    *
    * @param only the faults and delays to allow, as in {@code ONLY=}; empty allows all
    */
-  static SimulationSetup simulation(Races races, String only, Search search) {
+  static SimulationSetup simulation(RaceDetection races, String only, Minimization search) {
     return new SimulationSetup(Set.of(), races, Runs.ONCE, HANG_TIMEOUT.toMillis(), only, search);
   }
 
@@ -81,12 +81,12 @@ final class SimulationWorker implements AutoCloseable {
    * @param labPackage such as {@code raft}
    */
   static SimulationWorker forScripts(Optional<Path> classes, String labPackage, String only) {
-    SimulationSetup simulation = simulation(Races.IGNORED, only, Search.NONE);
+    SimulationSetup simulation = simulation(RaceDetection.OFF, only, Minimization.NONE);
     return new SimulationWorker(classes, labPackage + Lab.SCRIPT_TEST, simulation);
   }
 
   /** The JVM command that a sweep uses, with the solution first on the class path. */
-  static List<String> command(Optional<Path> classes, Races races) {
+  static List<String> command(Optional<Path> classes, RaceDetection races) {
     List<String> command =
         new ArrayList<>(WorkerCommand.forSweep(races, System.getProperty("java.class.path")));
     int classPath = command.indexOf("-cp") + 1;
@@ -129,13 +129,13 @@ final class SimulationWorker implements AutoCloseable {
       worker.close();
     }
     result.ifPresent(SimulationWorker::requireWorkingMonitors);
-    return result.orElseGet(() -> TaskResult.ended(task.number(), worker.causeOfDeath()));
+    return result.orElseGet(() -> TaskResult.workerExited(task.number(), worker.causeOfDeath()));
   }
 
   /** Users only get a note about a monitor that threw, but the kit's own tests must fail. */
   private static void requireWorkingMonitors(TaskResult result) {
-    Stream.concat(result.warnings().stream(), result.details().explanation().stream())
-        .filter(line -> line.startsWith(GuardedMonitors.NOTE))
+    Stream.concat(result.warnings().stream(), result.details().notes().stream())
+        .filter(line -> line.startsWith(GuardedMonitors.NOTE_PREFIX))
         .findFirst()
         .ifPresent(note -> {
           throw new IllegalStateException(note);

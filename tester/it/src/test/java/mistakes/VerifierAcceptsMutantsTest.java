@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.solution.AllowList;
-import labkit.solution.Rejection;
+import labkit.solution.Finding;
 import labkit.solution.Verifier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -43,7 +43,7 @@ class VerifierAcceptsMutantsTest {
 
   private static void assertAccepted(PatchedSolution mutant) throws IOException {
     Path classes = mutant.compileUninstrumented(Path.of("target", "mistakes", mutant.title()));
-    List<Rejection> rejections = Verifier.verify(AllowList.ofKit(), classes);
+    List<Finding> rejections = Verifier.verify(AllowList.ofKit(), classes);
     assertThat(rejections).isEmpty();
   }
 }

@@ -26,7 +26,7 @@ final class AllMonitors {
    * {@link AppliedOperations} comes first, so that it is up to date when other monitors consult it.
    * Otherwise, the order only breaks ties: list the monitor with the better explanation first.
    */
-  static List<Monitor> of(MonitorRunner.Pace pace) {
+  static List<Monitor> create(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers();
     List<Monitor> all =
@@ -34,25 +34,25 @@ final class AllMonitors {
             List.of(
                 operations,
                 new OwnRules(),
-                new VoteRules.OneVote().withId(RuleId.ONE_VOTE),
-                new VoteRules.LeadersVotes().withId(RuleId.LEADERS_VOTES),
-                new VoteRules.OneLeader().withId(RuleId.ONE_LEADER),
+                new VoteRules.OneVote().identifiedAs(RuleId.ONE_VOTE),
+                new VoteRules.LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES),
+                new VoteRules.OneLeader().identifiedAs(RuleId.ONE_LEADER),
                 new VoteRules.SaidToLead(),
-                new PersistenceRules.TermsGrow().withId(RuleId.TERMS_GROW),
-                new VoteRules.UpToDateVotes().withId(RuleId.UP_TO_DATE_VOTES),
+                new PersistenceRules.TermsGrow().identifiedAs(RuleId.TERMS_GROW),
+                new VoteRules.UpToDateVotes().identifiedAs(RuleId.UP_TO_DATE_VOTES),
                 new LogRules.LogMatching(),
                 new LogRules.AcknowledgedEntries(),
-                new LogRules.LeaderAppendOnly().withId(RuleId.LEADER_APPEND_ONLY),
-                new ApplyRules.CommitRule().withId(RuleId.COMMIT_RULE),
-                new LogRules.LeaderCompleteness().withId(RuleId.LEADER_COMPLETENESS),
-                new PersistenceRules.SavedFirst().withId(RuleId.SAVED_FIRST),
-                new PersistenceRules.SavedTermAndVote().withId(RuleId.SAVED_TERM_AND_VOTE),
+                new LogRules.LeaderAppendOnly().identifiedAs(RuleId.LEADER_APPEND_ONLY),
+                new ApplyRules.CommitRule().identifiedAs(RuleId.COMMIT_RULE),
+                new LogRules.LeaderCompleteness().identifiedAs(RuleId.LEADER_COMPLETENESS),
+                new PersistenceRules.SavedFirst().identifiedAs(RuleId.SAVED_FIRST),
+                new PersistenceRules.SavedTermAndVote().identifiedAs(RuleId.SAVED_TERM_AND_VOTE),
                 new ApplyRules.AppliedInOrder(),
                 new ApplyRules.StateMachineSafety(),
                 new SnapshotRules.SnapshotsKept(operations),
                 new SnapshotRules.EmptySnapshots(operations),
                 new SingleServerPuts(operations),
-                new ServiceAnswers(operations).withId(RuleId.SERVICE_ANSWERS),
+                new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS),
                 new EarlyAnswers(),
                 requestIds,
                 new ClerkRules.ClerkAnswers(operations, requestIds),
@@ -64,7 +64,7 @@ final class AllMonitors {
                 new LeaderSuspicions.HeartbeatPace(),
                 new ServerSuspicions.RepeatedTasks(),
                 new ServerSuspicions.FailedLookups(),
-                new ServerSuspicions.KeptOverRestarts().withId(RuleId.KEPT_OVER_RESTARTS)));
+                new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS)));
     // These monitors have timeouts, so they would blame a server that was merely paused.
     if (pace == MonitorRunner.Pace.STEADY) {
       all.addAll(
@@ -103,7 +103,7 @@ final class AllMonitors {
     public void onEvent(Event event) {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
         reportViolation(Evidence.of(ViolationKind.CUSTOM, headline))
-            .at(servers.toArray(Integer[]::new))
+            .involving(servers.toArray(Integer[]::new))
             .lastsWhile(() -> true);
       }
     }

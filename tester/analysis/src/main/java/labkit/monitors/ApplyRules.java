@@ -2,8 +2,8 @@ package labkit.monitors;
 
 import java.util.ArrayList;
 import java.util.List;
-import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.Plurals;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Evidence;
@@ -39,7 +39,7 @@ final class ApplyRules {
           && !facts.committed.mayApply(
               rpc.leaderCommit, from.leadership().termAt(rpc.leaderCommit))) {
         Evidence fallback =
-            about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
+            evidenceNaming(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
         reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, fallback));
       }
     }
@@ -47,22 +47,24 @@ final class ApplyRules {
     /** Returns evidence for a more specific cause, or else the fallback. */
     private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence fallback) {
       int term = leader.leadership().termAt(index);
-      int acks = leader.leadership().followersWith(index);
-      long recipients = leader.recipientsOf(index);
-      RaftExchange staleAck = leader.leadership().staleAck();
+      int acks = leader.leadership().countFollowersWith(index);
+      long recipients = leader.countRecipientsOf(index);
+      RaftExchange staleAck = leader.leadership().lastStaleAck();
       Evidence evidence = fallback;
       // The leader counts itself (+ 1), and may also have counted a stale acknowledgment (+ 2).
       if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership().term) {
         evidence =
-            about(
+            evidenceNaming(
                 leader,
                 ViolationKind.COMMITTED_OLD_TERM_ENTRY,
                 index,
                 term,
                 leader.leadership().term);
-      } else if (staleAck != null && staleAck.end() >= index && acks + 2 >= facts.majority()) {
+      } else if (staleAck != null
+          && staleAck.lastCoveredIndex() >= index
+          && acks + 2 >= facts.majority()) {
         evidence =
-            about(
+            evidenceNaming(
                 leader,
                 ViolationKind.COMMITTED_WITH_STALE_REPLY,
                 leader.leadership().term,
@@ -70,13 +72,14 @@ final class ApplyRules {
                 index);
       } else if (recipients + 1 < facts.majority()) {
         evidence =
-            about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership().term, index);
+            evidenceNaming(
+                leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership().term, index);
       }
       return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex must not exceed %d",
           acks == 0
               ? "no other server has"
-              : "only " + Counted.of(acks, "other server has", "other servers have"),
+              : "only " + Plurals.of(acks, "other server has", "other servers have"),
           index,
           term < 0 ? "" : " (term " + term + ")",
           leader.maxLegalCommitIndex());
@@ -88,10 +91,10 @@ final class ApplyRules {
           // The first comparison only avoids the cost of the second.
           || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
-          || facts.committed.mayApply(index, server.log.term(index))) {
+          || facts.committed.mayApply(index, server.log.termAt(index))) {
         return;
       }
-      Evidence fallback = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
+      Evidence fallback = evidenceNaming(server, ViolationKind.APPLIED_UNCOMMITTED, index);
       AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
       reportViolation(
           server.leadership().term > announced.term()
@@ -103,10 +106,10 @@ final class ApplyRules {
     }
 
     private boolean canCheck() {
-      return facts.size() > 1
-          && facts.areIndicesComparable()
+      return facts.serverCount() > 1
+          && facts.areIndicesOneBased()
           && facts.canReadSuccess()
-          && !facts.hasCustomRpcs()
+          && !facts.hasUnrecognizedRpcs()
           && !facts.hasPartialAcks();
     }
   }
@@ -123,16 +126,16 @@ final class ApplyRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       boolean isFirstSinceStart = server.lastApplied() == 0;
-      if (isFirstSinceStart && index > server.maxSnapshotIndex() + 1) {
+      if (isFirstSinceStart && index > server.maxCompactableIndex() + 1) {
         reportViolation(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
-            .atEntries(server.maxApplied() + 1)
+            .involvingEntries(server.maxApplied() + 1)
             .because(
                 "it had applied entries only through index %d, and has received no snapshot"
                     + " that covers later ones",
                 server.maxApplied());
       } else if (!isFirstSinceStart && index != server.lastApplied() + 1) {
         reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied())
-            .atEntries(server.lastApplied() + 1);
+            .involvingEntries(server.lastApplied() + 1);
       }
     }
 
@@ -143,7 +146,7 @@ final class ApplyRules {
         if (index < applied) {
           reportViolation(
                   Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index))
-              .at(id);
+              .involving(id);
         }
       }
     }
@@ -184,18 +187,18 @@ final class ApplyRules {
     /** If only one of the two servers had its entry at this index replaced, blames that server. */
     private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
-        return about(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
+        return evidenceNaming(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
 
-      boolean wasFirstReplaced = first.log.hasReplaced(index);
-      if (wasFirstReplaced != second.log.hasReplaced(index)
-          && first.log.term(index) == second.log.term(index)) {
+      boolean wasFirstReplaced = first.log.holdsReplacementAt(index);
+      if (wasFirstReplaced != second.log.holdsReplacementAt(index)
+          && first.log.termAt(index) == second.log.termAt(index)) {
         int culprit = wasFirstReplaced ? first.id : second.id;
         return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, culprit, index)
-            .at(first.id, second.id);
+            .involving(first.id, second.id);
       }
       return Evidence.of(ViolationKind.STATE_MACHINE_SAFETY, first, second, index)
-          .at(first.id, second.id);
+          .involving(first.id, second.id);
     }
   }
 }

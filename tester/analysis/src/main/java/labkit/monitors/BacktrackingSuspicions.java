@@ -39,21 +39,21 @@ final class BacktrackingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       if (rpc.isFromLeader() && rpc.isAccepted()) {
-        lastAccepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
+        lastAccepted.put(rpc.link(), new Accepted(rpc, facts.nowNanos()));
       }
       if (!rpc.isAppend()) {
         return;
       }
-      if (!rpc.isRejectedInTerm()) {
+      if (!rpc.isRejectedForLogMismatch()) {
         rejections.end(rpc.link());
         return;
       }
       Streak<RejectedRequest> streak =
           rejections.add(
-              rpc.link(), new RejectedRequest(rpc.term, rpc.prevLogIndex), facts.nanos());
+              rpc.link(), new RejectedRequest(rpc.term, rpc.prevLogIndex), facts.nowNanos());
       if (streak.count() == REJECTIONS_TO_REPORT) {
         Evidence evidence =
-            reportSuspicion(diagnose(rpc).at(rpc.to))
+            reportSuspicion(diagnose(rpc).involving(rpc.to))
                 .because(
                     "S%1$d has rejected the same request %2$d times in term %4$d, starting at %3$.3f s",
                     rpc.to, streak.count(), streak.sinceNanos() / 1e9, rpc.term)
@@ -68,7 +68,7 @@ final class BacktrackingSuspicions {
                   evidence.details(),
                   rpc.to,
                   last.rpc.kind.paperName,
-                  last.rpc.end(),
+                  last.rpc.lastCoveredIndex(),
                   last.nanos / 1e9);
         }
       }
@@ -79,7 +79,7 @@ final class BacktrackingSuspicions {
         return Evidence.of(
             ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.prevLogIndex, rpc.to);
       }
-      RaftExchange snapshot = facts.server(rpc.to).lastSnapshot();
+      RaftExchange snapshot = facts.server(rpc.to).lastInstallSnapshot();
       if (snapshot != null
           && snapshot.from == rpc.from
           && snapshot.lastIndex == rpc.prevLogIndex
@@ -96,7 +96,7 @@ final class BacktrackingSuspicions {
         return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
       }
       // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
-      return facts.areIndicesComparable() && rpc.prevLogIndex <= facts.server(rpc.to).lastApplied()
+      return facts.areIndicesOneBased() && rpc.prevLogIndex <= facts.server(rpc.to).lastApplied()
           ? Evidence.of(
               ViolationKind.REJECTS_AT_APPLIED_ENTRY,
               rpc.to,
@@ -106,7 +106,7 @@ final class BacktrackingSuspicions {
     }
 
     private static boolean isAtSnapshotEnd(ServerFacts follower, RaftExchange rpc) {
-      RaftExchange snapshot = follower.lastSnapshot();
+      RaftExchange snapshot = follower.lastInstallSnapshot();
       return snapshot != null
           && snapshot.isAccepted()
           && snapshot.lastIndex == rpc.prevLogIndex
@@ -138,7 +138,7 @@ final class BacktrackingSuspicions {
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      if (!rpc.isAppend() || !rpc.isRejectedInTerm() || rpc.prevLogIndex <= 0) {
+      if (!rpc.isAppend() || !rpc.isRejectedForLogMismatch() || rpc.prevLogIndex <= 0) {
         steps.remove(rpc.link());
         return;
       }
@@ -146,8 +146,8 @@ final class BacktrackingSuspicions {
       steps.put(
           rpc.link(),
           last != null && last.rejected.term == rpc.term
-              ? new Steps(rpc, facts.nanos(), last.count, last.sinceNanos)
-              : new Steps(rpc, facts.nanos(), 0, facts.nanos()));
+              ? new Steps(rpc, facts.nowNanos(), last.count, last.sinceNanos)
+              : new Steps(rpc, facts.nowNanos(), 0, facts.nowNanos()));
     }
 
     @Override
@@ -159,7 +159,7 @@ final class BacktrackingSuspicions {
       boolean isSlowStep =
           rpc.isAppend()
               && rpc.prevLogIndex == last.rejected.prevLogIndex - 1
-              && facts.nanos() - last.rejectedNanos > SLOW_RETRY_NANOS;
+              && facts.nowNanos() - last.rejectedNanos > SLOW_RETRY_NANOS;
       if (!isSlowStep) {
         steps.remove(rpc.link());
         return;
@@ -200,10 +200,12 @@ final class BacktrackingSuspicions {
       Acknowledged last = lastAcknowledged.get(link);
       if (rpc.isSnapshot() && rpc.isAccepted() && rpc.lastIndex > 0) {
         if (last == null || last.term != rpc.term || last.lastIncludedIndex != rpc.lastIndex) {
-          lastAcknowledged.put(link, new Acknowledged(rpc.term, rpc.lastIndex, facts.nanos(), 0));
+          lastAcknowledged.put(
+              link, new Acknowledged(rpc.term, rpc.lastIndex, facts.nowNanos(), 0));
         }
-      } else if (last != null && rpc.isAppend()
-          && (!rpc.isAccepted() || rpc.end() > last.lastIncludedIndex)) {
+      } else if (last != null
+          && rpc.isAppend()
+          && (!rpc.isAccepted() || rpc.lastCoveredIndex() > last.lastIncludedIndex)) {
         // The follower has moved on, or reports that it lacks the snapshot's entries.
         lastAcknowledged.remove(link);
       }
@@ -213,17 +215,19 @@ final class BacktrackingSuspicions {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Link link = rpc.link();
       Acknowledged last = lastAcknowledged.get(link);
-      if (last == null || !rpc.isSnapshot() || rpc.term != last.term
+      if (last == null
+          || !rpc.isSnapshot()
+          || rpc.term != last.term
           || rpc.lastIndex != last.lastIncludedIndex) {
         return;
       }
       int resends = last.resends + 1;
       lastAcknowledged.put(
           link, new Acknowledged(last.term, last.lastIncludedIndex, last.atNanos, resends));
-      boolean hasMoreToSend = from.log.last() > last.lastIncludedIndex;
+      boolean hasMoreToSend = from.log.lastIndex() > last.lastIncludedIndex;
       if (resends >= RESENDS_TO_REPORT
           && hasMoreToSend
-          && facts.nanos() - last.atNanos > MAX_RESEND_PERIOD_NANOS) {
+          && facts.nowNanos() - last.atNanos > MAX_RESEND_PERIOD_NANOS) {
         ServerFacts follower = facts.server(rpc.to);
         reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.lastIncludedIndex)
             .because(

@@ -47,7 +47,7 @@ final class CandidateSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote()) {
+      if (!rpc.isRequestVote()) {
         return;
       }
       Campaign last = campaigns.getOrDefault(from.id, new Campaign(-1, Set.of(), 0, 0));
@@ -60,7 +60,7 @@ final class CandidateSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      if (facts.isTick()) {
+      if (facts.isPeriodicCheckDue()) {
         new TreeMap<>(campaigns).forEach(this::checkProgress);
       }
     }
@@ -69,20 +69,20 @@ final class CandidateSuspicions {
       ServerFacts candidate = facts.server(id);
       boolean isCandidate =
           candidate.isUp()
-              && candidate.maxTerm() == campaign.term
-              && candidate.maxLeaderTerm() < campaign.term
+              && candidate.maxTermSent() == campaign.term
+              && candidate.maxTermFromLeaders() < campaign.term
               && candidate.voters(campaign.term).size() < facts.majority();
       if (isCandidate
           && campaign.asked.size() == 1
-          && facts.size() > 2
-          && facts.nanos() - campaign.sinceNanos > MAX_STALL_NANOS) {
+          && facts.serverCount() > 2
+          && facts.nowNanos() - campaign.sinceNanos > MAX_STALL_NANOS) {
         reportSuspicion(candidate, ViolationKind.ASKED_ONE_VOTER, names(campaign.asked))
             .because(
                 "%.1f s have passed since it became a candidate in term %d; send the requests to all peers in parallel",
                 MAX_STALL_NANOS / 1e9, campaign.term)
             .since(campaign.sinceNanos)
             .lastsWhile(() ->
-                candidate.maxLeaderTerm() < campaign.term
+                candidate.maxTermFromLeaders() < campaign.term
                     && candidate.leadership().term < campaign.term);
         campaigns.remove(id);
       }
@@ -99,11 +99,13 @@ final class CandidateSuspicions {
     }
 
     private void onElectionStarted(ServerFacts candidate, RaftExchange rpc, Campaign last) {
-      boolean skippedServer = rpc.term == last.term + 1 && last.asked.size() < facts.size() - 1;
+      boolean skippedServer =
+          rpc.term == last.term + 1 && last.asked.size() < facts.serverCount() - 1;
       int incompleteStreak = skippedServer ? last.incompleteStreak + 1 : 0;
       campaigns.put(
           candidate.id,
-          new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), incompleteStreak, facts.nanos()));
+          new Campaign(
+              rpc.term, new HashSet<>(Set.of(rpc.to)), incompleteStreak, facts.nowNanos()));
       if (incompleteStreak == INCOMPLETE_ELECTIONS_TO_REPORT) {
         reportSuspicion(candidate, ViolationKind.SKIPPED_VOTERS)
             .because(
@@ -137,13 +139,13 @@ final class CandidateSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Win last = unusedWins.get(sender.id);
-      if (rpc.isGrantedInTerm()
-          && rpc.term == sender.maxTerm()
+      if (rpc.isVoteGrantedInTerm()
+          && rpc.term == sender.maxTermSent()
           && rpc.term > sender.leadership().term
           && (last == null || last.term < rpc.term)
           && sender.voters(rpc.term).size() >= facts.majority()) {
         int earlierWins = last != null && last.term == rpc.term - 1 ? last.earlierWins + 1 : 0;
-        unusedWins.put(sender.id, new Win(rpc.term, facts.nanos(), earlierWins));
+        unusedWins.put(sender.id, new Win(rpc.term, facts.nowNanos(), earlierWins));
       }
     }
 
@@ -164,14 +166,14 @@ final class CandidateSuspicions {
       } else if (from.isNewElection(rpc)
           && rpc.term == last.term + 1
           && last.earlierWins + 1 == UNUSED_WINS_TO_REPORT
-          && facts.nanos() - last.atNanos > GRACE_NANOS) {
+          && facts.nowNanos() - last.atNanos > GRACE_NANOS) {
         reportSuspicion(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
                 "it has %s, out of %d servers, yet it starts another election",
-                VoteRules.LeadersVotes.describeVotes(from.voters(last.term)), facts.size())
+                VoteRules.LeadersVotes.describeVotes(from.voters(last.term)), facts.serverCount())
             .since(last.atNanos)
             .lastsWhile(
-                () -> from.maxLeaderTerm() < last.term && from.leadership().term < last.term);
+                () -> from.maxTermFromLeaders() < last.term && from.leadership().term < last.term);
       }
     }
 
@@ -221,10 +223,10 @@ final class CandidateSuspicions {
 
     private void onTermIncreased(ServerFacts server, int term) {
       SilentElections before =
-          silentElections.getOrDefault(server.id, new SilentElections(0, facts.nanos()));
+          silentElections.getOrDefault(server.id, new SilentElections(0, facts.nowNanos()));
       SilentElections now = new SilentElections(before.count + 1, before.sinceNanos);
       silentElections.put(server.id, now);
-      if (now.count == SILENT_ELECTIONS_TO_REPORT && facts.size() > 1) {
+      if (now.count == SILENT_ELECTIONS_TO_REPORT && facts.serverCount() > 1) {
         reportSuspicion(server, ViolationKind.SILENT_CANDIDATE)
             .because("its term has risen to %d, but it has sent no RPCs", term)
             .since(now.sinceNanos)
@@ -249,9 +251,9 @@ final class CandidateSuspicions {
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      if (rpc.isVote()
+      if (rpc.isRequestVote()
           && rpc.hasReadableResult()
-          && !rpc.isGranted()
+          && !rpc.isVoteGranted()
           && rpc.replyTerm() <= rpc.term) {
         refusals.add(new Refusal(sender.id, rpc.term, rpc.to));
       }
@@ -260,7 +262,7 @@ final class CandidateSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Refusal refusal = new Refusal(from.id, rpc.term, rpc.to);
-      if (rpc.isVote()
+      if (rpc.isRequestVote()
           && refusals.contains(refusal)
           && repeatCounts.merge(refusal, 1, Integer::sum) == REPEATS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTION_WITHOUT_NEW_TERM, rpc.term)

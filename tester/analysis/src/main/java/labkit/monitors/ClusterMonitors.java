@@ -116,7 +116,7 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public List<RecordedEvent> eventsToRetain() {
-    return shardMonitors.moves();
+    return shardMonitors.moveEvents();
   }
 
   @Override

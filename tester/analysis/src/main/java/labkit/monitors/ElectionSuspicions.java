@@ -76,25 +76,25 @@ final class ElectionSuspicions {
               .forEach(majoritySide::addAll);
           restartLeaderlessPeriod();
         }
-        case Event.NetworkModeChanged _, Event.Started _,
-            Event.Crashed _ -> restartLeaderlessPeriod();
-        case Event.ScriptLine(int _, String text) -> isForced =
-            FORCED_ELECTION.matcher(text).matches();
+        case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ ->
+            restartLeaderlessPeriod();
+        case Event.ScriptLine(int _, String text) ->
+            isForced = FORCED_ELECTION.matcher(text).matches();
         default -> {}
       }
     }
 
     private void restartLeaderlessPeriod() {
       failedElectionTerms.clear();
-      leaderlessSinceNanos = facts.nanos();
+      leaderlessSinceNanos = facts.nowNanos();
     }
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isFromLeader()) {
         restartLeaderlessPeriod();
-        if (rpc.term >= to.maxTerm()) {
-          lastHeartbeatNanos.put(to.id, facts.nanos());
+        if (rpc.term >= to.maxTermSent()) {
+          lastHeartbeatNanos.put(to.id, facts.nowNanos());
         }
       }
     }
@@ -115,30 +115,30 @@ final class ElectionSuspicions {
         checkBackToBack(from);
       }
       boolean isInMajority = majoritySide.isEmpty() || majoritySide.contains(from.id);
-      if (!rpc.isVote() || !isInMajority) {
+      if (!rpc.isRequestVote() || !isInMajority) {
         return;
       }
       Map<Integer, Long> startTimes =
           startNanosByTerm.computeIfAbsent(rpc.term, _ -> new HashMap<>());
-      if (startTimes.putIfAbsent(from.id, facts.nanos()) != null) {
+      if (startTimes.putIfAbsent(from.id, facts.nowNanos()) != null) {
         return;
       }
       failedElectionTerms.add(rpc.term);
       countTies(rpc.term, startTimes);
-      if (facts.isOn(Event.NetworkMode.UNRELIABLE)
-          || facts.isOn(Event.NetworkMode.LONG_REORDERING)) {
+      if (facts.isNetworkModeOn(Event.NetworkMode.UNRELIABLE)
+          || facts.isNetworkModeOn(Event.NetworkMode.LONG_REORDERING)) {
         return;
       }
       checkAfterHeartbeat(rpc, from);
       if (consecutiveTies >= TIES_TO_REPORT) {
-        reportSuspicion(evidenceAt(from, ViolationKind.SIMULTANEOUS_ELECTIONS))
+        reportSuspicion(evidenceInvolving(from, ViolationKind.SIMULTANEOUS_ELECTIONS))
             .because(
                 "%d times in a row, two started within 10 ms of each other; randomize the"
                     + " election timeout to avoid split votes",
                 consecutiveTies);
       } else if (failedElectionTerms.size() >= FAILED_ELECTIONS_TO_REPORT
-          && facts.nanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
-        reportSuspicion(evidenceAt(from, ViolationKind.ENDLESS_ELECTIONS))
+          && facts.nowNanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
+        reportSuspicion(evidenceInvolving(from, ViolationKind.ENDLESS_ELECTIONS))
             .because(
                 "%d elections since %.3f s, although a majority of the servers can communicate",
                 failedElectionTerms.size(), leaderlessSinceNanos / 1e9)
@@ -149,18 +149,18 @@ final class ElectionSuspicions {
     private void countTies(int term, Map<Integer, Long> startTimes) {
       if (startTimes.size() > 1) {
         long first = startTimes.values().stream().mapToLong(Long::longValue).min().orElseThrow();
-        consecutiveTies = facts.nanos() - first < TIE_WINDOW_NANOS ? consecutiveTies + 1 : 0;
+        consecutiveTies = facts.nowNanos() - first < TIE_WINDOW_NANOS ? consecutiveTies + 1 : 0;
       } else if (startNanosByTerm.getOrDefault(term - 1, Map.of()).size() == 1) {
         consecutiveTies = 0;
       }
     }
 
     private void checkAfterRestart(ServerFacts from) {
-      long sinceStart = facts.nanos() - from.startedNanos();
-      if (from.isRestarted()
+      long sinceStart = facts.nowNanos() - from.startedNanos();
+      if (from.hasRestarted()
           && from.campaignTerms().isEmpty()
           && sinceStart < MIN_ELECTION_TIMEOUT_NANOS
-          && facts.size() > 1) {
+          && facts.serverCount() > 1) {
         reportSuspicion(from, ViolationKind.ELECTION_RIGHT_AFTER_RESTART)
             .because(
                 "only %d ms had passed; it must first wait a full election timeout to hear"
@@ -172,9 +172,9 @@ final class ElectionSuspicions {
     private void checkBackToBack(ServerFacts from) {
       Campaigns before =
           campaigns.getOrDefault(from.id, new Campaigns(-MIN_ELECTION_TIMEOUT_NANOS, 0));
-      long pauseNanos = facts.nanos() - before.lastNanos;
+      long pauseNanos = facts.nowNanos() - before.lastNanos;
       int count = pauseNanos < MIN_ELECTION_TIMEOUT_NANOS ? before.backToBackCount + 1 : 0;
-      campaigns.put(from.id, new Campaigns(facts.nanos(), count));
+      campaigns.put(from.id, new Campaigns(facts.nowNanos(), count));
       if (count == EARLY_ELECTIONS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTIONS_WITHOUT_PAUSE)
             .because(
@@ -186,18 +186,19 @@ final class ElectionSuspicions {
     private void checkAfterHeartbeat(RaftExchange rpc, ServerFacts from) {
       Long heartbeatNanos = lastHeartbeatNanos.get(from.id);
       if (heartbeatNanos == null
-          || facts.nanos() - heartbeatNanos >= MIN_ELECTION_TIMEOUT_NANOS
+          || facts.nowNanos() - heartbeatNanos >= MIN_ELECTION_TIMEOUT_NANOS
           || from.leadership().term >= rpc.term - 1) {
         return;
       }
       electionsRightAfterHeartbeat++;
       if (electionsRightAfterHeartbeat >= EARLY_ELECTIONS_TO_REPORT) {
-        reportSuspicion(evidenceAt(from, ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
+        reportSuspicion(evidenceInvolving(from, ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
             .because(
                 "S%d started one %d ms after a heartbeat, and this has happened %d times;"
                     + " check the election timeout and when it is reset",
-                from.id, (facts.nanos() - heartbeatNanos) / 1_000_000,
-                    electionsRightAfterHeartbeat);
+                from.id,
+                (facts.nowNanos() - heartbeatNanos) / 1_000_000,
+                electionsRightAfterHeartbeat);
       }
     }
   }
@@ -233,7 +234,7 @@ final class ElectionSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      if (hasRaft && facts.isTick()) {
+      if (hasRaft && facts.isPeriodicCheckDue()) {
         facts.servers().forEach(server -> checkTimer(server.id));
       }
       switch (event) {
@@ -278,30 +279,30 @@ final class ElectionSuspicions {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (rpc.isGranted()) {
+      if (rpc.isVoteGranted()) {
         resetTimer(receiver.id);
       }
     }
 
     private void resetTimer(int server) {
       if (facts.server(server).isUp() || quietSinceNanos.containsKey(server)) {
-        quietSinceNanos.put(server, facts.steadyNanos());
+        quietSinceNanos.put(server, facts.unpausedNanos());
       }
     }
 
     private void checkTimer(int server) {
       Long since = quietSinceNanos.get(server);
       // If a server has led but no leader's RPC was seen, heartbeats have an unknown format.
-      boolean canCheck = facts.size() > 1 && (hasSeenLeaderRpc || !hasAnyServerLed);
+      boolean canCheck = facts.serverCount() > 1 && (hasSeenLeaderRpc || !hasAnyServerLed);
       if (since != null
           && canCheck
           && !leaders.contains(server)
-          && facts.steadyNanos() - since > MAX_QUIET_NANOS) {
+          && facts.unpausedNanos() - since > MAX_QUIET_NANOS) {
         reportSuspicion(facts.server(server), ViolationKind.NO_ELECTION)
             .because(
                 "it has neither heard from a leader nor granted a vote for %d s",
                 MAX_QUIET_NANOS / 1_000_000_000)
-            .since(facts.nanosAt(since));
+            .since(facts.unpausedToTestNanos(since));
         resetTimer(server);
       }
     }

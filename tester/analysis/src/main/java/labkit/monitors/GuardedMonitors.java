@@ -21,7 +21,7 @@ import labkit.events.Violation;
 public final class GuardedMonitors implements EventListener {
 
   /** The prefix of the note that reports a failed monitor. */
-  public static final String NOTE = "note: the kit switched off ";
+  public static final String NOTE_PREFIX = "note: the kit switched off ";
 
   private final Consumer<String> noteSink;
   private final EventListener monitors;
@@ -40,7 +40,7 @@ public final class GuardedMonitors implements EventListener {
   private static String formatNote(String disabledMonitors, Throwable thrown) {
     return ("%s%s for the rest of this run after an internal error, which does not affect"
             + " the result: %s")
-        .formatted(NOTE, disabledMonitors, OneLine.of(thrown.toString()));
+        .formatted(NOTE_PREFIX, disabledMonitors, OneLine.of(thrown.toString()));
   }
 
   @Override

@@ -55,14 +55,14 @@ final class LeaderSuspicions {
           && (known == null || known.term != rpc.term)) {
         dueByLeader.put(
             sender.id,
-                new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nanos(), 0));
+            new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nowNanos(), 0));
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       DueCommit due = dueByLeader.get(from.id);
-      if (due == null || !rpc.isAppend() || rpc.leaderCommit < 0 || facts.hasCustomRpcs()) {
+      if (due == null || !rpc.isAppend() || rpc.leaderCommit < 0 || facts.hasUnrecognizedRpcs()) {
         return;
       }
       if (due.term != rpc.term || rpc.leaderCommit >= due.index) {
@@ -71,7 +71,7 @@ final class LeaderSuspicions {
       }
       dueByLeader.put(from.id, due.plusMessage());
       if (due.messages >= MESSAGES_TO_REPORT
-          && facts.nanos() - due.sinceNanos > MAX_COMMIT_DELAY_NANOS) {
+          && facts.nowNanos() - due.sinceNanos > MAX_COMMIT_DELAY_NANOS) {
         reportSuspicion(from, kindOf(from, due), due.index)
             .because("its AppendEntries still carry leaderCommit %d", rpc.leaderCommit)
             .since(due.sinceNanos);
@@ -115,27 +115,28 @@ final class LeaderSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      openCalls.onEvent(event, facts.isOn(Event.NetworkMode.LONG_DELAYS));
+      openCalls.onEvent(event, facts.isNetworkModeOn(Event.NetworkMode.LONG_DELAYS));
       switch (event) {
         case Event.StateObserved(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
-            silentSinceNanos.put(server, facts.nanos());
+            silentSinceNanos.put(server, facts.nowNanos());
           } else {
             stopTracking(server);
           }
         }
         case Event.Crashed(int server) -> stopTracking(server);
         case Event.PartitionChanged(List<List<Integer>> all) -> {
-          partitionChangedNanos = facts.nanos();
+          partitionChangedNanos = facts.nowNanos();
           sides.clear();
           all.forEach(side -> side.forEach(server -> sides.put(server, side)));
         }
         default -> {}
       }
-      if (facts.size() > 1) {
+      if (facts.serverCount() > 1) {
         silentSinceNanos.forEach((server, since) -> {
-          if (facts.nanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
-            reportSilence(server, since, about(facts.server(server), ViolationKind.SILENT_LEADER));
+          if (facts.nowNanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
+            reportSilence(
+                server, since, evidenceNaming(facts.server(server), ViolationKind.SILENT_LEADER));
           }
         });
       }
@@ -153,7 +154,7 @@ final class LeaderSuspicions {
     }
 
     private void onLeaderSent(int server) {
-      silentSinceNanos.replace(server, facts.nanos());
+      silentSinceNanos.replace(server, facts.nowNanos());
       reportedLeaders.remove(server);
     }
 
@@ -162,25 +163,25 @@ final class LeaderSuspicions {
       reportSuspicion(
               awaitedPeer == OpenCalls.NOBODY
                   ? fallback
-                  : about(
+                  : evidenceNaming(
                       facts.server(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaitedPeer))
-          .because("the gap has lasted %.1f s", (facts.nanos() - sinceNanos) / 1e9)
+          .because("the gap has lasted %.1f s", (facts.nowNanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
           .lastsWhile(() -> reportedLeaders.contains(server));
-      silentSinceNanos.replace(server, facts.nanos());
+      silentSinceNanos.replace(server, facts.nowNanos());
       reportedLeaders.add(server);
     }
 
     /** The peer whose reply may be holding up the leader's other RPCs, or {@code NOBODY}. */
     private int awaitedPeer(int server) {
-      return facts.size() > 2 ? openCalls.onlyAwaitedPeer(server) : OpenCalls.NOBODY;
+      return facts.serverCount() > 2 ? openCalls.onlyAwaitedPeer(server) : OpenCalls.NOBODY;
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
         onLeaderSent(from.id);
-        lastRequests.put(rpc.link(), new LastRequest(rpc, facts.nanos()));
+        lastRequests.put(rpc.link(), new LastRequest(rpc, facts.nowNanos()));
       } else if (from.isNewElection(rpc)) {
         silentSinceNanos.forEach((server, since) -> {
           if (server != from.id) {
@@ -204,26 +205,29 @@ final class LeaderSuspicions {
         return;
       }
 
-      if (facts.nanos() - sinceNanos > MAX_HEARTBEAT_GAP_NANOS) {
+      if (facts.nowNanos() - sinceNanos > MAX_HEARTBEAT_GAP_NANOS) {
         reportSilence(
             leader.id,
             sinceNanos,
-            about(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
+            evidenceNaming(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
         return;
       }
       LastRequest last = lastRequests.get(new Link(leader.id, follower.id));
       if (last != null
           && last.rpc.term == leader.leadership().term
           && last.rpc.isReplyReceived() // otherwise the follower may be unreachable or slow
-          && facts.nanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
+          && facts.nowNanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
         int awaitedPeer = awaitedPeer(leader.id);
         reportSuspicion(
                 awaitedPeer == OpenCalls.NOBODY
-                    ? about(leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
-                    : about(
-                        leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id,
-                            awaitedPeer))
-            .because("the gap has lasted %.1f s", (facts.nanos() - last.atNanos) / 1e9)
+                    ? evidenceNaming(
+                        leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
+                    : evidenceNaming(
+                        leader,
+                        ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY,
+                        follower.id,
+                        awaitedPeer))
+            .because("the gap has lasted %.1f s", (facts.nowNanos() - last.atNanos) / 1e9)
             .since(last.atNanos);
       }
     }
@@ -245,7 +249,7 @@ final class LeaderSuspicions {
     /** A leader may retry immediately after a rejection. */
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      if (rpc.isRejectedInTerm()) {
+      if (rpc.isRejectedForLogMismatch()) {
         heartbeats.end(rpc.link());
       }
     }
@@ -257,13 +261,13 @@ final class LeaderSuspicions {
       }
       heartbeats.endIf(
           rpc.link(),
-          streak -> rpc.entryCount() > 0 || facts.nanos() - streak.sinceNanos() > WINDOW_NANOS);
-      Streak<Integer> current = heartbeats.add(rpc.link(), rpc.leaderCommit, facts.nanos());
+          streak -> rpc.entryCount() > 0 || facts.nowNanos() - streak.sinceNanos() > WINDOW_NANOS);
+      Streak<Integer> current = heartbeats.add(rpc.link(), rpc.leaderCommit, facts.nowNanos());
       if (current.count() == MAX_HEARTBEATS_PER_WINDOW + 1) {
         reportSuspicion(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
             .because(
                 "%d heartbeats in %.3f s",
-                MAX_HEARTBEATS_PER_WINDOW, (facts.nanos() - current.sinceNanos()) / 1e9)
+                MAX_HEARTBEATS_PER_WINDOW, (facts.nowNanos() - current.sinceNanos()) / 1e9)
             .harms(Harm.MESSAGES)
             .since(current.sinceNanos());
       }

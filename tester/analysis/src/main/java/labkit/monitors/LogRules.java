@@ -31,32 +31,32 @@ final class LogRules {
     /** Skips a RequestVote for a term that is over or decided, since it describes an older log. */
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      boolean isCurrent = rpc.term >= from.maxTerm() && rpc.term > from.maxLeaderTerm();
-      if (rpc.isVote()
+      boolean isCurrent = rpc.term >= from.maxTermSent() && rpc.term > from.maxTermFromLeaders();
+      if (rpc.isRequestVote()
           && isCurrent
           && from.isLogLengthBounded()
-          && rpc.lastIndex > from.maxLogLength()) {
+          && rpc.lastIndex > from.logLengthBound()) {
         reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
-            .atEntries(rpc.lastIndex)
+            .involvingEntries(rpc.lastIndex)
             .because(
                 "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
                     + " entries only through index %d",
-                rpc.term, rpc.lastIndex, from.maxLogLength());
+                rpc.term, rpc.lastIndex, from.logLengthBound());
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       // A request that has arrived since this one may have made the logs match.
-      if (rpc.rejectionReason() != null
+      if (rpc.reasonToReject() != null
           && rpc.isAppend()
           && rpc.isAccepted()
-          && receiver.leaderRpcCount() == rpc.leaderRpcCount()) {
+          && receiver.leaderRpcsReceived() == rpc.receiverLeaderRpcCount()) {
         reportViolation(receiver, ViolationKind.LOG_MATCHING)
-            .atEntries(rpc.prevLogIndex)
+            .involvingEntries(rpc.prevLogIndex)
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
-                rpc.from, rpc.term, rpc.prevLogIndex, rpc.prevLogTerm, rpc.rejectionReason());
+                rpc.from, rpc.term, rpc.prevLogIndex, rpc.prevLogTerm, rpc.reasonToReject());
       }
     }
   }
@@ -70,7 +70,7 @@ final class LogRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isVote()) {
+      if (rpc.isRequestVote()) {
         checkVoteRequest(rpc, from);
       } else if (rpc.hasKnownEntries()) {
         checkSentEntries(rpc, from);
@@ -78,18 +78,18 @@ final class LogRules {
     }
 
     private void checkVoteRequest(RaftExchange rpc, ServerFacts from) {
-      int index = from.log.last();
+      int index = from.log.lastIndex();
       // Skip entries that may have arrived after the server built this RequestVote.
-      while (index > 0 && from.log.leaderTerm(index) >= rpc.term) {
+      while (index > 0 && from.log.firstSeenInTerm(index) >= rpc.term) {
         index--;
       }
-      int term = from.log.term(index);
+      int term = from.log.termAt(index);
       boolean hasLogFields = rpc.lastIndex >= 0 && rpc.lastTerm >= 0;
       boolean mayBeCompacted = index <= from.maxSnapshotReceived();
       if (!mayBeCompacted
           && term > 0
           && hasLogFields
-          && VoteRules.UpToDateVotes.isBehind(rpc, index, term)) {
+          && VoteRules.UpToDateVotes.isCandidateBehind(rpc, index, term)) {
         reportLoss(
             from,
             index,
@@ -101,12 +101,12 @@ final class LogRules {
     }
 
     private void checkSentEntries(RaftExchange rpc, ServerFacts from) {
-      for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
-        int term = from.log.term(i);
+      for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {
+        int term = from.log.termAt(i);
         if (term > 0
             && rpc.termAt(i) > 0
             && rpc.termAt(i) != term
-            && from.log.leaderTerm(i) < rpc.term) {
+            && from.log.firstSeenInTerm(i) < rpc.term) {
           reportLoss(
               from,
               i,
@@ -121,12 +121,12 @@ final class LogRules {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (rpc.isRejectedInTerm()
-          && rpc.prevLogIndex > receiver.maxSnapshotIndex()
+      if (rpc.isRejectedForLogMismatch()
+          && rpc.prevLogIndex > receiver.maxCompactableIndex()
           && rpc.replyTerm() >= 0
-          && facts.areIndicesComparable()
-          && receiver.log.isKnownBefore(rpc.prevLogIndex, rpc.deliveredEvent())
-          && receiver.log.term(rpc.prevLogIndex) == rpc.prevLogTerm) {
+          && facts.areIndicesOneBased()
+          && receiver.log.hadEntryBefore(rpc.prevLogIndex, rpc.deliveryEventNumber())
+          && receiver.log.termAt(rpc.prevLogIndex) == rpc.prevLogTerm) {
         reportLoss(
             receiver,
             rpc.prevLogIndex,
@@ -147,33 +147,35 @@ final class LogRules {
     private void reportLoss(
         ServerFacts server, int index, int shownIndex, int shownTerm, String contradiction) {
       boolean keptConflictingEntry =
-          shownIndex >= index && server.log.hasReplaced(shownIndex, shownTerm);
+          shownIndex >= index && server.log.wasEntryReplaced(shownIndex, shownTerm);
       Evidence evidence =
           keptConflictingEntry
-              ? about(server, ViolationKind.KEPT_CONFLICTING_ENTRY, shownIndex, shownTerm)
+              ? evidenceNaming(server, ViolationKind.KEPT_CONFLICTING_ENTRY, shownIndex, shownTerm)
               : diagnoseLoss(server, index);
       reportViolation(evidence)
           .because(
               "it had acknowledged an entry from term %d to the leader of term %d; %s",
-              server.log.term(index), server.log.leaderTerm(index), contradiction);
+              server.log.termAt(index), server.log.firstSeenInTerm(index), contradiction);
     }
 
     private static Evidence diagnoseLoss(ServerFacts server, int index) {
-      RaftExchange snapshot = server.lastSnapshot();
+      RaftExchange snapshot = server.lastInstallSnapshot();
       if (snapshot != null
           && snapshot.lastIndex < index
-          && server.log.isKnownBefore(index, snapshot.deliveredEvent())) {
-        return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.lastIndex);
+          && server.log.hadEntryBefore(index, snapshot.deliveryEventNumber())) {
+        return evidenceNaming(
+            server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.lastIndex);
       }
-      if (server.isRestarted()
-          && server.firstAcceptEvent() < 0
-          && server.log.isKnownBefore(index, server.crashEvent())) {
-        return about(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
+      if (server.hasRestarted()
+          && server.firstAcceptEventNumber() < 0
+          && server.log.hadEntryBefore(index, server.crashEventNumber())) {
+        return evidenceNaming(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
-      return server.shortAppendEnd() < index
-              && server.log.isKnownBefore(index, server.shortAppendEvent())
-          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendEnd())
-          : about(server, ViolationKind.ENTRY_LOST, index);
+      return server.shortAppendLastIndex() < index
+              && server.log.hadEntryBefore(index, server.shortAppendEventNumber())
+          ? evidenceNaming(
+              server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendLastIndex())
+          : evidenceNaming(server, ViolationKind.ENTRY_LOST, index);
     }
   }
 
@@ -193,7 +195,7 @@ final class LogRules {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.overwrittenIndex() >= 0) {
         reportViolation(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
-            .atEntries(rpc.overwrittenIndex())
+            .involvingEntries(rpc.overwrittenIndex())
             .because(
                 "its entry %d is now from term %d but used to be from a different term",
                 rpc.overwrittenIndex(), rpc.termAt(rpc.overwrittenIndex()));
@@ -213,7 +215,8 @@ final class LogRules {
         ServerTerm leaderTerm = new ServerTerm(server, term);
         if (!indexesFromStart.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {
           reportViolation(
-              Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index).at(server));
+              Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index)
+                  .involving(server));
         }
       }
     }
@@ -227,17 +230,19 @@ final class LogRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      for (int i = Math.max(1, rpc.prevLogIndex); rpc.hasKnownEntries() && i <= rpc.end(); i++) {
+      for (int i = Math.max(1, rpc.prevLogIndex);
+          rpc.hasKnownEntries() && i <= rpc.lastCoveredIndex();
+          i++) {
         int term = rpc.termAt(i);
-        int committedTerm = facts.committed.term(i);
+        int committedTerm = facts.committed.termAt(i);
         if (term > 0
             && committedTerm > 0
             && committedTerm != term
-            && rpc.term > facts.committed.committedIn(i)) {
+            && rpc.term > facts.committed.commitTermAt(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
                   "the new leader's entry at that index is from term %d, but an entry from term %d was committed there in term %d",
-                  term, committedTerm, facts.committed.committedIn(i));
+                  term, committedTerm, facts.committed.commitTermAt(i));
           break;
         }
       }
@@ -252,13 +257,15 @@ final class LogRules {
       boolean hasOtherHolder =
           voters.stream()
               .map(facts::server)
-              .anyMatch(voter -> voter.log.term(index) == facts.committed.term(index));
+              .anyMatch(voter -> voter.log.termAt(index) == facts.committed.termAt(index));
       return facts
           .committed
           .restartedCommitter(index)
           .filter(committer -> !hasOtherHolder && voters.contains(committer.id))
-          .map(committer -> about(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
-          .orElseGet(() -> about(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
+          .map(committer ->
+              evidenceNaming(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
+          .orElseGet(
+              () -> evidenceNaming(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
     }
   }
 }

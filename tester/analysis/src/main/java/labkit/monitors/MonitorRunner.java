@@ -25,7 +25,7 @@ public final class MonitorRunner implements EventListener {
     monitors =
         new Subscribers(
             facts,
-            AllMonitors.of(pace),
+            AllMonitors.create(pace),
             (monitor, thrown) -> {
               if (AllMonitors.isSharedTracker(monitor)) {
                 ExceptionUtils.rethrow(thrown);

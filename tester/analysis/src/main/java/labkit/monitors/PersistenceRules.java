@@ -7,9 +7,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.Plurals;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
@@ -46,7 +46,7 @@ final class PersistenceRules {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       // After a restart, a server sends requests only once it has started a new election.
-      if (from.isRestarted() && rpc.term <= from.termBeforeStart()) {
+      if (from.hasRestarted() && rpc.term <= from.termBeforeRestart()) {
         reportLostTerm(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
       }
     }
@@ -57,7 +57,7 @@ final class PersistenceRules {
         case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
         case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.server(server);
-          if (known.isUp() && known.isRestarted() && term < known.termBeforeStart()) {
+          if (known.isUp() && known.hasRestarted() && term < known.termBeforeRestart()) {
             reportLostTerm(known, "getState() returns term " + term);
           }
         }
@@ -66,10 +66,10 @@ final class PersistenceRules {
     }
 
     private void onSaved(ServerFacts server) {
-      int savedTerm = server.saved().term();
-      int previousTerm = server.previousSaved().term();
+      int savedTerm = server.savedState().term();
+      int previousTerm = server.previousSavedState().term();
       // The field was recognized only by name, so check that it really holds currentTerm.
-      boolean isCurrentTermField = previousTerm == server.maxTerm();
+      boolean isCurrentTermField = previousTerm == server.maxTermSent();
       if (isCurrentTermField && savedTerm >= 0 && savedTerm < previousTerm) {
         reportViolation(server, ViolationKind.TERM_DECREASED, previousTerm, savedTerm)
             .because("it persisted the lower term, but terms must never decrease");
@@ -79,14 +79,14 @@ final class PersistenceRules {
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isGranted();
-      if (term <= 0 || (echoesRequestTerm && term < rpc.replyTermBefore())) {
+      boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isVoteGranted();
+      if (term <= 0 || (echoesRequestTerm && term < rpc.receiverMaxRepliedTerm())) {
         return;
       }
-      if (receiver.isRestarted() && term < receiver.termBeforeStart()) {
+      if (receiver.hasRestarted() && term < receiver.termBeforeRestart()) {
         reportLostTerm(receiver, "it replies with term " + term);
-      } else if (term < rpc.replyTermBefore()) {
-        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.replyTermBefore(), term)
+      } else if (term < rpc.receiverMaxRepliedTerm()) {
+        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.receiverMaxRepliedTerm(), term)
             .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
         checkTermAdopted(rpc, receiver);
@@ -96,21 +96,22 @@ final class PersistenceRules {
     private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
       IgnoredTerm ignored = ignoredTerms.get(receiver.id);
-      if (ignored != null && ignored.incarnation == receiver.starts() && term < ignored.term) {
-        if (rpc.deliveredEvent() > ignored.replyEventNumber) {
+      if (ignored != null && ignored.incarnation == receiver.incarnation() && term < ignored.term) {
+        if (rpc.deliveryEventNumber() > ignored.replyEventNumber) {
           reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
               .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
-      } else if (term < rpc.term && (rpc.isFromLeader() || rpc.isGranted())) {
+      } else if (term < rpc.term && (rpc.isFromLeader() || rpc.isVoteGranted())) {
         ignoredTerms.put(
-            receiver.id, new IgnoredTerm(rpc.term, receiver.starts(), facts.eventNumber()));
+            receiver.id, new IgnoredTerm(rpc.term, receiver.incarnation(), facts.eventNumber()));
       }
     }
 
     private void reportLostTerm(ServerFacts server, String observation) {
       reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
           .because(
-              "before the restart it was in term %d; now %s", server.termBeforeStart(), observation)
+              "before the restart it was in term %d; now %s",
+              server.termBeforeRestart(), observation)
           .harms(Harm.DATA_OVER_RESTART);
     }
   }
@@ -138,38 +139,38 @@ final class PersistenceRules {
     /** The violation is harmful only if the server crashes before its next save. */
     private Evidence reportUnpersisted(
         ServerFacts server, ViolationKind kind, Object... headlineArgs) {
-      int saves = server.saves();
+      int saves = server.saveCount();
       return reportViolation(server, kind, headlineArgs)
           .harms(Harm.DATA_IN_CRASH)
-          .lastsWhile(() -> server.saves() == saves);
+          .lastsWhile(() -> server.saveCount() == saves);
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote()) {
+      if (!rpc.isRequestVote()) {
         return;
       }
       int electionCount =
           from.campaignTerms().size() + (from.campaignTerms().contains(rpc.term) ? 0 : 1);
-      if (from.saves() - from.savesBeforeStart() < electionCount) {
+      if (from.saveCount() - from.saveCountAtStart() < electionCount) {
         reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
                 "since it came up, it has started %s and %s",
-                Counted.of(electionCount, "election", "elections"),
-                from.saves() == from.savesBeforeStart()
+                Plurals.of(electionCount, "election", "elections"),
+                from.saveCount() == from.saveCountAtStart()
                     ? "never persisted its state"
                     : "persisted its state "
-                        + Counted.times(from.saves() - from.savesBeforeStart()));
+                        + Plurals.times(from.saveCount() - from.saveCountAtStart()));
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       // The vote may have been persisted before a crash, and granted when the candidate retried.
-      if (rpc.isGranted()
+      if (rpc.isVoteGranted()
           && rpc.from != receiver.id
           && grantedVotes.add(new Vote(rpc.from, rpc.term, receiver.id))
-          && rpc.firstVoteRequest().savesBefore() == receiver.saves()) {
+          && rpc.firstVoteRequest().receiverSaveCountAtDelivery() == receiver.saveCount()) {
         reportUnpersisted(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because(
                 "it has persisted nothing since S%d's RequestVote arrived; persist before replying",
@@ -178,13 +179,13 @@ final class PersistenceRules {
       if (rpc.isAppend()
           && rpc.hasNewEntries()
           && rpc.isAccepted()
-          && rpc.savesBefore() == receiver.saves()) {
+          && rpc.receiverSaveCountAtDelivery() == receiver.saveCount()) {
         reportUnpersisted(receiver, ViolationKind.ENTRIES_NOT_PERSISTED)
-            .atEntries(rpc.end())
+            .involvingEntries(rpc.lastCoveredIndex())
             .because(
                 "it has persisted nothing since S%d's entries through index %d arrived;"
                     + " persist before replying",
-                rpc.from, rpc.end());
+                rpc.from, rpc.lastCoveredIndex());
       }
       suspectUnpersistedTerm(rpc, receiver);
       resolveSuspects(receiver);
@@ -197,12 +198,12 @@ final class PersistenceRules {
      */
     private void suspectUnpersistedTerm(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      if (!facts.hasCustomTermRpcs()
-          && term > receiver.maxTerm()
+      if (!facts.hasRpcsBeyondPaper()
+          && term > receiver.maxTermSent()
           && receiver.hasNotSavedSinceSeeing(term)
           && !receiver.campaignTerms().contains(term)
           && suspects.stream().noneMatch(known -> known.server == receiver && known.term == term)) {
-        suspects.add(new Suspect(receiver, receiver.starts(), term, facts.nanos()));
+        suspects.add(new Suspect(receiver, receiver.incarnation(), term, facts.nowNanos()));
       }
     }
 
@@ -213,8 +214,9 @@ final class PersistenceRules {
           continue;
         }
         boolean isExonerated =
-            suspect.incarnation != server.starts() || server.campaignTerms().contains(suspect.term);
-        boolean isConfirmed = facts.nanos() - suspect.nanos > CONFIRMATION_NANOS;
+            suspect.incarnation != server.incarnation()
+                || server.campaignTerms().contains(suspect.term);
+        boolean isConfirmed = facts.nowNanos() - suspect.nanos > CONFIRMATION_NANOS;
         if (!isExonerated && isConfirmed) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
@@ -242,19 +244,19 @@ final class PersistenceRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote() || from.saved().term() < 0) {
+      if (!rpc.isRequestVote() || from.savedState().term() < 0) {
         return;
       }
-      isTermFieldConfirmed |= from.saved().term() == rpc.term;
+      isTermFieldConfirmed |= from.savedState().term() == rpc.term;
       isVoteFieldConfirmed |=
-          from.saved().term() == rpc.term
-              && from.saved().vote() == from.id
+          from.savedState().term() == rpc.term
+              && from.savedState().vote() == from.id
               && ServerId.numberOf(from.id) > 0; // 0 might be just the field's default value
-      if (isTermFieldConfirmed && from.saved().term() < rpc.term) {
+      if (isTermFieldConfirmed && from.savedState().term() < rpc.term) {
         reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
-            .because("the last term it persisted is %d", from.saved().term())
+            .because("the last term it persisted is %d", from.savedState().term())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> from.saved().term() < rpc.term);
+            .lastsWhile(() -> from.savedState().term() < rpc.term);
       }
     }
 
@@ -267,8 +269,8 @@ final class PersistenceRules {
 
     /** A persisted vote must stay until the term changes. */
     private void onSaved(ServerFacts server) {
-      SavedState now = server.saved();
-      SavedState before = server.previousSaved();
+      SavedState now = server.savedState();
+      SavedState before = server.previousSavedState();
       if (isVoteFieldConfirmed
           && before.term() == now.term()
           && before.vote() >= 0
@@ -278,33 +280,37 @@ final class PersistenceRules {
                 "it had persisted a vote for S%d, and votedFor must not change until the term does",
                 before.vote())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> server.saved().term() == now.term() && server.saved().vote() < 0);
+            .lastsWhile(
+                () -> server.savedState().term() == now.term() && server.savedState().vote() < 0);
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (receiver.saved().term() < 0 || !isTermFieldConfirmed) {
+      if (receiver.savedState().term() < 0 || !isTermFieldConfirmed) {
         return;
       }
-      int repliedTerm = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (repliedTerm > receiver.saved().term()) {
+      int repliedTerm = rpc.isVoteGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
+      if (repliedTerm > receiver.savedState().term()) {
         reportViolation(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm)
-            .because("the last term it persisted is %d", receiver.saved().term())
+            .because("the last term it persisted is %d", receiver.savedState().term())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> receiver.saved().term() < repliedTerm);
+            .lastsWhile(() -> receiver.savedState().term() < repliedTerm);
       } else if (isVoteFieldConfirmed
-          && rpc.isGrantedInTerm()
-          && receiver.saved().term() == rpc.term
-          && receiver.saved().vote() != SavedState.UNKNOWN_VOTE
-          && receiver.saved().vote() != rpc.from) {
+          && rpc.isVoteGrantedInTerm()
+          && receiver.savedState().term() == rpc.term
+          && receiver.savedState().vote() != SavedState.UNKNOWN_VOTE
+          && receiver.savedState().vote() != rpc.from) {
         String saved =
-            receiver.saved().vote() < 0 ? "no vote" : "a vote for S" + receiver.saved().vote();
+            receiver.savedState().vote() < 0
+                ? "no vote"
+                : "a vote for S" + receiver.savedState().vote();
         reportViolation(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because("it votes for S%d, but its persisted state has %s", rpc.from, saved)
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(
-                () -> receiver.saved().term() == rpc.term && receiver.saved().vote() != rpc.from);
+            .lastsWhile(() ->
+                receiver.savedState().term() == rpc.term
+                    && receiver.savedState().vote() != rpc.from);
       }
     }
   }

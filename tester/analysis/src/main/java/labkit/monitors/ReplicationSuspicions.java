@@ -87,8 +87,11 @@ final class ReplicationSuspicions {
       switch (event) {
         case Event.Delivered(long rpc, int server)
             when leaders.containsKey(server)
-                && facts.request().filter(ClientExchange::isDeliveredInTime).isPresent() ->
-            leaders.get(server).requestNanos.put(rpc, facts.nanos());
+                && facts
+                    .clientRequest()
+                    .filter(ClientExchange::isDeliveredWhileAwaited)
+                    .isPresent() ->
+            leaders.get(server).requestNanos.put(rpc, facts.nowNanos());
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
             leaders.get(answered.server()).requestNanos.remove(answered.rpc());
         case Event.Crashed(int server) -> leaders.remove(server);
@@ -98,18 +101,18 @@ final class ReplicationSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isAppend() || rpc.end() < 0) {
+      if (!rpc.isAppend() || rpc.lastCoveredIndex() < 0) {
         return;
       }
       LeaderTimings timings = leaders.computeIfAbsent(from.id, _ -> new LeaderTimings());
-      if (rpc.end() <= timings.lastSentIndex) {
+      if (rpc.lastCoveredIndex() <= timings.lastSentIndex) {
         return;
       }
-      timings.lastSentIndex = rpc.end();
+      timings.lastSentIndex = rpc.lastCoveredIndex();
       if (!timings.requestNanos.isEmpty()) {
         // Use the latest request, because an earlier one may be waiting for something else.
         long meanDelayMs =
-            timings.sendDelays.add(facts.nanos() - timings.requestNanos.lastEntry().getValue());
+            timings.sendDelays.add(facts.nowNanos() - timings.requestNanos.lastEntry().getValue());
         timings.requestNanos.clear();
         if (meanDelayMs > 0) {
           reportSuspicion(from, ViolationKind.SLOW_REPLICATION, meanDelayMs)
@@ -129,7 +132,7 @@ final class ReplicationSuspicions {
           && rpc.term == sender.leadership().term
           && index > sender.lastApplied()
           && sender.leadership().isCurrentTermReplicated()) {
-        timings.replicatedNanos.putIfAbsent(index, facts.nanos());
+        timings.replicatedNanos.putIfAbsent(index, facts.nowNanos());
       }
     }
 
@@ -144,7 +147,7 @@ final class ReplicationSuspicions {
       if (since == null) {
         return;
       }
-      long meanDelayMs = timings.applyDelays.add(facts.nanos() - since);
+      long meanDelayMs = timings.applyDelays.add(facts.nowNanos() - since);
       if (meanDelayMs > 0) {
         reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
@@ -177,7 +180,8 @@ final class ReplicationSuspicions {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
         laggingReplies.endIf(
-            rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.value().lastIndex);
+            rpc.link(),
+            last -> rpc.lastCoveredIndex() < 0 || rpc.lastCoveredIndex() > last.value().lastIndex);
       }
     }
 
@@ -186,17 +190,18 @@ final class ReplicationSuspicions {
       ServerFacts follower = facts.server(rpc.to);
       if (!rpc.isAppend()
           || !rpc.isAccepted()
-          || rpc.end() < 0
-          || Math.max(rpc.end(), follower.lastApplied()) >= rpc.leaderCommit
-          || !facts.areIndicesComparable()) {
+          || rpc.lastCoveredIndex() < 0
+          || Math.max(rpc.lastCoveredIndex(), follower.lastApplied()) >= rpc.leaderCommit
+          || !facts.areIndicesOneBased()) {
         laggingReplies.end(rpc.link());
         return;
       }
       Streak<Position> streak =
-          laggingReplies.add(rpc.link(), new Position(rpc.term, rpc.end()), facts.nanos());
+          laggingReplies.add(
+              rpc.link(), new Position(rpc.term, rpc.lastCoveredIndex()), facts.nowNanos());
       if (streak.count() > MAX_LAGGING_REPLIES
-          && facts.nanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
-        reportSuspicion(diagnose(rpc, follower).at(sender.id))
+          && facts.nowNanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
+        reportSuspicion(diagnose(rpc, follower).involving(sender.id))
             .because("S%d has committed entry %d", sender.id, rpc.leaderCommit)
             .since(streak.sinceNanos());
         laggingReplies.end(rpc.link());
@@ -206,13 +211,14 @@ final class ReplicationSuspicions {
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.isStalledAfterShortAppend()
           ? stalledAfterTruncation(follower)
-          : Evidence.of(ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.end());
+          : Evidence.of(
+              ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.lastCoveredIndex());
     }
   }
 
   private static Evidence stalledAfterTruncation(ServerFacts server) {
     return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.lastApplied())
-        .at(server.id);
+        .involving(server.id);
   }
 
   /**
@@ -237,20 +243,20 @@ final class ReplicationSuspicions {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (rpc.isAppend() && rpc.isAccepted() && rpc.end() >= 0) {
-        recordCommit(receiver, Math.min(rpc.leaderCommit, rpc.end()));
+      if (rpc.isAppend() && rpc.isAccepted() && rpc.lastCoveredIndex() >= 0) {
+        recordCommit(receiver, Math.min(rpc.leaderCommit, rpc.lastCoveredIndex()));
       }
       checkApplied(receiver);
     }
 
     private void recordCommit(ServerFacts server, int index) {
       // A restarted server resumes after its snapshot, whose last index no event reveals.
-      boolean mayBeInSnapshot = server.lastApplied() == 0 && index <= server.maxSnapshotIndex();
-      if (index > server.lastApplied() && !mayBeInSnapshot && facts.areIndicesComparable()) {
+      boolean mayBeInSnapshot = server.lastApplied() == 0 && index <= server.maxCompactableIndex();
+      if (index > server.lastApplied() && !mayBeInSnapshot && facts.areIndicesOneBased()) {
         TreeMap<Integer, Long> unapplied =
             commitTimes.computeIfAbsent(server.id, _ -> new TreeMap<>());
         if (unapplied.isEmpty() || unapplied.lastKey() < index) {
-          unapplied.put(index, facts.nanos());
+          unapplied.put(index, facts.nowNanos());
         }
       }
     }
@@ -262,16 +268,17 @@ final class ReplicationSuspicions {
       }
       unapplied.headMap(server.lastApplied(), true).clear();
       Map.Entry<Integer, Long> first = unapplied.firstEntry();
-      if (first != null && server.isUp()
-          && facts.nanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
+      if (first != null
+          && server.isUp()
+          && facts.nowNanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
         Evidence evidence =
             server.isStalledAfterShortAppend()
                 ? stalledAfterTruncation(server)
-                : about(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
+                : evidenceNaming(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
         reportSuspicion(evidence)
             .because(
                 "it has known for %.1f s, and its last applied index is still %d",
-                (facts.nanos() - first.getValue()) / 1e9, server.lastApplied())
+                (facts.nowNanos() - first.getValue()) / 1e9, server.lastApplied())
             .since(first.getValue());
         unapplied.clear();
       }

@@ -6,9 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
-import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.Plurals;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Listener;
@@ -46,8 +46,12 @@ final class RequestSuspicions {
      * @param leaderTerm the term that the server was leading, or -1
      */
     private record Waiting(
-        int server, String description, int leaderTerm, int lastIndex, int lastApplied,
-            long idleSinceNanos) {
+        int server,
+        String description,
+        int leaderTerm,
+        int lastIndex,
+        int lastApplied,
+        long idleSinceNanos) {
       Waiting withIdleSince(long nanos) {
         return new Waiting(server, description, leaderTerm, lastIndex, lastApplied, nanos);
       }
@@ -68,7 +72,7 @@ final class RequestSuspicions {
             waiting.values().removeIf(request -> request.server == server);
         default -> {}
       }
-      if (facts.isTick() && facts.areIndicesComparable() && facts.canReadSuccess()) {
+      if (facts.isPeriodicCheckDue() && facts.areIndicesOneBased() && facts.canReadSuccess()) {
         waiting.replaceAll(this::checkTimeout);
       }
     }
@@ -82,16 +86,16 @@ final class RequestSuspicions {
               server,
               description,
               leaderTerm,
-              target.log.last(),
+              target.log.lastIndex(),
               target.lastApplied(),
-              facts.steadyNanos()));
+              facts.unpausedNanos()));
     }
 
     /** Restarts the wait while the server still has entries to apply. */
     private Waiting checkTimeout(long key, Waiting request) {
       ServerFacts server = facts.server(request.server);
-      if (server.log.last() <= server.lastApplied()) {
-        if (facts.steadyNanos() - request.idleSinceNanos <= MAX_IDLE_NANOS) {
+      if (server.log.lastIndex() <= server.lastApplied()) {
+        if (facts.unpausedNanos() - request.idleSinceNanos <= MAX_IDLE_NANOS) {
           return request;
         }
         reportSuspicion(server, kindOf(server, request), request.description)
@@ -99,12 +103,12 @@ final class RequestSuspicions {
                 server.lastApplied() > request.lastApplied
                     ? "it has applied %s and has been idle for %d s; check that the service executes the operation and wakes the waiting handler"
                     : "it has applied its whole log (%s) and has been idle for %d s",
-                Counted.entries(server.lastApplied()),
+                Plurals.entries(server.lastApplied()),
                 MAX_IDLE_NANOS / 1_000_000_000)
-            .since(facts.nanosAt(request.idleSinceNanos))
+            .since(facts.unpausedToTestNanos(request.idleSinceNanos))
             .lastsWhile(() -> waiting.containsKey(key));
       }
-      return request.withIdleSince(facts.steadyNanos());
+      return request.withIdleSince(facts.unpausedNanos());
     }
 
     // An operation that a leader has started stays in its log for the rest of its term.
@@ -112,10 +116,10 @@ final class RequestSuspicions {
       if (request.leaderTerm < 0) {
         return ViolationKind.NO_REPLY_FROM_FOLLOWER;
       }
-      if (server.maxTerm() > request.leaderTerm) {
+      if (server.maxTermSent() > request.leaderTerm) {
         return ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN;
       }
-      if (server.log.last() == request.lastIndex) {
+      if (server.log.lastIndex() == request.lastIndex) {
         return ViolationKind.OPERATION_NOT_APPENDED;
       }
       return server.lastApplied() > request.lastApplied
@@ -167,12 +171,12 @@ final class RequestSuspicions {
                 "callers of submit()");
         case Event.Delivered(long rpc, int server) ->
             facts
-                .request()
-                .filter(ClientExchange::isDeliveredInTime)
+                .clientRequest()
+                .filter(ClientExchange::isDeliveredWhileAwaited)
                 .ifPresent(_ -> onRequest(-rpc, server));
         case Event.Answered answered ->
             facts
-                .request()
+                .clientRequest()
                 .ifPresent(it -> onReply(-answered.rpc(), it.isWrongLeader(), "clients"));
         case Event.Crashed(int server) -> {
           refusals.remove(server);
@@ -222,7 +226,7 @@ final class RequestSuspicions {
       Refusals now =
           (before != null && before.term == request.term
                   ? before
-                  : new Refusals(request.term, 0, 0, facts.nanos(), new HashSet<>()))
+                  : new Refusals(request.term, 0, 0, facts.nowNanos(), new HashSet<>()))
               .plusOne(leader.lastApplied() > request.lastApplied);
       refusals.put(leader.id, now);
       if (now.count >= REFUSALS_TO_REPORT && now.followers.size() + 1 >= facts.majority()) {

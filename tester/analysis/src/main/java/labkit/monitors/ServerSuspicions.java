@@ -5,9 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.Plurals;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
@@ -94,12 +94,12 @@ final class ServerSuspicions {
      * misindexed with the server count, or with a votedFor of -1.
      */
     private boolean isPerServerList(int position, int length) {
-      return length == facts.size() && (position == length || position == SavedState.NOBODY);
+      return length == facts.serverCount() && (position == length || position == SavedState.NOBODY);
     }
 
     private void diagnoseNegativeIndex(ServerFacts server, int position, String exception) {
-      int installedIndex = server.installedIndex();
-      int savedIndex = server.snapshotIndex();
+      int installedIndex = server.installedSnapshotIndex();
+      int savedIndex = server.savedSnapshotIndex();
       boolean isInstalledNewest =
           installedIndex > 0 && installedIndex >= Math.max(savedIndex, server.lastApplied());
       int snapshotIndex = isInstalledNewest ? installedIndex : savedIndex;
@@ -108,20 +108,20 @@ final class ServerSuspicions {
       }
       // After compaction, entry 1 maps to position -snapshotIndex, or one higher with a sentinel.
       boolean resumesAtFirstEntry =
-          server.lastApplied() == 0 && server.isRestarted() && position <= 1 - snapshotIndex;
+          server.lastApplied() == 0 && server.hasRestarted() && position <= 1 - snapshotIndex;
       ViolationKind kind = ViolationKind.READ_COMPACTED_ENTRY;
       String reason = "it has applied entries through index %d".formatted(server.lastApplied());
       if (isInstalledNewest && 0 <= savedIndex && savedIndex < snapshotIndex) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_UNPERSISTED;
-      } else if (isInstalledNewest && server.isInstalledSinceStart()) {
+      } else if (isInstalledNewest && server.hasReceivedSnapshotSinceStart()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_INSTALL;
       } else if (resumesAtFirstEntry) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
         reason = "it resumes at entry 1 instead of entry %d".formatted(snapshotIndex + 1);
       } else if (server.isLeader()
-          && server.leadership().followersWith(snapshotIndex) + 1 < facts.size()) {
+          && server.leadership().countFollowersWith(snapshotIndex) + 1 < facts.serverCount()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_FOR_FOLLOWER;
-      } else if (server.lastApplied() == 0 && server.isRestarted()) {
+      } else if (server.lastApplied() == 0 && server.hasRestarted()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
       }
       reportSuspicion(server, kind, snapshotIndex).because("%s; %s", reason, exception);
@@ -130,36 +130,38 @@ final class ServerSuspicions {
     private void diagnoseIndexPastEnd(
         ServerFacts server, int position, int length, String exception) {
       RaftExchange append = lastAppend.get(server.id);
-      int snapshotIndex = server.snapshotIndex();
+      int snapshotIndex = server.savedSnapshotIndex();
       if (append == null || snapshotIndex < 0) {
         return;
       }
-      int lastLogIndex = Math.max(append.end(), server.log.last());
+      int lastLogIndex = Math.max(append.lastCoveredIndex(), server.log.lastIndex());
       int entryCount = lastLogIndex - snapshotIndex;
       // The log may start with a sentinel for the snapshot's last entry.
       boolean mayEndAtLastLogIndex =
           length == UNKNOWN
-              ? position >= entryCount : length == entryCount || length == entryCount + 1;
+              ? position >= entryCount
+              : length == entryCount || length == entryCount + 1;
       int maxLength = length == UNKNOWN ? position : length;
       if (append.leaderCommit > lastLogIndex && mayEndAtLastLogIndex) {
         reportSuspicion(
-            server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, append.leaderCommit, lastLogIndex)
+                server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, append.leaderCommit, lastLogIndex)
             .because("%s", exception);
       } else if (append.isAccepted()
-          && server.log.last() >= append.end()
-          && maxLength < server.log.last() - snapshotIndex) {
-        reportSuspicion(server, ViolationKind.LOG_SHORTER_THAN_ACKNOWLEDGED, server.log.last())
+          && server.log.lastIndex() >= append.lastCoveredIndex()
+          && maxLength < server.log.lastIndex() - snapshotIndex) {
+        reportSuspicion(server, ViolationKind.LOG_SHORTER_THAN_ACKNOWLEDGED, server.log.lastIndex())
             .because("%s", exception);
       }
     }
 
     private void diagnoseReversedRange(ServerFacts server, String exception) {
       RaftExchange append = lastAppend.get(server.id);
-      if (append != null && Math.min(append.leaderCommit, append.end()) < server.lastApplied()) {
+      if (append != null
+          && Math.min(append.leaderCommit, append.lastCoveredIndex()) < server.lastApplied()) {
         reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
             .because(
                 "the RPC had leaderCommit %d and ended at index %d; %s",
-                append.leaderCommit, append.end(), exception);
+                append.leaderCommit, append.lastCoveredIndex(), exception);
       }
     }
   }
@@ -196,7 +198,7 @@ final class ServerSuspicions {
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isFromLeader()) {
-        maxLogLength.merge(to.id, rpc.end(), Math::max);
+        maxLogLength.merge(to.id, rpc.lastCoveredIndex(), Math::max);
       }
     }
 
@@ -214,7 +216,7 @@ final class ServerSuspicions {
         ServerFacts server = facts.server(id);
         boolean hasLed = server.leadership().term >= 0; // it may have unsent entries
         RaftExchange snapshot = lastInstalled.remove(id);
-        int savedIndex = server.snapshotIndex();
+        int savedIndex = server.savedSnapshotIndex();
         if (snapshot != null && savedIndex >= 0 && snapshot.lastIndex > savedIndex) {
           reportSuspicion(
                   server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.lastIndex, snapshot.from)
@@ -224,33 +226,34 @@ final class ServerSuspicions {
                   snapshot.from, savedIndex)
               .harms(Harm.DATA_OVER_RESTART);
         }
-        int snapshotBound = server.snapshotIndexBound();
+        int snapshotBound = server.savedSnapshotIndexBound();
         int maxLastIndex =
             snapshotBound < 0
-                ? Integer.MAX_VALUE : Math.max(snapshotBound, maxLogLength.getOrDefault(id, 0));
+                ? Integer.MAX_VALUE
+                : Math.max(snapshotBound, maxLogLength.getOrDefault(id, 0));
         stateAtCrash.put(
-            id, new StateAtCrash(maxLastIndex, hasLed, savedIndex, server.leaderRpcCount()));
+            id, new StateAtCrash(maxLastIndex, hasLed, savedIndex, server.leaderRpcsReceived()));
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isAppend()) {
-        maxLogLength.merge(from.id, rpc.end(), Math::max);
+        maxLogLength.merge(from.id, rpc.lastCoveredIndex(), Math::max);
         return;
       }
-      if (!rpc.isVote() || rpc.lastIndex < 0) {
+      if (!rpc.isRequestVote() || rpc.lastIndex < 0) {
         return;
       }
       StateAtCrash before = stateAtCrash.get(from.id);
       if (before != null
           && !before.hasLed
-          && before.leaderRpcCount == from.leaderRpcCount()
+          && before.leaderRpcCount == from.leaderRpcsReceived()
           && rpc.lastIndex > before.maxLastIndex) {
         reportSuspicion(
                 from,
                 ViolationKind.LOG_GREW_IN_RESTART,
-                Counted.entries(before.maxLastIndex),
+                Plurals.entries(before.maxLastIndex),
                 rpc.lastIndex)
             .because("no leader has sent it entries since its restart")
             .harms(Harm.DATA_OVER_RESTART);
@@ -266,7 +269,7 @@ final class ServerSuspicions {
           && before.snapshotIndex > 0
           && index <= before.snapshotIndex) {
         reportSuspicion(
-            server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshotIndex, index)
+                server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshotIndex, index)
             .harms(Harm.DATA_OVER_RESTART);
       }
     }
@@ -289,7 +292,7 @@ final class ServerSuspicions {
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      unansweredSince.put(rpc, facts.steadyNanos());
+      unansweredSince.put(rpc, facts.unpausedNanos());
     }
 
     @Override
@@ -299,25 +302,25 @@ final class ServerSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      if (!facts.isTick()) {
+      if (!facts.isPeriodicCheckDue()) {
         return;
       }
       unansweredSince
           .keySet()
           .removeIf(rpc ->
               !facts.server(rpc.to).isUp()
-                  || facts.server(rpc.to).starts() != rpc.receiverStarts());
+                  || facts.server(rpc.to).incarnation() != rpc.receiverIncarnation());
       if (!unansweredSince.isEmpty()) {
         Map.Entry<RaftExchange, Long> oldest = unansweredSince.entrySet().iterator().next();
         RaftExchange rpc = oldest.getKey();
-        if (facts.steadyNanos() - oldest.getValue() > MAX_HANDLER_NANOS) {
+        if (facts.unpausedNanos() - oldest.getValue() > MAX_HANDLER_NANOS) {
           long waitingCount =
               unansweredSince.keySet().stream().filter(other -> other.to == rpc.to).count();
           reportSuspicion(facts.server(rpc.to), ViolationKind.HANDLER_BLOCKED)
               .because(
                   "its %s handler, called by S%d in term %d, has been blocked for %.1f s (%d unanswered so far)",
                   rpc.kind.paperName, rpc.from, rpc.term, MAX_HANDLER_NANOS / 1e9, waitingCount)
-              .since(facts.nanosAt(oldest.getValue()));
+              .since(facts.unpausedToTestNanos(oldest.getValue()));
           unansweredSince.keySet().removeIf(other -> other.to == rpc.to);
         }
       }
@@ -334,9 +337,9 @@ final class ServerSuspicions {
     public void onEvent(Event event) {
       if (event instanceof Event.PeriodicTaskFailed(int id, String exception)) {
         ServerFacts server = facts.server(id);
-        int incarnation = server.starts();
+        int incarnation = server.incarnation();
         reportSuspicion(server, ViolationKind.PERIODIC_TASK_DIED, exception)
-            .lastsWhile(() -> server.starts() == incarnation);
+            .lastsWhile(() -> server.incarnation() == incarnation);
       }
     }
   }

@@ -61,14 +61,14 @@ final class SnapshotRules {
     }
 
     private void onSaved(ServerFacts server, Event.Saved saved) {
-      int previousSnapshotBytes = server.previousSaved().snapshotBytes();
+      int previousSnapshotBytes = server.previousSavedState().snapshotBytes();
       if (previousSnapshotBytes > 0 && saved.snapshotBytes() == 0) {
         reportViolation(server, ViolationKind.SNAPSHOT_ERASED)
             .because(
                 "this erases the %d-byte snapshot it had persisted earlier", previousSnapshotBytes);
       }
       SavedLog last = lastSavedLogs.getOrDefault(server.id, new SavedLog(0, false));
-      int shrinkBytes = server.previousSaved().stateBytes() - saved.stateBytes();
+      int shrinkBytes = server.previousSavedState().stateBytes() - saved.stateBytes();
       // The previous write trimmed the log, and only this one adds the snapshot.
       if (saved.isNewSnapshot() && last.wasTrimmedEarly && shrinkBytes == 0) {
         reportSuspicion(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
@@ -79,7 +79,7 @@ final class SnapshotRules {
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
       if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && shrinkBytes > 0)) {
-        int snapshotIndex = server.snapshotIndex();
+        int snapshotIndex = server.savedSnapshotIndex();
         if (snapshotIndex < 0) {
           serversWithUnknownIndex.add(saved.server());
         }
@@ -88,20 +88,20 @@ final class SnapshotRules {
       // A changed vote can also shrink the state, and an empty log has nothing to lose.
       boolean hadEntries =
           0 <= last.snapshotIndex
-              && last.snapshotIndex < Math.max(server.lastApplied(), server.log.last());
+              && last.snapshotIndex < Math.max(server.lastApplied(), server.log.lastIndex());
       boolean wasTrimmedEarly =
           !saved.isNewSnapshot() && shrinkBytes > SavedState.TERM_AND_VOTE_BYTES && hadEntries;
-      lastSavedLogs.put(server.id, new SavedLog(server.snapshotIndex(), wasTrimmedEarly));
+      lastSavedLogs.put(server.id, new SavedLog(server.savedSnapshotIndex(), wasTrimmedEarly));
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      int snapshotBytes = from.saved().snapshotBytes();
+      int snapshotBytes = from.savedState().snapshotBytes();
       if (rpc.isSnapshot() && rpc.bytes < snapshotBytes) {
         reportSuspicion(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
             .because(
-                "it sends %,d of %,d bytes as if they were the whole snapshot", rpc.bytes,
-                    snapshotBytes)
+                "it sends %,d of %,d bytes as if they were the whole snapshot",
+                rpc.bytes, snapshotBytes)
             .harms(Harm.DATA);
       }
       if (!rpc.isSnapshot() || serversWithUnknownIndex.contains(from.id)) {

@@ -32,25 +32,26 @@ final class VoteRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isVote()) {
+      if (rpc.isRequestVote()) {
         recordVote(from, rpc.term, from.id);
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (rpc.isGrantedInTerm()) {
+      if (rpc.isVoteGrantedInTerm()) {
         recordVote(receiver, rpc.term, rpc.from);
       }
     }
 
     private void recordVote(ServerFacts server, int term, int candidate) {
       Vote before =
-          votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts()));
+          votes.putIfAbsent(
+              new ServerTerm(server.id, term), new Vote(candidate, server.incarnation()));
       if (before != null && before.candidate != candidate) {
         reportViolation(
                 server,
-                before.incarnation == server.starts()
+                before.incarnation == server.incarnation()
                     ? ViolationKind.VOTED_TWICE
                     : ViolationKind.VOTED_TWICE_ACROSS_RESTART,
                 term)
@@ -75,7 +76,7 @@ final class VoteRules {
         return;
       }
       Set<Integer> votes = from.voters(rpc.term);
-      if (facts.canReadVotes() && votes.size() < facts.majority()) {
+      if (facts.canReadVoteGranted() && votes.size() < facts.majority()) {
         reportViolation(diagnose(from, rpc.term))
             .because(
                 "in term %d it has only %s, but it needs %d votes",
@@ -84,17 +85,17 @@ final class VoteRules {
     }
 
     private Evidence diagnose(ServerFacts leader, int term) {
-      ServerFacts.LateVote late = leader.lateVote();
+      ServerFacts.LateVote late = leader.lastLateVote();
       if (late != null && late.arrivalTerm() == term) {
-        return about(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
+        return evidenceNaming(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
       return leader.campaignTerms().stream()
           .filter(earlierTerm ->
               earlierTerm < term && leader.voters(earlierTerm).size() >= facts.majority())
           .max(Comparator.naturalOrder())
           .map(earlierTerm ->
-              about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
-          .orElseGet(() -> about(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
+              evidenceNaming(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
+          .orElseGet(() -> evidenceNaming(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
     static String describeVotes(Set<Integer> votes) {
@@ -123,20 +124,20 @@ final class VoteRules {
           Claim before = claims.remove(server);
           if (isLeader) {
             boolean isSameTerm = before != null && before.term == term;
-            claims.put(server, isSameTerm ? before : new Claim(term, facts.nanos(), false));
+            claims.put(server, isSameTerm ? before : new Claim(term, facts.nowNanos(), false));
           }
         }
         case Event.Crashed(int server) -> claims.remove(server);
         default -> {}
       }
-      if (facts.isTick() && facts.canReadVotes()) {
+      if (facts.isPeriodicCheckDue() && facts.canReadVoteGranted()) {
         claims.replaceAll((server, claim) -> check(facts.server(server), claim));
       }
     }
 
     private Claim check(ServerFacts server, Claim claim) {
       if (claim.isReported
-          || facts.nanos() - claim.sinceNanos < GRACE_NANOS
+          || facts.nowNanos() - claim.sinceNanos < GRACE_NANOS
           || !isUnfounded(server, claim)) {
         return claim;
       }
@@ -173,7 +174,7 @@ final class VoteRules {
       Integer first = leaderByTerm.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
         reportViolation(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
-            .at(first, from.id)
+            .involving(first, from.id)
             .because(
                 "%s and %s",
                 describeLeader(facts.server(first), rpc.term), describeLeader(from, rpc.term));
@@ -196,14 +197,15 @@ final class VoteRules {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (!rpc.isGranted() || rpc.lastIndex < 0 || rpc.lastTerm < 0) {
+      if (!rpc.isVoteGranted() || rpc.lastIndex < 0 || rpc.lastTerm < 0) {
         return;
       }
-      int lastIndex = lastIndexKnownBefore(rpc.firstVoteRequest().deliveredEvent(), receiver.log);
-      int lastTerm = receiver.log.term(lastIndex);
-      if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
+      int lastIndex =
+          lastIndexKnownBefore(rpc.firstVoteRequest().deliveryEventNumber(), receiver.log);
+      int lastTerm = receiver.log.termAt(lastIndex);
+      if (lastIndex > 0 && isCandidateBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
-            .atEntries(lastIndex, rpc.lastIndex)
+            .involvingEntries(lastIndex, rpc.lastIndex)
             .because(
                 "S%d's last entry is at index %d in term %d, but %s has an entry at index %d in term %d",
                 rpc.from, rpc.lastIndex, rpc.lastTerm, receiver, lastIndex, lastTerm);
@@ -214,55 +216,57 @@ final class VoteRules {
      * The voter may have compared the logs correctly, but only after it had wrongly lost entries.
      */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
-      RaftExchange snapshot = receiver.lastSnapshot();
+      RaftExchange snapshot = receiver.lastInstallSnapshot();
       if (snapshot != null
           && 0 < snapshot.lastIndex
           && snapshot.lastIndex < lastIndex
-          && receiver.log.isKnownBefore(lastIndex, snapshot.deliveredEvent())
-          && !isBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
-        return about(
+          && receiver.log.hadEntryBefore(lastIndex, snapshot.deliveryEventNumber())
+          && !isCandidateBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
+        return evidenceNaming(
             receiver,
             ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
             rpc.from,
             rpc.term,
             snapshot.lastIndex);
       }
-      if (receiver.isRestarted()
-          && receiver.firstAcceptEvent() < 0
-          && receiver.log.isKnownBefore(lastIndex, receiver.crashEvent())
+      if (receiver.hasRestarted()
+          && receiver.firstAcceptEventNumber() < 0
+          && receiver.log.hadEntryBefore(lastIndex, receiver.crashEventNumber())
           && !receiver.hasLogSurvivedRestart()) {
-        return about(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
+        return evidenceNaming(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
       // A short append ends before the receiver's log does. A buggy server truncates there.
-      if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent())) {
-        return about(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
+      if (!receiver.log.hadEntryBefore(lastIndex, receiver.shortAppendEventNumber())) {
+        return evidenceNaming(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
-      int truncatedAt = receiver.shortAppendEnd();
+      int truncatedAt = receiver.shortAppendLastIndex();
       boolean isTruncated =
-          0 < truncatedAt && truncatedAt < lastIndex
-              && !isBehind(rpc, truncatedAt, receiver.log.term(truncatedAt));
+          0 < truncatedAt
+              && truncatedAt < lastIndex
+              && !isCandidateBehind(rpc, truncatedAt, receiver.log.termAt(truncatedAt));
       if (isTruncated) {
-        return about(
+        return evidenceNaming(
             receiver, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
       }
-      int removedIndex = receiver.log.lastRemoved();
+      int removedIndex = receiver.log.lastRemovedIndex();
       return removedIndex > lastIndex
-          && !isBehind(rpc, removedIndex, receiver.log.formerTerm(removedIndex))
-          ? about(
+              && !isCandidateBehind(rpc, removedIndex, receiver.log.formerTermAt(removedIndex))
+          ? evidenceNaming(
               receiver, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
-          : about(receiver, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
+          : evidenceNaming(
+              receiver, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
     private static int lastIndexKnownBefore(long eventNumber, KnownLog log) {
-      int index = log.last();
-      while (index > 0 && !log.isKnownBefore(index, eventNumber)) {
+      int index = log.lastIndex();
+      while (index > 0 && !log.hadEntryBefore(index, eventNumber)) {
         index--;
       }
       return index;
     }
 
     /** Whether the candidate's log is less up to date than one that contains this entry. */
-    static boolean isBehind(RaftExchange candidate, int index, int term) {
+    static boolean isCandidateBehind(RaftExchange candidate, int index, int term) {
       return candidate.lastTerm < term
           || (candidate.lastTerm == term && candidate.lastIndex < index);
     }

@@ -44,34 +44,34 @@ final class VotingSuspicions {
     /** A candidate has voted for itself, so it was right to deny others in this term. */
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isVote() && deniedTerms.containsKey(from.id)) {
+      if (rpc.isRequestVote() && deniedTerms.containsKey(from.id)) {
         deniedTerms.get(from.id).remove(rpc.term);
       }
     }
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isVote()) {
+      if (rpc.isRequestVote()) {
         unansweredCounts.merge(new ServerTerm(to.id, rpc.term), 1, Integer::sum);
       } else {
-        lastHeartbeatNanos.put(to.id, facts.nanos());
+        lastHeartbeatNanos.put(to.id, facts.nowNanos());
       }
     }
 
     /** An unrecognized RPC might come from a leader. */
     @Override
     public void onCustomRpc(ServerFacts from, ServerFacts to) {
-      lastHeartbeatNanos.put(to.id, facts.nanos());
+      lastHeartbeatNanos.put(to.id, facts.nowNanos());
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (!rpc.isVote()) {
+      if (!rpc.isRequestVote()) {
         return;
       }
       ServerTerm voterTerm = new ServerTerm(receiver.id, rpc.term);
       boolean isOnlyRequest = unansweredCounts.merge(voterTerm, -1, Integer::sum) == 0;
-      if (rpc.isGranted()) {
+      if (rpc.isVoteGranted()) {
         termsWithVote.add(voterTerm);
         deniedTerms.remove(receiver.id);
       } else if (isOnlyRequest
@@ -91,11 +91,11 @@ final class VotingSuspicions {
 
     /** Whether the candidate's log is certainly at least as up to date as the voter's. */
     private static boolean isUpToDate(RaftExchange rpc, ServerFacts voter) {
-      int term = voter.log.term(voter.maxLogLength());
+      int term = voter.log.termAt(voter.logLengthBound());
       return voter.isLogLengthBounded()
-          && (voter.maxLogLength() == 0
-              || (rpc.lastIndex >= voter.maxLogLength()
-                  && rpc.lastTerm >= (term < 0 ? voter.maxLeaderTerm() : term)));
+          && (voter.logLengthBound() == 0
+              || (rpc.lastIndex >= voter.logLengthBound()
+                  && rpc.lastTerm >= (term < 0 ? voter.maxTermFromLeaders() : term)));
     }
 
     private boolean hasNoReasonToDeny(RaftExchange rpc, ServerFacts voter) {
@@ -103,7 +103,7 @@ final class VotingSuspicions {
       return rpc.hasReadableResult()
           && rpc.replyTerm() == rpc.term
           && !voter.campaignTerms().contains(rpc.term)
-          && facts.nanos() - heartbeatNanos > LEADER_LEASE_NANOS;
+          && facts.nowNanos() - heartbeatNanos > LEADER_LEASE_NANOS;
     }
   }
 
@@ -121,11 +121,11 @@ final class VotingSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
-        lastSentAsLeader.put(from.id, facts.nanos());
+        lastSentAsLeader.put(from.id, facts.nowNanos());
       } else if (from.isNewElection(rpc)
           && from.leadership().term == rpc.term - 1
-          && from.maxTerm() < rpc.term
-          && facts.nanos() - lastSentAsLeader.getOrDefault(from.id, 0L) < RECENT_NANOS) {
+          && from.maxTermSent() < rpc.term
+          && facts.nowNanos() - lastSentAsLeader.getOrDefault(from.id, 0L) < RECENT_NANOS) {
         reportSuspicion(from, ViolationKind.LEADER_STARTED_ELECTION, from.leadership().term);
       }
     }
@@ -146,19 +146,19 @@ final class VotingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       ServerFacts follower = facts.server(rpc.to);
-      if (!rpc.isFromLeader() || follower.maxTerm() <= rpc.term) {
+      if (!rpc.isFromLeader() || follower.maxTermSent() <= rpc.term) {
         laterTermReplies.end(rpc.link());
         return;
       }
-      Streak<Integer> streak = laterTermReplies.add(rpc.link(), rpc.term, facts.nanos());
+      Streak<Integer> streak = laterTermReplies.add(rpc.link(), rpc.term, facts.nowNanos());
       if (streak.count() > MAX_IGNORED_REPLIES
-          && facts.nanos() - streak.sinceNanos() > MAX_STEP_DOWN_NANOS) {
+          && facts.nowNanos() - streak.sinceNanos() > MAX_STEP_DOWN_NANOS) {
         reportSuspicion(sender, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
             .because(
                 "S%d has moved on to term %d and has since replied to the leader %d times",
-                rpc.to, follower.maxTerm(), streak.count() - 1)
+                rpc.to, follower.maxTermSent(), streak.count() - 1)
             .since(streak.sinceNanos())
-            .lastsWhile(() -> sender.maxTerm() == rpc.term);
+            .lastsWhile(() -> sender.maxTermSent() == rpc.term);
         laterTermReplies.end(rpc.link());
       }
     }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record ClusterData(
     List<History> servers,
-    List<LinkedRun> logs,
+    List<LinkedSegment> logs,
     List<Commands> commands,
     List<Partition> partitions,
     List<Reach> reaches,
@@ -32,7 +32,7 @@ public record ClusterData(
     boolean areLogsReadable) {
 
   /** Stands for an empty log, or for the missing predecessor of a log's first segment. */
-  static final int NO_RUN = -1;
+  static final int NO_SEGMENT = -1;
 
   /** The states of the server with this ID, in order. A server without Raft has no log. */
   public record History(int number, boolean hasLog, List<State> states) {}
@@ -61,7 +61,7 @@ public record ClusterData(
           event, atMicros, role, term, vote, snapshot, lastSegment, commit, applied, match);
     }
 
-    State at(int otherEvent, long micros) {
+    State withTime(int otherEvent, long micros) {
       return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
     }
   }
@@ -73,7 +73,7 @@ public record ClusterData(
    * @param term 0 if it is unknown
    * @param previous the index in {@link ClusterData#logs} of the preceding segment
    */
-  public record LinkedRun(int first, int last, int term, int previous) {
+  public record LinkedSegment(int first, int last, int term, int previous) {
 
     JsonArray toJson() {
       JsonArray fields = new JsonArray();

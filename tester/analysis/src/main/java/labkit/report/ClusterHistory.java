@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
-import labkit.report.ClusterData.LinkedRun;
+import labkit.report.ClusterData.LinkedSegment;
 import labkit.report.ClusterData.State;
 import labkit.timeline.LogCommands;
-import labkit.timeline.LogRun;
+import labkit.timeline.LogSegment;
 import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
@@ -30,10 +30,10 @@ final class ClusterHistory {
   private final ClusterSteps steps;
 
   private final Map<Integer, List<State>> states = new LinkedHashMap<>();
-  private final Map<LinkedRun, Integer> segmentIndexes = new LinkedHashMap<>();
+  private final Map<LinkedSegment, Integer> segmentIndexes = new LinkedHashMap<>();
 
   /** Caches each segment's index, so that a long log is not traversed at every event. */
-  private final IdentityHashMap<LogRun, Integer> alreadyLinked = new IdentityHashMap<>();
+  private final IdentityHashMap<LogSegment, Integer> alreadyLinked = new IdentityHashMap<>();
 
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
@@ -56,7 +56,7 @@ final class ClusterHistory {
     this.timeline = timeline;
     this.servers = servers;
     steps = new ClusterSteps(timeline);
-    servers.all().forEach(server -> states.put(server, new ArrayList<>()));
+    servers.ids().forEach(server -> states.put(server, new ArrayList<>()));
   }
 
   void update(RecordedEvent entry) {
@@ -74,7 +74,7 @@ final class ClusterHistory {
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
-        servers.all().forEach(server -> recordState(server, entry.micros()));
+        servers.ids().forEach(server -> recordState(server, entry.micros()));
       }
       case Event.Called call -> callEvents.putIfAbsent(call.operation(), event);
       case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), event);
@@ -108,36 +108,37 @@ final class ClusterHistory {
             now.role(),
             now.term(),
             now.votedFor(),
-            now.snapshot(),
+            now.snapshotIndex(),
             linkSegments(servers.log(server)),
-            now.commit(),
+            now.knownCommit(),
             now.applied(),
             now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
     List<State> history = Objects.requireNonNull(states.get(server));
-    if (history.isEmpty() || !history.getLast().at(event, atMicros).equals(state)) {
-      if (history.isEmpty() || !hasSameRole(history.getLast(), state)) {
+    if (history.isEmpty() || !history.getLast().withTime(event, atMicros).equals(state)) {
+      if (history.isEmpty() || !hasSameRoleAndTerm(history.getLast(), state)) {
         steps.onRoleChanged(server, state, history.isEmpty() ? null : history.getLast());
       }
       history.add(state);
     }
   }
 
-  static boolean hasSameRole(State one, State other) {
+  static boolean hasSameRoleAndTerm(State one, State other) {
     return one.role() == other.role() && one.term() == other.term();
   }
 
   /** Adds a log to the shared linked segments, and returns the index of its last segment. */
-  private int linkSegments(List<LogRun> log) {
+  private int linkSegments(List<LogSegment> log) {
     int linkedCount = log.size();
     while (linkedCount > 0 && !alreadyLinked.containsKey(log.get(linkedCount - 1))) {
       linkedCount--;
     }
     int index =
         linkedCount == 0
-            ? ClusterData.NO_RUN
+            ? ClusterData.NO_SEGMENT
             : Objects.requireNonNull(alreadyLinked.get(log.get(linkedCount - 1)));
-    for (LogRun segment : log.subList(linkedCount, log.size())) {
-      LinkedRun next = new LinkedRun(segment.first(), segment.last(), segment.term(), index);
+    for (LogSegment segment : log.subList(linkedCount, log.size())) {
+      LinkedSegment next =
+          new LinkedSegment(segment.first(), segment.last(), segment.term(), index);
       index = segmentIndexes.computeIfAbsent(next, _ -> segmentIndexes.size());
       alreadyLinked.put(segment, index);
     }
@@ -146,13 +147,13 @@ final class ClusterHistory {
 
   /** Renumbers the segments, leaving out any that no displayed state refers to. */
   private static final class UsedSegments {
-    private final List<LinkedRun> all;
-    private final List<LinkedRun> kept = new ArrayList<>();
+    private final List<LinkedSegment> all;
+    private final List<LinkedSegment> kept = new ArrayList<>();
     private final Map<Integer, Integer> newIndexes = new HashMap<>();
 
-    UsedSegments(List<LinkedRun> all) {
+    UsedSegments(List<LinkedSegment> all) {
       this.all = all;
-      newIndexes.put(ClusterData.NO_RUN, ClusterData.NO_RUN);
+      newIndexes.put(ClusterData.NO_SEGMENT, ClusterData.NO_SEGMENT);
     }
 
     /** Keeps a segment and its predecessors, and returns the segment's new index. */
@@ -165,8 +166,8 @@ final class ClusterHistory {
       }
       int previous = Objects.requireNonNull(newIndexes.get(ancestor));
       for (int old : missing.reversed()) {
-        LinkedRun segment = all.get(old);
-        kept.add(new LinkedRun(segment.first(), segment.last(), segment.term(), previous));
+        LinkedSegment segment = all.get(old);
+        kept.add(new LinkedSegment(segment.first(), segment.last(), segment.term(), previous));
         previous = kept.size() - 1;
         newIndexes.put(old, previous);
       }
@@ -180,7 +181,7 @@ final class ClusterHistory {
     List<ClusterData.History> histories = new ArrayList<>();
     states.forEach((server, all) -> {
       List<State> kept = new ArrayList<>();
-      thinning.states(all).forEach(state -> kept.add(state.withLog(used.keep(state.log()))));
+      thinning.thinStates(all).forEach(state -> kept.add(state.withLog(used.keep(state.log()))));
       histories.add(new ClusterData.History(server, servers.hasLog(server), kept));
     });
     return new ClusterData(

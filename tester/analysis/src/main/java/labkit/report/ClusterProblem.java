@@ -49,13 +49,13 @@ final class ClusterProblem {
 
   private Optional<Problem> find(boolean isLinearizable) {
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    return timeline.explanations().stream()
+    return timeline.rankedViolations().stream()
         .findFirst()
         .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
         .map(this::fromViolation)
         .or(this::fromDeadlock)
         .or(() ->
-            FirstViolation.thrown(timeline)
+            FirstViolation.fromException(timeline)
                 .map(thrown ->
                     testFailure("Exception", thrown.label(), "", thrown.servers(), List.of())))
         .or(() -> timeline.linearizabilityViolation().map(this::fromNonLinearizable))
@@ -112,10 +112,10 @@ final class ClusterProblem {
   private Problem fromNonLinearizable(Event.NotLinearizable result) {
     // The monitors may have seen which server gave the impossible answer.
     Optional<Violation> cause =
-        timeline.explanations().stream().findFirst().filter(Violation::explainsWrongAnswer);
+        timeline.rankedViolations().stream().findFirst().filter(Violation::explainsWrongAnswer);
     return testFailure(
         "First violation",
-        ResultText.of(result),
+        ResultText.describe(result),
         cause
             .map(it -> joinLines(Stream.of(it.text())))
             .orElse(joinLines(result.explanation().stream())),

@@ -75,13 +75,13 @@ final class ClusterSteps {
               "S%d applies a snapshot through index %d".formatted(server, index);
           // Steps at time 0 only announce the test's title and the simulator's parameters.
           case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
-          case Event.PartitionChanged _ when partitionEnds.isByCrash(entry) -> null;
+          case Event.PartitionChanged _ when partitionEnds.isEndedByCrash(entry) -> null;
           case Event.PartitionChanged _,
               Event.Step _,
               Event.ClientReachChanged _,
               Event.GroupAdded _,
               Event.GroupRemoved _ ->
-              formatter.of(entry.event());
+              formatter.describe(entry.event());
           default -> null;
         });
   }

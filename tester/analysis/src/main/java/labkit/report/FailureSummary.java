@@ -22,8 +22,8 @@ public final class FailureSummary {
     Timeline timeline = Timeline.of(recording);
     List<String> lines = new ArrayList<>();
     ServerTable.of(timeline).forEach(line -> lines.add(INDENT + line));
-    UnrecognizedMessages.of(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
-    RpcCounts.of(timeline)
+    UnrecognizedMessages.note(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
+    RpcCounts.ifLimitExceeded(timeline)
         .ifPresent(counts -> {
           lines.add(INDENT + "RPCs before the failure, by type, sender and receiver:");
           counts.lines().forEach(line -> lines.add(INDENT + "  " + line));

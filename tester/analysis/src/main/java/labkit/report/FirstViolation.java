@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * The first thing that went wrong in a run, as the timeline highlights it: an invariant violation,
  * a deadlock or an exception.
  *
- * @param nanos when it began
- * @param foundNanos when it was detected, which is later for a liveness problem
+ * @param sinceNanos when it began
+ * @param detectedNanos when it was detected, which is later for a liveness problem
  * @param isSure whether it is certainly a bug, rather than only suspicious
  * @param label a short description for the servers' lanes (their rows in the timeline)
  * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
 record FirstViolation(
-    long nanos,
-    long foundNanos,
+    long sinceNanos,
+    long detectedNanos,
     boolean isSure,
     String label,
     String evidence,
@@ -38,7 +38,9 @@ record FirstViolation(
 
   /** The violation that best explains the failure, if the monitors found any. */
   static Optional<FirstViolation> fromMonitors(Timeline timeline) {
-    return timeline.explanations().stream().findFirst().map(violation -> of(timeline, violation));
+    return timeline.rankedViolations().stream()
+        .findFirst()
+        .map(violation -> of(timeline, violation));
   }
 
   static FirstViolation of(Timeline timeline, Violation violation) {
@@ -81,7 +83,7 @@ record FirstViolation(
   private static void collectCauses(
       Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
     messages.add(rpc);
-    boolean isElection = rpc.request().isVote() || violation.servers().size() > 1;
+    boolean isElection = rpc.request().isRequestVote() || violation.servers().size() > 1;
     boolean isCommit = violation.rule().equals(RuleId.COMMIT_RULE);
     for (RecordedRpc other : timeline.rpcs().all()) {
       if (other.sentNanos() > violation.nanos()) {
@@ -96,7 +98,7 @@ record FirstViolation(
 
   /** Whether this is a vote in the given term that one of these servers granted or received. */
   private static boolean isGrantedVote(RecordedRpc rpc, int term, List<Integer> servers) {
-    return rpc.request().isVote()
+    return rpc.request().isRequestVote()
         && rpc.request().term == term
         && rpc.isAccepted()
         && (servers.contains(rpc.sent().from().number()) || servers.contains(rpc.sent().to()));
@@ -110,7 +112,7 @@ record FirstViolation(
         && rpc.request().term == committing.request().term
         && rpc.sent().from().equals(committing.sent().from())
         && commit >= 0
-        && rpc.request().end() >= commit
+        && rpc.request().lastCoveredIndex() >= commit
         && rpc.isAccepted()
         && messages.stream()
             .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
@@ -142,7 +144,7 @@ record FirstViolation(
    * A deadlock, with the unanswered calls between its servers. The last of these calls to arrive
    * completed the cycle.
    */
-  static Optional<FirstViolation> deadlock(Timeline timeline) {
+  static Optional<FirstViolation> fromDeadlock(Timeline timeline) {
     Optional<Event.Warned> deadlock =
         timeline.warnings().stream()
             .filter(warned -> warned.kind() == Event.Warning.DEADLOCK)
@@ -161,7 +163,7 @@ record FirstViolation(
   }
 
   /** The exception that ended the test, and the request that its handler was processing. */
-  static Optional<FirstViolation> thrown(Timeline timeline) {
+  static Optional<FirstViolation> fromException(Timeline timeline) {
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw(int server, String exception)) {
         Set<RecordedRpc> messages = new LinkedHashSet<>();
@@ -186,7 +188,7 @@ record FirstViolation(
         .flatMap(server -> {
           List<RecordedEvent> starts =
               timeline.entries().stream()
-                  .filter(entry -> entry.nanos() <= nanos)
+                  .filter(entry -> entry.nanos() <= sinceNanos)
                   .filter(entry -> entry.event() instanceof Event.Started(int who) && who == server)
                   .toList();
           return starts.stream().skip(Math.max(1, starts.size() - 1));

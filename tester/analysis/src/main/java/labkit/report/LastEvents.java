@@ -108,7 +108,7 @@ final class LastEvents {
 
   private void chooseShards() {
     Optional<Integer> violationShard =
-        timeline.explanations().stream()
+        timeline.rankedViolations().stream()
             .findFirst()
             .map(Violation::shard)
             .filter(shard -> shard != Violation.NO_SHARD);
@@ -126,7 +126,7 @@ final class LastEvents {
   }
 
   private Optional<Line> lineIfRelevant(RecordedEvent entry) {
-    Optional<String> election = log.advance(entry, ServerState::electionSince);
+    Optional<String> election = log.advance(entry, ServerState::describeElectionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
             ? repeatedRejectionLine(entry, answered).or(() -> migrationLine(entry, answered))
@@ -145,14 +145,14 @@ final class LastEvents {
     Optional<Event.Sent> sent = timeline.rpcs().get(answered.rpc()).map(RecordedRpc::sent);
     if (shards.isEmpty()
         || sent.isEmpty()
-        || !ShardStep.isDone(MessageFields.of(answered.reply()))) {
+        || !ShardStep.isConfirmed(MessageFields.of(answered.reply()))) {
       return Optional.empty();
     }
     return ShardStep.of(sent.get())
         .filter(step -> shards.contains(step.shard()))
         .map(step ->
             "%ss shard %d for configuration %d, at the request of %s"
-                .formatted(step.kind().label(), step.shard(), step.num(), sent.get().from()))
+                .formatted(step.kind().label(), step.shard(), step.configNum(), sent.get().from()))
         .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
@@ -164,7 +164,7 @@ final class LastEvents {
       case Event.Crashed _ -> line(Kind.LIFECYCLE, "crashes", entry);
       case Event.Exited _ -> line(Kind.LIFECYCLE, "exits", entry);
       case Event.PartitionChanged(List<List<Integer>> sides) -> {
-        boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
+        boolean isHealed = sides.size() <= 1 && !partitionEnds.isEndedByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
       }
       case Event.NetworkModeChanged _ -> line(Kind.NETWORK, "network changes", entry);
@@ -228,7 +228,7 @@ final class LastEvents {
   private static Line countLine(List<Line> similar) {
     String labels =
         similar.stream().map(Line::label).distinct().sorted().collect(Collectors.joining(" and "));
-    String text = TextLog.remark("… %d more %s".formatted(similar.size(), labels));
+    String text = TextLog.indentToEventColumn("… %d more %s".formatted(similar.size(), labels));
     return new Line(similar.getFirst().kind(), labels, text);
   }
 

@@ -43,7 +43,7 @@ final class LostMessages {
         .filter(loss -> loss == Event.Loss.REQUEST_LOST || loss == Event.Loss.REPLY_LOST);
   }
 
-  List<String> linesBefore(Event.Called called, String client) {
+  List<String> dropLinesFor(Event.Called called, String client) {
     return lost.stream()
         .filter(rpc -> called.equals(calls.get(rpc)))
         .flatMap(rpc -> dropLine(rpc, client).stream())
@@ -51,7 +51,7 @@ final class LostMessages {
   }
 
   /** The line that drops this request or its reply, or empty if neither was lost. */
-  Optional<String> linesBefore(Event.Sent sent) {
+  Optional<String> dropLineFor(Event.Sent sent) {
     return lost.stream()
         .filter(rpc -> rpc.number() == sent.rpc())
         .findFirst()

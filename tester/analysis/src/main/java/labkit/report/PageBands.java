@@ -72,7 +72,7 @@ final class PageBands {
               null,
               BandKind.PARTITION,
               sidesByGroup.values().stream()
-                  .map(EventFormatter::sides)
+                  .map(EventFormatter::describeSides)
                   .collect(Collectors.joining("; ", "partition ", "")),
               sides));
     }

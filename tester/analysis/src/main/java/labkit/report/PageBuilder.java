@@ -64,18 +64,18 @@ final class PageBuilder {
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning =
         new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
-    List<PageData.Server> lanes = thinning.lanes(servers.lanes());
+    List<PageData.Server> lanes = thinning.thinLanes(servers.lanes());
     List<PageData.Shard> shards = shards();
-    List<RecordedRpc> rpcs = thinning.kept(timeline.rpcs().all());
+    List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());
     PageData.Focus initialFocus = focus.toData(rpcs);
     return new PageData(
         new PageData.Run(
             recording.test(),
             Long.toString(recording.seed()),
             summary.isSimulated(),
-            summary.replay(),
+            summary.replayCommand(),
             script.orElse(null)),
-        ResultText.of(timeline, summary),
+        ResultText.verdict(timeline, summary),
         initialFocus,
         timeline.endMicros(),
         lanes,
@@ -84,7 +84,7 @@ final class PageBuilder {
         shards.isEmpty() ? Map.of() : shardsOfKeys(),
         operations.stream().map(Operation::client).distinct().sorted().toList(),
         operations,
-        thinning.kept(marks),
+        thinning.withoutOmitted(marks),
         new PageMessages(rpcs, requests, timeline).columns(),
         PageBands.of(timeline),
         testSteps,
@@ -134,14 +134,14 @@ final class PageBuilder {
     for (Timeline.ClientCall call : timeline.operations().values()) {
       String key = call.called().key();
       if (!key.isEmpty()) {
-        shards.put(key(key), ShardConfig.shardOf(key));
+        shards.put(shortenKey(key), ShardConfig.shardOf(key));
       }
     }
     return shards;
   }
 
   /** Shortens a key for display. */
-  static String key(String key) {
+  static String shortenKey(String key) {
     return OneLine.of(key, MAX_KEY_LENGTH);
   }
 
@@ -151,7 +151,7 @@ final class PageBuilder {
         called.client(),
         call.entry().micros(),
         call.returned().map(returned -> returned.entry().micros()).orElse(null),
-        key(called.key()),
+        shortenKey(called.key()),
         OneLine.of(called.text()),
         call.returned().map(returned -> OneLine.of(returned.event().text())).orElse(""),
         call.returned()
@@ -175,14 +175,16 @@ final class PageBuilder {
             Event.GroupRemoved _,
             Event.ClientReachChanged _,
             Event.ScriptLine _ -> {
-          String text = new EventFormatter(timeline).of(entry.event());
+          String text = new EventFormatter(timeline).describe(entry.event());
           steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
         }
         case Event.Failed(String why) -> steps.add(failedStep(atMicros, failureText(why), why));
         case Event.NotLinearizable illegal ->
             steps.add(
                 failedStep(
-                    atMicros, ResultText.of(illegal), String.join("\n", illegal.explanation())));
+                    atMicros,
+                    ResultText.describe(illegal),
+                    String.join("\n", illegal.explanation())));
         default -> {}
       }
     }
@@ -199,6 +201,8 @@ final class PageBuilder {
   /** The failure's first line, plus the RPC counts if the test failed for too many RPCs. */
   private String failureText(String why) {
     String first = ResultText.firstLine(why).orElse("failed");
-    return RpcCounts.of(timeline).map(counts -> first + ": " + counts.line()).orElse(first);
+    return RpcCounts.ifLimitExceeded(timeline)
+        .map(counts -> first + ": " + counts.line())
+        .orElse(first);
   }
 }

@@ -44,8 +44,8 @@ public record PageData(
       new GsonBuilder()
           .disableHtmlEscaping()
           .registerTypeAdapter(
-              ClusterData.LinkedRun.class,
-              (JsonSerializer<ClusterData.LinkedRun>) (run, _, _) -> run.toJson())
+              ClusterData.LinkedSegment.class,
+              (JsonSerializer<ClusterData.LinkedSegment>) (run, _, _) -> run.toJson())
           .create();
 
   /**

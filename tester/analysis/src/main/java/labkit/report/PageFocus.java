@@ -94,7 +94,7 @@ final class PageFocus {
       focusOn(conflict.get());
     } else if (failure.isEmpty()) {
       setRange(timeline.endNanos() - PASSED_RANGE_NANOS, timeline.endNanos());
-    } else if (RpcCounts.of(timeline).isPresent()) {
+    } else if (RpcCounts.ifLimitExceeded(timeline).isPresent()) {
       setRange(0, failure.get().nanos());
     } else {
       focusBeforeFailure(failure.get().nanos(), servers);
@@ -143,7 +143,7 @@ final class PageFocus {
         sharedKey,
         messages,
         labels,
-        RpcCounts.of(timeline).isPresent());
+        RpcCounts.ifLimitExceeded(timeline).isPresent());
   }
 
   // ---- The first violation
@@ -152,16 +152,16 @@ final class PageFocus {
   private Optional<FirstViolation> firstViolation(boolean allowSuspicion) {
     return FirstViolation.fromMonitors(timeline)
         .filter(found -> found.isSure() || allowSuspicion)
-        .or(() -> FirstViolation.deadlock(timeline))
-        .or(() -> FirstViolation.thrown(timeline));
+        .or(() -> FirstViolation.fromDeadlock(timeline))
+        .or(() -> FirstViolation.fromException(timeline));
   }
 
   private void focusOn(FirstViolation violation, Optional<CommandConflict> conflict) {
-    long nanos = violation.nanos();
+    long nanos = violation.sinceNanos();
     // If messages show the cause, a shorter range shows them more clearly.
     long beforeNanos =
         violation.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
-    boolean wasDetectedLater = violation.foundNanos() > nanos;
+    boolean wasDetectedLater = violation.detectedNanos() > nanos;
     long beginNanos =
         nanos - (violation.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
     violation.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
@@ -181,7 +181,7 @@ final class PageFocus {
     }
     long afterNanos =
         Math.clamp(
-            violation.foundNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
+            violation.detectedNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
     long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
     long unionToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
@@ -194,7 +194,8 @@ final class PageFocus {
     if (operations.isEmpty()) {
       timeline
           .failure()
-          .ifPresent(failure -> blockedCalls = timeline.pendingCalls(endNanos, failure.nanos()));
+          .ifPresent(
+              failure -> blockedCalls = timeline.recentPendingCalls(endNanos, failure.nanos()));
     }
   }
 
@@ -228,7 +229,7 @@ final class PageFocus {
     causeMicros = lastNanos / NANOS_PER_MICRO;
     List<String> keys =
         operations.stream().map(i -> calls.get(i).called().key()).distinct().toList();
-    sharedKey = keys.size() == 1 ? PageBuilder.key(keys.getFirst()) : "";
+    sharedKey = keys.size() == 1 ? PageBuilder.shortenKey(keys.getFirst()) : "";
   }
 
   private static long marginNanos(long lengthNanos) {
@@ -238,8 +239,8 @@ final class PageFocus {
   // ---- Conflicting commands
 
   private void focusOn(CommandConflict conflict) {
-    long secondNanos = conflict.secondNanos();
-    long firstNanos = conflict.first().map(RecordedEvent::nanos).orElse(secondNanos);
+    long secondNanos = conflict.secondApplyNanos();
+    long firstNanos = conflict.firstApply().map(RecordedEvent::nanos).orElse(secondNanos);
     long beginNanos =
         secondNanos - firstNanos > MAX_CONFLICT_NANOS
             ? secondNanos - NANOS_PER_SECOND
@@ -259,7 +260,7 @@ final class PageFocus {
     long beginNanos =
         isStuck ? progressNanos - BEFORE_STALL_NANOS : leadUpStart(servers.lanes(), failureNanos);
     long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
-    blockedCalls = timeline.pendingCalls(endNanos, failureNanos);
+    blockedCalls = timeline.recentPendingCalls(endNanos, failureNanos);
     for (int i : blockedCalls) {
       beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
       if (blockedCalls.size() <= MAX_PENDING) {

@@ -94,13 +94,13 @@ final class PageMessages {
         longs(rpc -> microsOrNever(rpc.answered())),
         longs(rpc -> microsOrNever(rpc.arrived())),
         longs(rpc -> microsOrNever(rpc.lost())),
-        ints(requests::operation),
+        ints(requests::operationIndexOf),
         ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
         ints(rpc -> rpc.reply().map(PageMessages::encodeResult).orElse(UNKNOWN)),
         texts(RecordedRpc::describePosition),
         texts(rpc -> OneLine.of(rpc.request().describeFully())),
-        texts(rpc -> OneLine.of(rpc.outcome())),
+        texts(rpc -> OneLine.of(rpc.describeOutcome())),
         texts(rpc -> abbreviateJson(rpc.sent().request())),
         texts(rpc -> rpc.replyPayload().map(this::abbreviateJson).orElse("")));
   }

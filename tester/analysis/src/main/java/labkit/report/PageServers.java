@@ -53,9 +53,9 @@ final class PageServers {
     history = new ClusterHistory(timeline, servers);
     rpcs = timeline.rpcs();
     conflict = CommandConflict.of(timeline);
-    restarts = Restart.of(timeline);
+    restarts = Restart.findAll(timeline);
     withoutStart = serversWithoutStart(timeline);
-    for (int server : servers.all()) {
+    for (int server : servers.ids()) {
       lanes.put(
           server,
           new PageData.Server(server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
@@ -102,7 +102,7 @@ final class PageServers {
     entry.event().lane().ifPresent(server -> updateLane(server, entry));
     if (entry.event() instanceof Event.PartitionChanged
         || entry.event() instanceof Event.GroupAdded) {
-      servers.all().forEach(server -> updateLane(server, entry));
+      servers.ids().forEach(server -> updateLane(server, entry));
     }
     addMark(entry);
   }
@@ -159,7 +159,7 @@ final class PageServers {
       }
     }
     if (servers.hasLog(number)) {
-      addIfChanged(lane.commit(), atMicros, state.commit());
+      addIfChanged(lane.commit(), atMicros, state.knownCommit());
       addIfChanged(lane.applied(), atMicros, state.applied());
     }
   }
@@ -204,7 +204,7 @@ final class PageServers {
                 MarkKind.START,
                 STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse(""),
                 "",
-                restart.map(Restart::beforeAndAfter).orElse(null),
+                restart.map(Restart::describeBeforeAndAfter).orElse(null),
                 null));
       }
       case Event.StateRestored restored -> addRestoredState(restored);
@@ -217,7 +217,7 @@ final class PageServers {
               saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE,
               describeSave(saved, servers.of(saved.server())));
       case Event.Applied(int server, int index, Object command) -> {
-        String applied = EventFormatter.applied(index, command);
+        String applied = EventFormatter.describeApply(index, command);
         if (conflict.isPresent() && conflict.get().involves(entry)) {
           addMark(entry, server, MarkKind.ERROR, applied + roleSuffix(servers.of(server)));
         } else {
@@ -225,7 +225,7 @@ final class PageServers {
         }
       }
       case Event.Conflict(int index, int first, int second) -> {
-        if (conflict.isPresent() && conflict.get().second().isEmpty()) {
+        if (conflict.isPresent() && conflict.get().secondApply().isEmpty()) {
           String before = first == second ? "its earlier one" : "S" + first + "'s";
           String text = "applied a command at index " + index + " that differs from " + before;
           addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.of(second)));

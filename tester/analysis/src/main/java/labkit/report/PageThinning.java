@@ -86,12 +86,12 @@ final class PageThinning {
     omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedItems));
   }
 
-  <T> List<T> kept(Collection<T> all) {
+  <T> List<T> withoutOmitted(Collection<T> all) {
     return all.stream().filter(item -> !omitted.contains(item)).toList();
   }
 
   /** Returns the lanes with fewer points in any long commit or applied graphs. */
-  List<PageData.Server> lanes(List<PageData.Server> all) {
+  List<PageData.Server> thinLanes(List<PageData.Server> all) {
     List<PageData.Server> lanes = new ArrayList<>();
     int omittedPoints = 0;
     for (PageData.Server lane : all) {
@@ -108,9 +108,10 @@ final class PageThinning {
   }
 
   /** Downsamples a long list of one server's states, but keeps every change of role or term. */
-  List<ClusterData.State> states(List<ClusterData.State> all) {
+  List<ClusterData.State> thinStates(List<ClusterData.State> all) {
     List<ClusterData.State> kept =
-        thinned(all, ClusterData.State::atMicros, (a, b) -> !ClusterHistory.hasSameRole(a, b));
+        thinned(
+            all, ClusterData.State::atMicros, (a, b) -> !ClusterHistory.hasSameRoleAndTerm(a, b));
     if (kept.size() < all.size() && !notes.contains(STATES_THINNED_NOTE)) {
       notes.add(STATES_THINNED_NOTE);
     }
@@ -164,8 +165,8 @@ final class PageThinning {
       (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }
-    outsideFocus.forEach((kind, count) ->
-        addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
+    outsideFocus.forEach(
+        (kind, count) -> addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
     String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
     insideFocus.forEach((kind, count) ->
         notes.add(

@@ -35,15 +35,16 @@ final class PartitionEnds {
   }
 
   /** Whether only one side of a partition remains because the other servers are down. */
-  boolean isByCrash(RecordedEvent entry) {
+  boolean isEndedByCrash(RecordedEvent entry) {
     return entry.event() instanceof Event.PartitionChanged && endedByCrash.contains(entry);
   }
 
   /** Describes a partition that ended by a crash, or returns empty for any other event. */
   Optional<String> describe(RecordedEvent entry) {
     return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides)
-            && isByCrash(entry)
-        ? Optional.of("partition: " + EventFormatter.sides(sides) + " | the other servers are down")
+            && isEndedByCrash(entry)
+        ? Optional.of(
+            "partition: " + EventFormatter.describeSides(sides) + " | the other servers are down")
         : Optional.empty();
   }
 }

@@ -43,8 +43,8 @@ final class ProblemMarks {
     List<Mark> marks = new ArrayList<>(servers.marks());
     // Warnings are found at the end of a run, so show them at the time when it got stuck.
     long stuckNanos =
-        FirstViolation.deadlock(timeline)
-            .map(FirstViolation::nanos)
+        FirstViolation.fromDeadlock(timeline)
+            .map(FirstViolation::sinceNanos)
             .orElse(servers.lastProgressNanos());
     marks.addAll(warningMarks(timeline, stuckNanos / 1000));
     FirstViolation.fromMonitors(timeline)
@@ -108,7 +108,7 @@ final class ProblemMarks {
   private static Mark mark(int server, FirstViolation violation) {
     String shown = OneLine.of(violation.label());
     String details = details(violation.evidence(), shown);
-    long atMicros = violation.nanos() / 1000;
+    long atMicros = violation.sinceNanos() / 1000;
     return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details, violation.shard());
   }
 }

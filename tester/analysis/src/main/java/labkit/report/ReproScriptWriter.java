@@ -56,7 +56,7 @@ final class ReproScriptWriter {
 
   /** Returns the script to write to {@code file}, or empty if no script can express the run. */
   static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
-    ScriptCommand command = summary.scripts();
+    ScriptCommand command = summary.scriptCommand();
     boolean isScript =
         timeline.entries().stream().anyMatch(it -> it.event() instanceof Event.ScriptLine);
     if (command == null || isScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
@@ -73,7 +73,7 @@ final class ReproScriptWriter {
     lines.addAll(new ReproScriptWriter(timeline).lines());
     return Optional.of(
         new PageData.ReproScript(
-            String.join("\n", lines) + "\n", command.run(file), command.play(file)));
+            String.join("\n", lines) + "\n", command.runCommand(file), command.playCommand(file)));
   }
 
   /** Counts the servers in group 0, which is the only group unless the lab is sharded. */
@@ -116,7 +116,7 @@ final class ReproScriptWriter {
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
     int server = entry.event().lane().orElseThrow();
     ServerState now = states.of(server);
-    if (now.isLeader() && !now.isSameRoleAs(before)) {
+    if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
     }
   }
@@ -140,7 +140,7 @@ final class ReproScriptWriter {
           lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commandCount));
       case Event.SnapshotTaken(int server, int _, int _) -> add(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          lostMessages.linesBefore(sent).ifPresent(line -> lines.add(entry.nanos(), line));
+          lostMessages.dropLineFor(sent).ifPresent(line -> lines.add(entry.nanos(), line));
       case Event.Called called -> addCall(entry, called);
       case Event.Returned(int operation, Event.Answer _, String _) ->
           Optional.ofNullable(timeline.operations().get(operation))
@@ -148,7 +148,7 @@ final class ReproScriptWriter {
       case Event.ClientReachChanged reaches ->
           names
               .client(reaches.client(), entry.nanos())
-              .flatMap(client -> clients.connection(client, reaches))
+              .flatMap(client -> clients.connectionLine(client, reaches))
               .ifPresent(line -> lines.add(entry.nanos(), line));
       default -> {}
     }
@@ -159,12 +159,12 @@ final class ReproScriptWriter {
     if (client.isEmpty()) {
       return;
     }
-    List<String> all = new ArrayList<>(lostMessages.linesBefore(called, client.get()));
-    all.addAll(clients.call(client.get(), called));
+    List<String> all = new ArrayList<>(lostMessages.dropLinesFor(called, client.get()));
+    all.addAll(clients.linesForCall(client.get(), called));
     // A client's back-to-back operations need no wait between them.
     boolean isBackToBack =
         entry.nanos() - returnedNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
-    long nanos = isBackToBack ? lines.lastNanos(entry.nanos()) : entry.nanos();
+    long nanos = isBackToBack ? lines.lastActionNanos(entry.nanos()) : entry.nanos();
     all.forEach(line -> lines.add(nanos, line));
   }
 

@@ -20,7 +20,7 @@ final class ResultText {
 
   private ResultText() {}
 
-  static PageData.Verdict of(Timeline timeline, RunSummary summary) {
+  static PageData.Verdict verdict(Timeline timeline, RunSummary summary) {
     List<String> lines =
         summary.lines().stream()
             .limit(MAX_LINES)
@@ -35,7 +35,7 @@ final class ResultText {
   }
 
   private static Stream<PageData.Finding> rpcCounts(Timeline timeline) {
-    return RpcCounts.of(timeline).stream()
+    return RpcCounts.ifLimitExceeded(timeline).stream()
         .map(rpcCounts ->
             new PageData.Finding(
                 "RPCs before the failure, by type, sender and receiver", rpcCounts.lines()));
@@ -69,11 +69,11 @@ final class ResultText {
   private static Optional<String> cause(Timeline timeline) {
     return certainViolation(timeline)
         .map(Violation::line)
-        .or(() -> timeline.linearizabilityViolation().map(ResultText::of))
-        .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::label));
+        .or(() -> timeline.linearizabilityViolation().map(ResultText::describe))
+        .or(() -> FirstViolation.fromException(timeline).map(FirstViolation::label));
   }
 
-  static String of(Event.NotLinearizable result) {
+  static String describe(Event.NotLinearizable result) {
     return "history is not linearizable: " + result.kind();
   }
 
@@ -85,7 +85,7 @@ final class ResultText {
 
   // Replaces the reason's thread details, which follow a semicolon, with the best suspicion.
   private static String withSuspicion(Timeline timeline, String reason) {
-    return timeline.explanations().stream()
+    return timeline.rankedViolations().stream()
         .findFirst()
         .map(suspicion -> reason.split(";", 2)[0] + "; " + suspicion.line())
         .orElse(reason);
@@ -93,7 +93,7 @@ final class ResultText {
 
   /** The violation that best explains the failure, unless it is only suspected. */
   static Optional<Violation> certainViolation(Timeline timeline) {
-    return timeline.explanations().stream().findFirst().filter(Violation::isSure);
+    return timeline.rankedViolations().stream().findFirst().filter(Violation::isSure);
   }
 
   private static Optional<String> recordedFailure(Timeline timeline) {

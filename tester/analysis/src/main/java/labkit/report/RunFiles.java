@@ -20,17 +20,17 @@ public final class RunFiles {
   private RunFiles() {}
 
   /** The paths of the written files. There is no script if the run cannot be expressed as one. */
-  public record Files(Path page, Path log, Path trace, Optional<Path> script) {}
+  public record WrittenFiles(Path page, Path log, Path trace, Optional<Path> script) {}
 
   /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */
-  public record Place(Path folder, Optional<Path> pageFile) {}
+  public record Destination(Path folder, Optional<Path> pageFile) {}
 
   /** Names the files after the test and seed. The timeline also shows the similar run, if any. */
-  public static Files write(
+  public static WrittenFiles write(
       RecordedRun recording,
       RunSummary summary,
-      Place destination,
-      EventFormatter.Messages messageDetail,
+      Destination destination,
+      EventFormatter.MessageDetail messageDetail,
       Optional<SimilarRun> similarRun)
       throws IOException {
     String test =
@@ -43,8 +43,8 @@ public final class RunFiles {
     Timeline timeline = Timeline.of(recording);
     Path script = page.resolveSibling(baseName + ".play");
     Optional<PageData.ReproScript> reproScript = ReproScriptWriter.of(timeline, summary, script);
-    Files files =
-        new Files(
+    WrittenFiles files =
+        new WrittenFiles(
             page,
             page.resolveSibling(baseName + ".log"),
             page.resolveSibling(baseName + ".trace.json.gz"),

@@ -67,7 +67,7 @@ final class ScriptClients {
   }
 
   /** The line that changes which servers a client can reach, if a script can express it. */
-  Optional<String> connection(String client, Event.ClientReachChanged change) {
+  Optional<String> connectionLine(String client, Event.ClientReachChanged change) {
     if (names.groupCount() > 0) { // in a sharded lab, a script cannot reconnect a client
       names.retireName(change.client());
       return change.reachesAll() ? Optional.empty() : Optional.of("disconnect " + client);
@@ -79,9 +79,9 @@ final class ScriptClients {
   }
 
   /** The lines for a call, or none if a script cannot express it. */
-  List<String> call(String client, Event.Called called) {
+  List<String> linesForCall(String client, Event.Called called) {
     String what = called.text();
-    if (what.equals(OperationText.RECOVERY)) {
+    if (what.equals(OperationText.INIT_CONTROLLER)) {
       return List.of("recover " + client);
     }
     return OperationText.asSubmit(what)

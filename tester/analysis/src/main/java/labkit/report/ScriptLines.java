@@ -28,7 +28,7 @@ final class ScriptLines {
     actions.add(new Action(nanos, line));
   }
 
-  long lastNanos(long defaultNanos) {
+  long lastActionNanos(long defaultNanos) {
     return actions.isEmpty() ? defaultNanos : actions.getLast().nanos;
   }
 
@@ -44,7 +44,7 @@ final class ScriptLines {
 
   /** Moves the election as early as possible, so that no other server times out first. */
   void addElection(long nanos, String line) {
-    add(Math.min(nanos, lastNanos(0) + BEFORE_ELECTION_NANOS), line);
+    add(Math.min(nanos, lastActionNanos(0) + BEFORE_ELECTION_NANOS), line);
   }
 
   /** Returns all lines, shortening the longest waits if the run exceeds a script's time limit. */

@@ -51,14 +51,14 @@ final class TextLog {
   }
 
   static void write(
-      Path file, Timeline timeline, RunSummary summary, EventFormatter.Messages messages)
+      Path file, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail messages)
       throws IOException {
     TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, messages));
     try (Writer out = Files.newBufferedWriter(file)) {
       writeHeader(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
         boolean isRedundant = log.isRedundant(entry.event());
-        Optional<String> change = log.advance(entry, ServerState::changeSince);
+        Optional<String> change = log.advance(entry, ServerState::describeChangeSince);
         if (!isRedundant) {
           String position =
               entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
@@ -69,7 +69,7 @@ final class TextLog {
         }
         if (entry.event() instanceof Event.Warned warned) {
           for (ThreadSentence detail : warned.details()) {
-            out.write(remark("  " + OneLine.of(detail.text())) + "\n");
+            out.write(indentToEventColumn("  " + OneLine.of(detail.text())) + "\n");
           }
         }
       }
@@ -101,7 +101,7 @@ final class TextLog {
   String describe(RecordedEvent entry) {
     return partitionEnds
         .describe(entry)
-        .orElseGet(() -> formatter.of(entry.event(), entry.event().lane().map(servers::of)));
+        .orElseGet(() -> formatter.describe(entry.event(), entry.event().lane().map(servers::of)));
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */
@@ -110,7 +110,7 @@ final class TextLog {
     return String.join(
         " ",
         LogLine.time(entry.nanos()),
-        StringUtils.rightPad(formatter.lane(entry.event()), LANE_WIDTH),
+        StringUtils.rightPad(formatter.laneName(entry.event()), LANE_WIDTH),
         StringUtils.rightPad(
             state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM_WIDTH),
         StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE_WIDTH),
@@ -118,7 +118,7 @@ final class TextLog {
   }
 
   /** Indents a text to the last column, for lines that are not events. */
-  static String remark(String text) {
+  static String indentToEventColumn(String text) {
     return " ".repeat(LogLine.TIME_WIDTH + 1 + LANE_WIDTH + 1 + TERM_WIDTH + 1 + ROLE_WIDTH + 1)
         + text;
   }
@@ -127,8 +127,8 @@ final class TextLog {
       throws IOException {
     RecordedRun recording = timeline.recording();
     writeComment(out, "test " + recording.test() + ", seed " + recording.seed());
-    if (!summary.replay().isEmpty()) {
-      writeComment(out, "replay: " + summary.replay());
+    if (!summary.replayCommand().isEmpty()) {
+      writeComment(out, "replay: " + summary.replayCommand());
     }
     writeComment(out, ResultText.sentence(timeline, summary));
     for (String line : summary.lines()) {

@@ -86,7 +86,7 @@ final class TraceEvents {
       out.name("seed").value(String.valueOf(timeline.recording().seed()));
       out.name("verdict").value(ResultText.sentence(timeline, summary));
       out.name("reason").value(OneLine.of(summary.reason()));
-      out.name("replay").value(OneLine.of(summary.replay()));
+      out.name("replay").value(OneLine.of(summary.replayCommand()));
       out.endObject().endObject();
     }
   }
@@ -140,7 +140,7 @@ final class TraceEvents {
     Caller from = rpc.sent().from();
     String name = rpc.request().describe();
     if (rpc.lost().isPresent()) {
-      String text = name + " -> S" + rpc.sent().to() + " " + rpc.outcome();
+      String text = name + " -> S" + rpc.sent().to() + " " + rpc.describeOutcome();
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
@@ -172,7 +172,13 @@ final class TraceEvents {
     if (rpc.arrived().isPresent()) {
       Track caller = Track.of(rpc.sent().from());
       long arrivedMicros = rpc.arrived().get().micros();
-      arrow(2 * rpc.number() + 1, rpc.outcome(), server, answeredMicros, caller, arrivedMicros);
+      arrow(
+          2 * rpc.number() + 1,
+          rpc.describeOutcome(),
+          server,
+          answeredMicros,
+          caller,
+          arrivedMicros);
     }
   }
 
@@ -200,7 +206,7 @@ final class TraceEvents {
       busyUntilMicros.put(free, toMicros);
       String answer =
           call.returned()
-              .map(end -> EventFormatter.answer(end.event().answer(), end.event().text()))
+              .map(end -> EventFormatter.describeAnswer(end.event().answer(), end.event().text()))
               .orElse("no reply");
       String name =
           "op%d %s: %s".formatted(call.called().operation(), call.called().text(), answer);
@@ -220,12 +226,12 @@ final class TraceEvents {
             Event.GroupRemoved _,
             Event.Failed _,
             Event.NotLinearizable _ ->
-            instant(TEST, entry.micros(), formatter.of(entry.event()));
+            instant(TEST, entry.micros(), formatter.describe(entry.event()));
         case Event.PartitionChanged _, Event.NetworkModeChanged _ ->
             instant(
                 NETWORK,
                 entry.micros(),
-                partitionEnds.describe(entry).orElseGet(() -> formatter.of(entry.event())));
+                partitionEnds.describe(entry).orElseGet(() -> formatter.describe(entry.event())));
         default -> {}
       }
     }
@@ -283,12 +289,6 @@ final class TraceEvents {
 
   private static void endWithArgument(JsonWriter event, String name, String value)
       throws IOException {
-    event
-        .name("args")
-        .beginObject()
-        .name(name)
-        .value(OneLine.of(value))
-        .endObject()
-        .endObject();
+    event.name("args").beginObject().name(name).value(OneLine.of(value)).endObject().endObject();
   }
 }

@@ -43,7 +43,7 @@ public final class ClientRequests {
   }
 
   /** The index of the RPC's operation, or {@link #NONE}. */
-  public int operation(RecordedRpc rpc) {
+  public int operationIndexOf(RecordedRpc rpc) {
     return operationByRpc.getOrDefault(rpc, NONE);
   }
 

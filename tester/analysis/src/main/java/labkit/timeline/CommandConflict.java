@@ -13,16 +13,17 @@ import labkit.events.ServerId;
  * Two different commands that were applied at the same log index, usually by two servers.
  *
  * @param entry the event that reported the conflict
- * @param first the event in which the first server applied its command; empty if it was not kept
- * @param second the same for the second server; empty if it got the command in a snapshot
+ * @param firstApply the event in which the first server applied its command; empty if it was not
+ *     kept
+ * @param secondApply the same for the second server; empty if it got the command in a snapshot
  * @param replication for each sender, receiver and term, the first accepted AppendEntries with an
  *     entry at that index
  */
 public record CommandConflict(
     RecordedEvent entry,
     Event.Conflict event,
-    Optional<RecordedEvent> first,
-    Optional<RecordedEvent> second,
+    Optional<RecordedEvent> firstApply,
+    Optional<RecordedEvent> secondApply,
     List<RecordedRpc> replication) {
 
   public static Optional<CommandConflict> of(Timeline timeline) {
@@ -43,13 +44,13 @@ public record CommandConflict(
         replication(timeline, event));
   }
 
-  public long secondNanos() {
-    return second.orElse(entry).nanos();
+  public long secondApplyNanos() {
+    return secondApply.orElse(entry).nanos();
   }
 
   /** Whether this event applies one of the two commands. */
   public boolean involves(RecordedEvent apply) {
-    return isSame(first, apply) || isSame(second, apply);
+    return isSame(firstApply, apply) || isSame(secondApply, apply);
   }
 
   // Compares references, since equals would call the student's code for the commands.
@@ -85,13 +86,13 @@ public record CommandConflict(
   public String describe(RecordedRpc rpc) {
     String what = rpc.request().describeEntries();
     int term = rpc.request().termAt(event.index());
-    return what + RaftMessage.ifKnown(" (" + event.index() + " of t", term, ")");
+    return what + RaftMessage.formatIfKnown(" (" + event.index() + " of t", term, ")");
   }
 
   private static boolean carriesIndex(RaftMessage request, int index) {
     return request.isAppend()
         && request.prevLogIndex >= 0
         && request.prevLogIndex < index
-        && index <= request.end();
+        && index <= request.lastCoveredIndex();
   }
 }

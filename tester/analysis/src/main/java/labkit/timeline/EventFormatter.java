@@ -33,25 +33,25 @@ public final class EventFormatter {
   }
 
   /** Creates the text log's formatter, which counts repeated rejections and shows more JSON. */
-  public static EventFormatter verbose(Timeline timeline, Messages messages) {
+  public static EventFormatter verbose(Timeline timeline, MessageDetail messages) {
     return new EventFormatter(
         timeline, Optional.of(RepeatedRejections.of(timeline)), messages.maxLength);
   }
 
   /** How much to show of messages that are not the paper's RPCs. */
-  public enum Messages {
+  public enum MessageDetail {
     SHORT(OneLine.DEFAULT_LENGTH),
     WHOLE(1_000_000);
 
     private final int maxLength;
 
-    Messages(int maxLength) {
+    MessageDetail(int maxLength) {
       this.maxLength = maxLength;
     }
   }
 
   /** The name of the event's lane (its row in the timeline): S2, C0, net or test. */
-  public String lane(Event event) {
+  public String laneName(Event event) {
     Optional<Integer> server = event.lane();
     if (server.isPresent()) {
       return LogLine.server(server.get());
@@ -69,8 +69,8 @@ public final class EventFormatter {
   }
 
   /** Describes an event without using its server's state. */
-  public String of(Event event) {
-    return of(event, Optional.empty());
+  public String describe(Event event) {
+    return describe(event, Optional.empty());
   }
 
   /**
@@ -78,11 +78,14 @@ public final class EventFormatter {
    *
    * @param stateAfter the server's state after the event; empty if the event has no server
    */
-  public String of(Event event, Optional<ServerState> stateAfter) {
+  public String describe(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
       case Event.Returned returned ->
-          "return op" + returned.operation() + " " + answer(returned.answer(), returned.text());
+          "return op"
+              + returned.operation()
+              + " "
+              + describeAnswer(returned.answer(), returned.text());
       case Event.ClientReachChanged(int client, List<Integer> servers, boolean reachesAll) ->
           "%s can reach %s"
               .formatted(
@@ -108,7 +111,7 @@ public final class EventFormatter {
       case Event.Exited _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
       case Event.Saved saved -> describeSave(saved, stateAfter);
-      case Event.Applied(int _, int index, Object command) -> applied(index, command);
+      case Event.Applied(int _, int index, Object command) -> describeApply(index, command);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
           String.format(
               Locale.ROOT,
@@ -125,7 +128,7 @@ public final class EventFormatter {
       case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
       case Event.PartitionChanged partition ->
           partition.sides().size() > 1
-              ? "partition: " + sides(partition.sides())
+              ? "partition: " + describeSides(partition.sides())
               : "no partition" + (partition.group() > 0 ? " in group " + partition.group() : "");
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           mode.label() + (isOn ? ": on" : ": off");
@@ -169,7 +172,7 @@ public final class EventFormatter {
         + String.format(Locale.ROOT, " (%,d bytes)", bytes);
   }
 
-  public static String applied(int index, Object command) {
+  public static String describeApply(int index, Object command) {
     return "applied " + index + ": " + OneLine.of(textOf(command));
   }
 
@@ -183,14 +186,14 @@ public final class EventFormatter {
   }
 
   /** The sides of a partition: {@code S0 S1 | S2}. */
-  public static String sides(List<List<Integer>> sides) {
+  public static String describeSides(List<List<Integer>> sides) {
     return sides.stream()
         .map(side -> side.stream().map(LogLine::server).collect(Collectors.joining(" ")))
         .collect(Collectors.joining(" | "));
   }
 
   /** Formats an operation's result, with a remark unless it was certainly executed. */
-  public static String answer(Event.Answer answer, String result) {
+  public static String describeAnswer(Event.Answer answer, String result) {
     String text = OneLine.of(result);
     return switch (answer) {
       case DONE -> text;
@@ -232,7 +235,8 @@ public final class EventFormatter {
     String reply =
         rpc(answered.rpc())
             .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCountSuffix(rpc))
-            .orElseGet(() -> RaftMessage.json(answered.reply(), RaftMessage.MAX_JSON_LENGTH));
+            .orElseGet(
+                () -> RaftMessage.abbreviateJson(answered.reply(), RaftMessage.MAX_JSON_LENGTH));
     return reply + " -> " + callerName(answered.rpc()) + " #" + answered.rpc();
   }
 

@@ -45,7 +45,8 @@ public record FirstDifference(long atMicros, String here, String there) {
     }
     Optional<RecordedRpc> rpc = other.rpcs().get(number);
     return rpc.flatMap(RecordedRpc::arrived)
-        .map(entry -> time(entry) + " #" + number + " gets its reply: " + rpc.get().outcome());
+        .map(entry ->
+            time(entry) + " #" + number + " gets its reply: " + rpc.get().describeOutcome());
   }
 
   private static long micros(List<RecordedEvent> entries, int position) {
@@ -59,7 +60,7 @@ public record FirstDifference(long atMicros, String here, String there) {
     Event event = entries.get(position).event();
     return time(entries.get(position))
         + " "
-        + OneLine.of(formatter.lane(event) + " " + formatter.of(event), MAX_TEXT_LENGTH);
+        + OneLine.of(formatter.laneName(event) + " " + formatter.describe(event), MAX_TEXT_LENGTH);
   }
 
   private static String time(RecordedEvent entry) {

@@ -5,21 +5,21 @@ import java.util.Arrays;
 
 /**
  * Scans JSON byte by byte without creating objects, since a run has hundreds of thousands of
- * messages. It throws {@link EndException} where the JSON ends or is malformed.
+ * messages. It throws {@link EndOfJsonException} where the JSON ends or is malformed.
  */
 final class JsonScanner {
 
   /** The JSON is truncated or malformed. */
-  static final class EndException extends RuntimeException {
+  static final class EndOfJsonException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
-    private EndException() {
+    private EndOfJsonException() {
       super("", null, false, false);
     }
   }
 
   @SuppressWarnings("StaticAssignmentOfThrowable") // it has no stack trace
-  private static final EndException END_OF_JSON = new EndException();
+  private static final EndOfJsonException END_OF_JSON = new EndOfJsonException();
 
   private static final int MAX_DIGITS = 9; // always fits in an int
   private static final int HASHED_BYTES_PER_END = 200;
@@ -35,7 +35,7 @@ final class JsonScanner {
     return offset;
   }
 
-  int end() {
+  int length() {
     return bytes.length;
   }
 
@@ -123,7 +123,7 @@ final class JsonScanner {
   }
 
   /** Whether the name at [from, to) equals {@code normalized}, ignoring case and underscores. */
-  boolean isName(int from, int to, String normalized) {
+  boolean nameEquals(int from, int to, String normalized) {
     int matched = 0;
     for (int i = from; i < to; i++) {
       int b = bytes[i];
@@ -153,11 +153,11 @@ final class JsonScanner {
 
   /** Whether the name at [from, to) ends with "term", in any case. */
   boolean endsWithTerm(int from, int to) {
-    return to - from >= 4 && isName(to - 4, to, "term");
+    return to - from >= 4 && nameEquals(to - 4, to, "term");
   }
 
   /** Parses the int at [from, to), allowing ".0". Returns -1 if it is invalid or negative. */
-  int number(int from, int to) {
+  int parseInt(int from, int to) {
     int end = to - from > 2 && bytes[to - 2] == '.' && bytes[to - 1] == '0' ? to - 2 : to;
     if (end - from > MAX_DIGITS || end <= from) {
       return -1;

@@ -18,8 +18,8 @@ final class KnownLogTerms {
   /** Maps the first index of each segment to its term. */
   private final TreeMap<Integer, Integer> termByStart = new TreeMap<>(Map.of(0, UNKNOWN_TERM));
 
-  /** The last result of {@link #runs(int, int)}. */
-  private final List<LogRun> cached = new ArrayList<>();
+  /** The last result of {@link #segments(int, int)}. */
+  private final List<LogSegment> cached = new ArrayList<>();
 
   /** The lowest index that has changed since the cache was filled. */
   private int firstChanged = Integer.MAX_VALUE;
@@ -44,7 +44,7 @@ final class KnownLogTerms {
   /** Records that the log contains a request's entries and the entry at its prevLogIndex. */
   void learnFrom(RaftMessage message) {
     if (message.isAppend() && message.prevLogIndex >= 0) {
-      for (int i = message.prevLogIndex; i <= message.end(); i++) {
+      for (int i = message.prevLogIndex; i <= message.lastCoveredIndex(); i++) {
         putReplacingConflict(i, message.termAt(i));
       }
     }
@@ -76,7 +76,7 @@ final class KnownLogTerms {
    * event, so it rebuilds only the segments that may have changed. The next call overwrites the
    * result.
    */
-  List<LogRun> runs(int first, int last) {
+  List<LogSegment> segments(int first, int last) {
     if (!cached.isEmpty() && cached.getFirst().first() != first) {
       cached.clear();
     }
@@ -91,7 +91,7 @@ final class KnownLogTerms {
       while (begin > 0 && begin <= last) { // stops if begin overflows
         Integer next = termByStart.higherKey(begin);
         int end = next == null ? last : Math.min(last, next - 1);
-        appendToCache(new LogRun(begin, end, inferredTerm(begin)));
+        appendToCache(new LogSegment(begin, end, inferredTerm(begin)));
         begin = end + 1;
       }
       firstChanged = Integer.MAX_VALUE;
@@ -101,18 +101,18 @@ final class KnownLogTerms {
 
   private void truncateCache(int last) {
     while (!cached.isEmpty() && cached.getLast().last() > last) {
-      LogRun removed = cached.removeLast();
+      LogSegment removed = cached.removeLast();
       if (removed.first() <= last) {
-        cached.add(new LogRun(removed.first(), last, removed.term()));
+        cached.add(new LogSegment(removed.first(), last, removed.term()));
       }
     }
   }
 
-  private void appendToCache(LogRun segment) {
+  private void appendToCache(LogSegment segment) {
     boolean continues = !cached.isEmpty() && cached.getLast().term() == segment.term();
     cached.add(
         continues
-            ? new LogRun(cached.removeLast().first(), segment.last(), segment.term())
+            ? new LogSegment(cached.removeLast().first(), segment.last(), segment.term())
             : segment);
   }
 

@@ -57,7 +57,8 @@ public final class LogCommands {
     for (int i = 0; i < request.entryCount(); i++) {
       int index = request.prevLogIndex + 1 + i;
       Position position = new Position(index, request.termAt(index));
-      if (position.term > 0 && seen.add(new EntryIdentity(position, request.commandAt(index)))) {
+      if (position.term > 0
+          && seen.add(new EntryIdentity(position, request.commandHashAt(index)))) {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
         if (i < entries.size()) {
           add(position, entryLabel(entries.get(i)));

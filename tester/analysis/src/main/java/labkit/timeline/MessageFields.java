@@ -58,7 +58,7 @@ public final class MessageFields {
     MessageFields fields = new MessageFields(json);
     try {
       fields.read();
-    } catch (JsonScanner.EndException _) {
+    } catch (JsonScanner.EndOfJsonException _) {
       // The fields read so far are still valid.
     }
     return fields;
@@ -83,7 +83,7 @@ public final class MessageFields {
       return UNKNOWN;
     }
     int quote = in.byteAt(offsets[field + VALUE_START]) == '"' ? 1 : 0;
-    return in.number(offsets[field + VALUE_START] + quote, offsets[field + VALUE_END] - quote);
+    return in.parseInt(offsets[field + VALUE_START] + quote, offsets[field + VALUE_END] - quote);
   }
 
   /** Like {@link #number}, for values that may not fit in an int. */
@@ -107,7 +107,8 @@ public final class MessageFields {
     for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
       if (field != truncatedField && !in.endsWithTerm(offsets[field], offsets[field + NAME_END])) {
         highest =
-            Math.max(highest, in.number(offsets[field + VALUE_START], offsets[field + VALUE_END]));
+            Math.max(
+                highest, in.parseInt(offsets[field + VALUE_START], offsets[field + VALUE_END]));
       }
     }
     return highest;
@@ -189,7 +190,7 @@ public final class MessageFields {
 
   private int find(String name) {
     for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {
-      if (in.isName(offsets[field], offsets[field + NAME_END], name)) {
+      if (in.nameEquals(offsets[field], offsets[field + NAME_END], name)) {
         return field;
       }
     }
@@ -212,8 +213,8 @@ public final class MessageFields {
       if (in.peek() != '[') {
         readValue(nameFrom, nameTo);
       } else if (!hasEntries
-          || in.isName(nameFrom, nameTo, "entries")
-          || in.isName(nameFrom, nameTo, "log")) {
+          || in.nameEquals(nameFrom, nameTo, "entries")
+          || in.nameEquals(nameFrom, nameTo, "log")) {
         hasEntries = true;
         hasAllEntries = false;
         readEntries();
@@ -232,10 +233,10 @@ public final class MessageFields {
     try {
       in.skipValue();
       add(nameFrom, nameTo, valueFrom, in.position());
-    } catch (JsonScanner.EndException e) {
+    } catch (JsonScanner.EndOfJsonException e) {
       if (first == '"' || first == '{') { // a truncated number would have the wrong value
         truncatedField = offsetCount;
-        add(nameFrom, nameTo, valueFrom, in.end());
+        add(nameFrom, nameTo, valueFrom, in.length());
       }
       throw e;
     }
@@ -295,10 +296,10 @@ public final class MessageFields {
       in.peek();
       int valueFrom = in.position();
       in.skipValue();
-      if (in.isName(nameFrom, nameTo, "term")) {
-        terms[entry] = in.number(valueFrom, in.position());
-      } else if (!hasCommand && !in.isName(nameFrom, nameTo, "index")) {
-        hasCommand = in.isName(nameFrom, nameTo, "command");
+      if (in.nameEquals(nameFrom, nameTo, "term")) {
+        terms[entry] = in.parseInt(valueFrom, in.position());
+      } else if (!hasCommand && !in.nameEquals(nameFrom, nameTo, "index")) {
+        hasCommand = in.nameEquals(nameFrom, nameTo, "command");
         otherFields++;
         commandHash = in.hash(valueFrom, in.position());
       }

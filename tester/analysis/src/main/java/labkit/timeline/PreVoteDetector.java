@@ -23,14 +23,15 @@ public final class PreVoteDetector {
 
   /** Whether a request is certainly a real RequestVote. Call this for each request, in order. */
   public boolean isRealVote(int server, RaftMessage request) {
-    if (!request.isVote() || request.flags.isEmpty()) {
-      return request.isVote();
+    if (!request.isRequestVote() || request.unrecognizedFlags.isEmpty()) {
+      return request.isRequestVote();
     }
     if (preVoteFlags.isEmpty()) {
-      String before = firstFlags.putIfAbsent(new Campaign(server, request.term), request.flags);
-      preVoteFlags = before == null || before.equals(request.flags) ? "" : before;
+      String before =
+          firstFlags.putIfAbsent(new Campaign(server, request.term), request.unrecognizedFlags);
+      preVoteFlags = before == null || before.equals(request.unrecognizedFlags) ? "" : before;
       return !preVoteFlags.isEmpty();
     }
-    return !request.flags.equals(preVoteFlags);
+    return !request.unrecognizedFlags.equals(preVoteFlags);
   }
 }

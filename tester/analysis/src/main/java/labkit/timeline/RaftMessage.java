@@ -5,9 +5,9 @@ import static labkit.timeline.MessageFields.UNKNOWN;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.events.Counted;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
+import labkit.events.Plurals;
 
 /**
  * A request, parsed from the student's own message format. Methods and fields are recognized by
@@ -70,7 +70,7 @@ public class RaftMessage {
    * A RequestVote's boolean and enum fields as one string, except for recognized pre-vote flags.
    * One of these fields may still mark a pre-vote under a name that the kit does not know.
    */
-  final String flags;
+  final String unrecognizedFlags;
 
   private final String method;
 
@@ -93,7 +93,7 @@ public class RaftMessage {
       fields = fields.unwrapped();
     }
     this.kind = refineKind(fields, kind == Kind.OTHER ? kindByFields(fields) : kind);
-    flags = isVote() ? unrecognizedFlagsIn(fields) : "";
+    unrecognizedFlags = isRequestVote() ? unrecognizedFlagsIn(fields) : "";
     term = fields.number("term");
     prevLogIndex = fields.number("prevlogindex");
     prevLogTerm = fields.number("prevlogterm");
@@ -107,11 +107,11 @@ public class RaftMessage {
   }
 
   public static RaftMessage of(String method, MessageJson request) {
-    return new RaftMessage(kind(method), request, method, request);
+    return new RaftMessage(kindOf(method), request, method, request);
   }
 
   /** The kind of request that a method such as {@code Raft.appendEntries} takes. */
-  public static Kind kind(String method) {
+  public static Kind kindOf(String method) {
     int dot = method.lastIndexOf('.');
     String service = dot < 0 ? RAFT_SERVICE : method.substring(0, dot);
     String name = MessageFields.normalize(method.substring(dot + 1));
@@ -176,7 +176,7 @@ public class RaftMessage {
                 : MessageFields.normalize(fields.text(name).orElse("")).contains("prevote"));
   }
 
-  public final boolean isVote() {
+  public final boolean isRequestVote() {
     return kind == Kind.REQUEST_VOTE;
   }
 
@@ -202,7 +202,7 @@ public class RaftMessage {
 
   /** Whether this is one of the paper's requests and contains its sender's term. */
   public final boolean hasTerm() {
-    return term >= 0 && (isVote() || isFromLeader());
+    return term >= 0 && (isRequestVote() || isFromLeader());
   }
 
   /** Whether this is an AppendEntries without entries. */
@@ -221,7 +221,7 @@ public class RaftMessage {
   }
 
   /** The index of the last entry in the request, in the candidate's log, or in the snapshot. */
-  public int end() {
+  public int lastCoveredIndex() {
     if (!isAppend()) {
       return lastIndex;
     }
@@ -249,7 +249,7 @@ public class RaftMessage {
   }
 
   /** A hash of the command at an index; 0 if it is unknown. */
-  public final int commandAt(int index) {
+  public final int commandHashAt(int index) {
     int entry = index - prevLogIndex - 1;
     return prevLogIndex >= 0 && entry >= 0 && entry < commandHashes.length
         ? commandHashes[entry]
@@ -261,7 +261,7 @@ public class RaftMessage {
   /** The method's name, followed by the paper's name if only the fields revealed it. */
   public final String name() {
     String name = OneLine.of(method.substring(method.lastIndexOf('.') + 1), MAX_NAME_LENGTH);
-    return kind(method).paperName.equals(kind.paperName) ? name : name + ":" + kind.paperName;
+    return kindOf(method).paperName.equals(kind.paperName) ? name : name + ":" + kind.paperName;
   }
 
   /** The request in one line: {@code appendEntries t7 [12..14] commit 11}. */
@@ -272,15 +272,22 @@ public class RaftMessage {
   private String describe(int maxJsonLength) {
     if (kind == Kind.CLIENT || !(hasTerm() || (isPreVote() && term >= 0))) {
       Optional<String> call = kind == Kind.CLIENT ? describeClientCall() : Optional.empty();
-      return name() + " " + call.orElseGet(() -> json(displayJson, maxJsonLength));
+      return name() + " " + call.orElseGet(() -> abbreviateJson(displayJson, maxJsonLength));
     }
     return switch (kind) {
       case REQUEST_VOTE, PRE_VOTE ->
-          name() + ifKnown(" t", term, ifKnown(" last ", lastIndex, ifKnown(" (t", lastTerm, ")")));
-      case INSTALL_SNAPSHOT -> name() + ifKnown(" t", term, ifKnown(" up to ", lastIndex, ""));
+          name()
+              + formatIfKnown(
+                  " t",
+                  term,
+                  formatIfKnown(" last ", lastIndex, formatIfKnown(" (t", lastTerm, ")")));
+      case INSTALL_SNAPSHOT ->
+          name() + formatIfKnown(" t", term, formatIfKnown(" up to ", lastIndex, ""));
       case SNAPSHOT_CHUNK ->
-          name() + ifKnown(" t", term, ifKnown(" up to ", lastIndex, "")) + ", not done";
-      default -> describeEntries() + ifKnown(" commit ", leaderCommit, "");
+          name()
+              + formatIfKnown(" t", term, formatIfKnown(" up to ", lastIndex, ""))
+              + ", not done";
+      default -> describeEntries() + formatIfKnown(" commit ", leaderCommit, "");
     };
   }
 
@@ -299,9 +306,9 @@ public class RaftMessage {
         ? name()
             + " t"
             + term
-            + ifKnown(" prev ", prevLogIndex, ifKnown(" (t", prevLogTerm, ")"))
+            + formatIfKnown(" prev ", prevLogIndex, formatIfKnown(" (t", prevLogTerm, ")"))
             + describeRange()
-            + ifKnown(" commit ", leaderCommit, "")
+            + formatIfKnown(" commit ", leaderCommit, "")
         : describe(maxJsonLength);
   }
 
@@ -311,7 +318,7 @@ public class RaftMessage {
     }
     String more = hasAllEntries ? "" : " and more";
     if (prevLogIndex < 0) {
-      return entryCount() == 0 ? "" : " " + Counted.entries(entryCount()) + more;
+      return entryCount() == 0 ? "" : " " + Plurals.entries(entryCount()) + more;
     }
     int first = prevLogIndex + 1;
     if (entryCount() == 0) {
@@ -319,7 +326,7 @@ public class RaftMessage {
     }
     return entryCount() == 1 && hasAllEntries
         ? " [" + first + "]"
-        : " [" + first + ".." + end() + "]" + more;
+        : " [" + first + ".." + lastCoveredIndex() + "]" + more;
   }
 
   private Optional<String> describeClientCall() {
@@ -329,11 +336,11 @@ public class RaftMessage {
         .map(key ->
             quoted(key)
                 + fields.text("value").map(value -> "=" + quoted(value)).orElse("")
-                + version(fields));
+                + describeVersion(fields));
   }
 
   /** The beginning of a message as one line. */
-  static String json(MessageJson message, int maxLength) {
+  static String abbreviateJson(MessageJson message, int maxLength) {
     return OneLine.of(message.text(), maxLength);
   }
 
@@ -341,7 +348,7 @@ public class RaftMessage {
     return "\"" + OneLine.of(value, MAX_VALUE_LENGTH) + "\"";
   }
 
-  static String version(MessageFields fields) {
+  static String describeVersion(MessageFields fields) {
     return fields
         .text("version")
         .map(version -> " version " + OneLine.of(version, MAX_VALUE_LENGTH))
@@ -349,7 +356,7 @@ public class RaftMessage {
   }
 
   /** The number with a prefix and a suffix, or an empty string if it is unknown. */
-  static String ifKnown(String prefix, int number, String suffix) {
+  static String formatIfKnown(String prefix, int number, String suffix) {
     return number < 0 ? "" : prefix + number + suffix;
   }
 }

@@ -8,11 +8,11 @@ import labkit.events.OneLine;
  * A reply, interpreted in light of its request. The term is {@link MessageFields#UNKNOWN} if it is
  * missing.
  *
- * @param maxIndex the highest number in any field but a term, which bounds every log index in the
- *     reply, whatever its field is called
+ * @param maxReportedIndex the highest number in any field but a term, which bounds every log index
+ *     in the reply, whatever its field is called
  */
 public record RaftReply(
-    RaftMessage.Kind kind, int term, Result result, int maxIndex, MessageJson json) {
+    RaftMessage.Kind kind, int term, Result result, int maxReportedIndex, MessageJson json) {
 
   public enum Result {
     /** The replier granted its vote or accepted what the leader sent. */
@@ -51,7 +51,9 @@ public record RaftReply(
   private static Result appendResult(RaftMessage request, MessageFields fields) {
     Result result = result(fields, "success");
     int match = fields.number("matchindex");
-    return result == Result.YES && match >= 0 && match < request.end() ? Result.PARTLY : result;
+    return result == Result.YES && match >= 0 && match < request.lastCoveredIndex()
+        ? Result.PARTLY
+        : result;
   }
 
   private static Result result(MessageFields fields, String name) {
@@ -81,15 +83,15 @@ public record RaftReply(
 
   String describe(int maxJsonLength) {
     if (kind == RaftMessage.Kind.CLIENT) {
-      return describeClientReply().orElseGet(() -> RaftMessage.json(json, maxJsonLength));
+      return describeClientReply().orElseGet(() -> RaftMessage.abbreviateJson(json, maxJsonLength));
     }
     if (result == Result.UNKNOWN || result == Result.PARTLY) {
-      return RaftMessage.json(json, maxJsonLength);
+      return RaftMessage.abbreviateJson(json, maxJsonLength);
     }
     boolean isVote = kind == RaftMessage.Kind.REQUEST_VOTE;
     String answer =
         isYes() ? (isVote ? "vote granted" : "ok") : isVote ? "vote denied" : "rejected";
-    return answer + RaftMessage.ifKnown(" t", term, "");
+    return answer + RaftMessage.formatIfKnown(" t", term, "");
   }
 
   private Optional<String> describeClientReply() {
@@ -100,7 +102,7 @@ public record RaftReply(
             error.equals("OK")
                 ? error
                     + fields.text("value").map(value -> " " + RaftMessage.quoted(value)).orElse("")
-                    + RaftMessage.version(fields)
+                    + RaftMessage.describeVersion(fields)
                 : OneLine.of(error, RaftMessage.MAX_VALUE_LENGTH));
   }
 }

@@ -38,7 +38,7 @@ public final class RecordedRpc {
   }
 
   /** The number of the RPC that this event delivers, answers or ends; -1 for any other event. */
-  public static long numberIn(Event event) {
+  public static long rpcNumberOf(Event event) {
     return switch (event) {
       case Event.Delivered delivered -> delivered.rpc();
       case Event.Answered answered -> answered.rpc();
@@ -123,7 +123,7 @@ public final class RecordedRpc {
   }
 
   /** The outcome of the RPC in one line. */
-  public String outcome() {
+  public String describeOutcome() {
     String replyText = reply == null ? "" : OneLine.of(reply.describe());
     if (arrived != null) {
       return replyText.isEmpty() ? "arrived" : replyText;

@@ -51,7 +51,7 @@ public final class RecordedRpcs {
     switch (entry.event()) {
       case Event.Sent sent -> rpcs.putIfAbsent(sent.rpc(), newRpc(entry, sent));
       case Event.Redelivered(Event.Sent copy) -> redelivered.put(copy.rpc(), newRpc(entry, copy));
-      default -> get(RecordedRpc.numberIn(entry.event())).ifPresent(rpc -> rpc.add(entry));
+      default -> get(RecordedRpc.rpcNumberOf(entry.event())).ifPresent(rpc -> rpc.add(entry));
     }
   }
 

@@ -8,8 +8,8 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.Plurals;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
@@ -32,7 +32,7 @@ public final class Restart {
   }
 
   /** A run's restarts, keyed by their {@link Event.Started}. A first start is not a restart. */
-  public static IdentityHashMap<RecordedEvent, Restart> of(Timeline timeline) {
+  public static IdentityHashMap<RecordedEvent, Restart> findAll(Timeline timeline) {
     IdentityHashMap<RecordedEvent, Restart> all = new IdentityHashMap<>();
     Map<Integer, ServerState> statesAtCrash = new HashMap<>();
     Map<Integer, Restart> latest = new HashMap<>();
@@ -66,7 +66,8 @@ public final class Restart {
       case Event.Sent sent ->
           rpcs.get(sent.rpc()).map(RecordedRpc::request).ifPresent(this::onSent);
       case Event.Delivered(long rpc, int _) ->
-          hasHeardFromLeader |= rpcs.get(rpc).filter(each -> !each.request().isVote()).isPresent();
+          hasHeardFromLeader |=
+              rpcs.get(rpc).filter(each -> !each.request().isRequestVote()).isPresent();
       case Event.StateObserved(int _, int observed, boolean _) -> term = term < 0 ? observed : term;
       case Event.Applied(int _, int index, Object _) ->
           firstApplied = hasApplied ? firstApplied : index;
@@ -78,7 +79,7 @@ public final class Restart {
 
   private void onSent(RaftMessage message) {
     term = term < 0 ? message.term : term;
-    if (message.isVote() && lastIndex < 0 && !hasHeardFromLeader) {
+    if (message.isRequestVote() && lastIndex < 0 && !hasHeardFromLeader) {
       lastIndex = message.lastIndex;
     }
   }
@@ -87,7 +88,7 @@ public final class Restart {
   public Optional<String> describeChange() {
     if (lastIndex >= 0 && stateAtCrash.lastIndex() >= 0 && lastIndex != stateAtCrash.lastIndex()) {
       return Optional.of(
-          "has %s, had %d".formatted(Counted.entries(lastIndex), stateAtCrash.lastIndex()));
+          "has %s, had %d".formatted(Plurals.entries(lastIndex), stateAtCrash.lastIndex()));
     }
     return term >= 0 && term < stateAtCrash.term()
         ? Optional.of("in term %d, was in %d".formatted(term, stateAtCrash.term()))
@@ -95,13 +96,13 @@ public final class Restart {
   }
 
   /** Two lines, such as {@code crashed with: term 5, ...} and {@code restarted with: term 5}. */
-  public String beforeAndAfter() {
+  public String describeBeforeAndAfter() {
     List<String> atCrash = new ArrayList<>();
     addIfKnown(atCrash, "term %d", stateAtCrash.term());
     addIfKnown(atCrash, "vote for S%d", stateAtCrash.votedFor());
     addIfKnown(atCrash, "entries through index %d", stateAtCrash.lastIndex());
     if (stateAtCrash.snapshotBytes() > 0) {
-      addIfKnown(atCrash, "a snapshot through index %d", stateAtCrash.snapshot());
+      addIfKnown(atCrash, "a snapshot through index %d", stateAtCrash.snapshotIndex());
     }
     addIfKnown(atCrash, "applied %d", Math.max(0, stateAtCrash.applied()));
     List<String> afterRestart = new ArrayList<>();

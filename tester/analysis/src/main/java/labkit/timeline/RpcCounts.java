@@ -26,10 +26,10 @@ public final class RpcCounts {
   }
 
   /** Counts the RPCs up to the failure; empty unless the test failed for too much RPC traffic. */
-  public static Optional<RpcCounts> of(Timeline timeline) {
+  public static Optional<RpcCounts> ifLimitExceeded(Timeline timeline) {
     return timeline
         .failure()
-        .filter(_ -> timeline.recording().log().isFailureHarm(Harm.MESSAGES))
+        .filter(_ -> timeline.recording().log().failureDemonstrates(Harm.MESSAGES))
         .map(failure ->
             new RpcCounts(
                 timeline.rpcs().all().stream()

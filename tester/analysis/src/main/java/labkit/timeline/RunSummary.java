@@ -8,18 +8,18 @@ import org.jspecify.annotations.Nullable;
  *
  * @param reason why the run failed or was stopped, in one line; may be empty
  * @param lines what the runner prints about the failure; empty if there is none
- * @param replay the command that repeats the run
+ * @param replayCommand the command that repeats the run
  * @param isSimulated whether the seed alone determines the run
- * @param scripts builds the commands that run a playground script on the same solution; null if the
- *     lab has no scripts
+ * @param scriptCommand builds the commands that run a playground script on the same solution; null
+ *     if the lab has no scripts
  */
 public record RunSummary(
     Result result,
     String reason,
     List<String> lines,
-    String replay,
+    String replayCommand,
     boolean isSimulated,
-    @Nullable ScriptCommand scripts) {
+    @Nullable ScriptCommand scriptCommand) {
 
   /** Creates a summary for a lab that has no scripts. */
   public RunSummary(

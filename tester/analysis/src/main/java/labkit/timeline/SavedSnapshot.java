@@ -56,7 +56,7 @@ public final class SavedSnapshot {
     return stateBytes;
   }
 
-  int bytes() {
+  int snapshotBytes() {
     return snapshotBytes;
   }
 
@@ -130,7 +130,7 @@ public final class SavedSnapshot {
   }
 
   /** The server sends its snapshot in an InstallSnapshot, which reveals the last index. */
-  public void onSent(int lastIndex) {
+  public void onInstallSent(int lastIndex) {
     if (index == UNKNOWN || snapshotBytes == UNKNOWN) {
       index = Math.max(index, lastIndex);
     }

@@ -12,12 +12,12 @@ import java.nio.file.Path;
 public record ScriptCommand(String program, String variables, String lab) {
 
   /** The command that runs the script as a test. */
-  public String run(Path script) {
+  public String runCommand(Path script) {
     return "%s SCRIPT=%s %s%s".formatted(program, script, variables, lab);
   }
 
   /** The command that opens the script in the playground. */
-  public String play(Path script) {
+  public String playCommand(Path script) {
     return "%s SCRIPT=%s %splay %s".formatted(program, script, variables, lab);
   }
 }

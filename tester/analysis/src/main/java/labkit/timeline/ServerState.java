@@ -8,10 +8,10 @@ import java.util.Optional;
  *
  * @param firstIndex the first index in its log; unknown if the snapshot's last index is unknown
  * @param lastIndex the last index in its log; {@code firstIndex - 1} if the log is empty
- * @param commit a lower bound on its commitIndex: the highest index that it has applied, put in a
- *     snapshot, or sent as leaderCommit
- * @param announcedCommit the highest leaderCommit in an AppendEntries that it accepted, capped at
- *     that request's last index
+ * @param knownCommit a lower bound on its commitIndex: the highest index that it has applied, put
+ *     in a snapshot, or sent as leaderCommit
+ * @param receivedLeaderCommit the highest leaderCommit in an AppendEntries that it accepted, capped
+ *     at that request's last index
  * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
  * @param isCutOff whether a partition separates it from the majority
  * @param stateBytes the size of its last persisted state
@@ -22,8 +22,8 @@ public record ServerState(
     int votedFor,
     int firstIndex,
     int lastIndex,
-    int commit,
-    int announcedCommit,
+    int knownCommit,
+    int receivedLeaderCommit,
     int applied,
     int appliedBeforeCrash,
     boolean isCutOff,
@@ -31,8 +31,8 @@ public record ServerState(
     int snapshotBytes) {
 
   /** Whether a leader has reported a higher commit index than this server has acted on. */
-  public boolean hasHigherAnnouncedCommit() {
-    return announcedCommit > Math.max(0, commit);
+  public boolean isBehindLeaderCommit() {
+    return receivedLeaderCommit > Math.max(0, knownCommit);
   }
 
   public boolean isLeader() {
@@ -47,28 +47,28 @@ public record ServerState(
     return role == ServerRole.DOWN;
   }
 
-  public boolean isSameRoleAs(ServerState other) {
+  public boolean hasSameRoleAndTerm(ServerState other) {
     return role == other.role && term == other.term;
   }
 
   /** The last index in the server's snapshot: 0 if there is none, or negative if it is unknown. */
-  public int snapshot() {
+  public int snapshotIndex() {
     return firstIndex < 0 ? MessageFields.UNKNOWN : firstIndex - 1;
   }
 
   /** Returns {@code " through index 120"}, or an empty string if there is no known snapshot. */
   public String describeSnapshot() {
-    return snapshot() > 0 ? " through index " + snapshot() : "";
+    return snapshotIndex() > 0 ? " through index " + snapshotIndex() : "";
   }
 
   /** The role and term: {@code leader of t7}. */
   public String roleAndTerm() {
-    return role.label() + RaftMessage.ifKnown(" of t", term, "");
+    return role.label() + RaftMessage.formatIfKnown(" of t", term, "");
   }
 
   /** Describes becoming a candidate, becoming leader or stepping down, if that happened. */
-  public Optional<String> electionSince(ServerState before) {
-    if (isSameRoleAs(before) || isDown()) {
+  public Optional<String> describeElectionSince(ServerState before) {
+    if (hasSameRoleAndTerm(before) || isDown()) {
       return Optional.empty();
     }
     if (isCandidate() || isLeader()) {
@@ -82,11 +82,11 @@ public record ServerState(
   /**
    * Describes any change of role or term, except starts and crashes, which have their own events.
    */
-  public Optional<String> changeSince(ServerState before) {
-    if (before.isDown() || isDown() || isSameRoleAs(before)) {
+  public Optional<String> describeChangeSince(ServerState before) {
+    if (before.isDown() || isDown() || hasSameRoleAndTerm(before)) {
       return Optional.empty();
     }
-    String change = electionSince(before).orElse("becomes " + roleAndTerm());
+    String change = describeElectionSince(before).orElse("becomes " + roleAndTerm());
     return Optional.of(
         before.isCandidate() && role == ServerRole.FOLLOWER
             ? change + ", no longer " + before.roleAndTerm()

@@ -101,17 +101,17 @@ final class ServerStateBuilder {
         isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
         isCutOff,
         snapshot.stateBytes(),
-        snapshot.bytes());
+        snapshot.snapshotBytes());
   }
 
   /** See {@link ServerStates#log}. */
-  List<LogRun> log() {
+  List<LogSegment> log() {
     int first = Math.max(0, snapshot.maxIndex()) + 1;
     int end =
         lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
             ? Math.max(lastIndex, lastSubmitted.index())
             : lastIndex;
-    return snapshot.maxIndex() < 0 ? List.of() : log.runs(first, end);
+    return snapshot.maxIndex() < 0 ? List.of() : log.segments(first, end);
   }
 
   /** Called after a gap in the events. If the server was down, it may have started since. */
@@ -198,7 +198,7 @@ final class ServerStateBuilder {
     if (role != ServerRole.DOWN && message.hasTerm() && message.term >= term) {
       onSentInCurrentTerm(message);
     }
-    if (!state().isSameRoleAs(before)) {
+    if (!state().hasSameRoleAndTerm(before)) {
       matchIndex.clear();
     }
     if (role == ServerRole.LEADER) {
@@ -217,18 +217,21 @@ final class ServerStateBuilder {
       lastSubmitted = message.lastIndex < 0 ? lastSubmitted : null;
     }
     if (message.isAppend()) {
-      lastIndex = Math.max(lastIndex, message.end());
+      lastIndex = Math.max(lastIndex, message.lastCoveredIndex());
       knownCommit = Math.max(knownCommit, message.leaderCommit);
     } else if (message.isSnapshot()) {
-      snapshot.onSent(message.lastIndex);
+      snapshot.onInstallSent(message.lastIndex);
       markCommitted(message.lastIndex);
     }
   }
 
   private void onReplyArrived(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
-    if (!request.isVote() && rpc.isAccepted() && request.term == term && request.end() >= 0) {
-      matchIndex.merge(rpc.sent().to(), request.end(), Math::max);
+    if (!request.isRequestVote()
+        && rpc.isAccepted()
+        && request.term == term
+        && request.lastCoveredIndex() >= 0) {
+      matchIndex.merge(rpc.sent().to(), request.lastCoveredIndex(), Math::max);
     }
   }
 
@@ -259,7 +262,7 @@ final class ServerStateBuilder {
 
   /** {@code from} is unknown if the request came from a client. */
   private void learnFromReply(int from, RaftMessage message, RaftReply reply) {
-    if (role == ServerRole.DOWN || !(message.isVote() || message.isFromLeader())) {
+    if (role == ServerRole.DOWN || !(message.isRequestVote() || message.isFromLeader())) {
       return;
     }
     if (message.isSnapshot()) {
@@ -270,7 +273,7 @@ final class ServerStateBuilder {
       return;
     }
     adoptTerm(message.term);
-    if (message.isVote()) {
+    if (message.isRequestVote()) {
       if (reply.isYes() && message.term == term) {
         votedFor = from < 0 ? votedFor : from;
       }
@@ -330,7 +333,7 @@ final class ServerStateBuilder {
   // The log now equals the leader's up to the message's last entry. Later entries are dropped if
   // the leader is new; they stay if the message was only delayed (§5.3, Figure 2).
   private void onEntriesAccepted(RaftMessage message) {
-    int requestLastIndex = message.end();
+    int requestLastIndex = message.lastCoveredIndex();
     if (requestLastIndex < 0) {
       return;
     }

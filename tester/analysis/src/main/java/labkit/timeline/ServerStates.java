@@ -15,7 +15,7 @@ import labkit.events.ServerId;
 public final class ServerStates {
 
   private final RecordedRpcs rpcs;
-  private final List<Integer> all;
+  private final List<Integer> ids;
 
   private final Set<Integer> groupsWithoutLog;
   private final boolean areLogLengthsKnown;
@@ -32,11 +32,11 @@ public final class ServerStates {
 
   public ServerStates(Timeline timeline) {
     rpcs = timeline.rpcs();
-    all = timeline.servers();
+    ids = timeline.servers();
     groupsWithoutLog = timeline.groupsWithoutLog();
     areLogLengthsKnown = !UnrecognizedMessages.areLogsHidden(rpcs);
     areLogsReadable = areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(rpcs);
-    all.forEach(server -> builders.put(server, newBuilder(server)));
+    ids.forEach(server -> builders.put(server, newBuilder(server)));
     timeline
         .recording()
         .log()
@@ -53,13 +53,13 @@ public final class ServerStates {
   }
 
   /** The IDs of all servers, in order. */
-  public List<Integer> all() {
-    return all;
+  public List<Integer> ids() {
+    return ids;
   }
 
   /** The IDs of the servers whose groups have not been removed. */
-  public List<Integer> remaining() {
-    return all.stream()
+  public List<Integer> remainingIds() {
+    return ids.stream()
         .filter(server -> !removedGroups.contains(ServerId.groupOf(server)))
         .toList();
   }
@@ -73,7 +73,7 @@ public final class ServerStates {
   }
 
   private List<Integer> serversIn(int group) {
-    return all.stream().filter(server -> ServerId.groupOf(server) == group).toList();
+    return ids.stream().filter(server -> ServerId.groupOf(server) == group).toList();
   }
 
   /**
@@ -82,7 +82,7 @@ public final class ServerStates {
    * segment is the same object as in an earlier result, so are all segments before it, which lets
    * callers skip unchanged prefixes.
    */
-  public List<LogRun> log(int server) {
+  public List<LogSegment> log(int server) {
     return areLogsReadable ? builderOf(server).log() : List.of();
   }
 

@@ -47,9 +47,9 @@ public final class ServerTable {
           role,
           numberOrDash("", state.term()),
           numberOrDash("S", state.votedFor()),
-          state.snapshot() == 0 ? "none" : numberOrDash("to ", state.snapshot()),
+          state.snapshotIndex() == 0 ? "none" : numberOrDash("to ", state.snapshotIndex()),
           describeLog(state),
-          numberOrDash("", state.commit()),
+          numberOrDash("", state.knownCommit()),
           numberOrDash("", state.applied()),
           remark(state));
     }
@@ -61,7 +61,7 @@ public final class ServerTable {
   public static List<String> of(Timeline timeline) {
     ServerStates servers = new ServerStates(timeline);
     timeline.untilFailure().forEach(servers::update);
-    List<Integer> shown = servers.remaining();
+    List<Integer> shown = servers.remainingIds();
     return shown.stream().noneMatch(servers::hasLog)
         ? tableWithoutLogs(servers, shown)
         : tableWithLogs(timeline, servers, shown);
@@ -87,7 +87,7 @@ public final class ServerTable {
     List<Row> rows = rows(servers, shown);
     List<List<String>> cells = new ArrayList<>(List.of(HEADINGS));
     rows.forEach(row -> cells.add(row.cells()));
-    boolean areSnapshotsShown = rows.stream().anyMatch(row -> row.state.snapshot() != 0);
+    boolean areSnapshotsShown = rows.stream().anyMatch(row -> row.state.snapshotIndex() != 0);
     String format =
         columnFormat(cells, "server", SERVER_WIDTH)
             + columnFormat(cells, "role", ROLE_WIDTH)
@@ -138,7 +138,7 @@ public final class ServerTable {
                     && state.term() == first.term()
                     && state.firstIndex() == first.firstIndex()
                     && state.lastIndex() == first.lastIndex()
-                    && state.commit() == first.commit()
+                    && state.knownCommit() == first.knownCommit()
                     && state.applied() == first.applied()
                     && remark(state).isEmpty());
   }
@@ -151,8 +151,8 @@ public final class ServerTable {
     if (state.appliedBeforeCrash() > Math.max(0, state.applied())) {
       remarks.add("had applied " + state.appliedBeforeCrash() + " before its restart");
     }
-    if (state.hasHigherAnnouncedCommit()) {
-      remarks.add("was told that " + state.announcedCommit() + " is committed");
+    if (state.isBehindLeaderCommit()) {
+      remarks.add("was told that " + state.receivedLeaderCommit() + " is committed");
     }
     return String.join(", ", remarks);
   }

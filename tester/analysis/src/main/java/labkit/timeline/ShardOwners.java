@@ -80,7 +80,7 @@ public final class ShardOwners {
     // since they retain all migration events.
     EventLog log = timeline.recording().log();
     boolean hasAllSteps =
-        log.isWatched() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
+        log.hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.GroupAdded(int group, int _) -> owners.onGroupAdded(entry, group, hasAllSteps);
@@ -100,7 +100,7 @@ public final class ShardOwners {
   private Map<Long, StepRequest> confirmed() {
     return requests.stream()
         .filter(it ->
-            it.rpc.replyPayload().map(MessageFields::of).filter(ShardStep::isDone).isPresent())
+            it.rpc.replyPayload().map(MessageFields::of).filter(ShardStep::isConfirmed).isPresent())
         .collect(Collectors.toMap(it -> it.rpc.answered().orElseThrow().number(), it -> it));
   }
 
@@ -163,7 +163,9 @@ public final class ShardOwners {
         byGroup.getOrDefault(
             step.group(), new ShardStep(Kind.DELETE, step.shard(), step.group(), 0));
     boolean isRepeat =
-        step.kind() == Kind.DELETE ? before.kind() != Kind.FREEZE : step.num() <= before.num();
+        step.kind() == Kind.DELETE
+            ? before.kind() != Kind.FREEZE
+            : step.configNum() <= before.configNum();
     if (!isRepeat) {
       byGroup.put(step.group(), step);
       recordPhase(entry, step.shard());
@@ -173,7 +175,7 @@ public final class ShardOwners {
             .formatted(
                 step.kind().label(),
                 step.group(),
-                step.num(),
+                step.configNum(),
                 isRepeat ? " again" : "",
                 request.rpc.sent().from());
     getOrCreateShard(step.shard()).steps.add(new ConfirmedStep(entry.micros(), what));

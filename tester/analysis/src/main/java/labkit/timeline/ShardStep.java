@@ -13,9 +13,9 @@ import labkit.events.ServerId;
  * One of the requests that move a Lab 5 shard between groups.
  *
  * @param group the group that receives the request
- * @param num the number of the configuration that moves the shard
+ * @param configNum the number of the configuration that moves the shard
  */
-public record ShardStep(Kind kind, int shard, int group, int num) {
+public record ShardStep(Kind kind, int shard, int group, int configNum) {
 
   /** The steps of a migration, in order. */
   public enum Kind {
@@ -80,7 +80,7 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
    *
    * @param value the required value; empty to accept any
    */
-  public static boolean hasInstalled(
+  public static boolean containsKeyVersion(
       Event.Sent install, String key, Optional<String> value, long version) {
     try {
       JsonObject message = JsonParser.parseString(install.request().text()).getAsJsonObject();
@@ -101,7 +101,7 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
   }
 
   /** Whether the group has confirmed the step. */
-  public static boolean isDone(MessageFields reply) {
+  public static boolean isConfirmed(MessageFields reply) {
     return outcome(reply).equals("OK");
   }
 }

@@ -73,7 +73,7 @@ public record Timeline(
   }
 
   /** The violations that can explain the failure, best first. */
-  public List<Violation> explanations() {
+  public List<Violation> rankedViolations() {
     return recording.log().explanation();
   }
 
@@ -100,7 +100,7 @@ public record Timeline(
    * The indexes, in call order, of the operations that were called shortly before {@code endNanos}
    * and were still pending at the failure.
    */
-  public List<Integer> pendingCalls(long endNanos, long failureNanos) {
+  public List<Integer> recentPendingCalls(long endNanos, long failureNanos) {
     List<ClientCall> calls = List.copyOf(operations.values());
     return IntStream.range(0, calls.size())
         .filter(i -> calls.get(i).isPendingAt(failureNanos))
@@ -118,7 +118,7 @@ public record Timeline(
     Set<Integer> replicas = new HashSet<>();
     for (RecordedEvent entry : entries) {
       switch (entry.event()) {
-        case Event.Sent sent when RaftMessage.kind(sent.method()) != RaftMessage.Kind.CLIENT ->
+        case Event.Sent sent when RaftMessage.kindOf(sent.method()) != RaftMessage.Kind.CLIENT ->
             replicas.add(sent.to());
         case Event.Sent sent -> candidates.add(sent.to());
         case Event.Exited(int server) -> candidates.add(server);

@@ -22,7 +22,7 @@ public final class UnrecognizedMessages {
   private UnrecognizedMessages() {}
 
   /** Returns a one-sentence note, or empty if the important messages were recognized. */
-  public static Optional<String> of(Timeline timeline) {
+  public static Optional<String> note(Timeline timeline) {
     return raftNote(timeline).or(() -> shardNote(timeline));
   }
 
@@ -45,7 +45,7 @@ public final class UnrecognizedMessages {
         && (replies.isEmpty() || replies.stream().anyMatch(RaftReply::hasResult));
   }
 
-  /** Like {@link #of}, for the requests that move shards in Lab 5. */
+  /** Like {@link #note}, for the requests that move shards in Lab 5. */
   static Optional<String> shardNote(Timeline timeline) {
     String methods =
         listMethods(

@@ -43,7 +43,7 @@ class GuardedMonitorsTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith(GuardedMonitors.NOTE + "its monitor FailedLookups")
+        .startsWith(GuardedMonitors.NOTE_PREFIX + "its monitor FailedLookups")
         .contains("NullPointerException");
   }
 
@@ -51,7 +51,10 @@ class GuardedMonitorsTest {
   void disablesAllWhenSharedCodeThrowsButKeepsEarlierViolations() {
     assertThat(violationsIn(violation("early"), BREAKS_SHARED_CODE, violation("late")))
         .containsExactly("early");
-    assertThat(notes).singleElement().asString().startsWith(GuardedMonitors.NOTE + "its monitors");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .startsWith(GuardedMonitors.NOTE_PREFIX + "its monitors");
   }
 
   @Test

@@ -106,9 +106,9 @@ class SyntheticRunsTest {
       case "the last event of S0?" ->
           List.of(
               new EventFormatter(timeline)
-                  .of(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
+                  .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
       case "who waits?" -> List.of(monitors(synthetic).describeBlockedClient().orElse("nobody"));
-      case "what is unread?" -> List.of(UnrecognizedMessages.of(timeline).orElse("nothing"));
+      case "what is unread?" -> List.of(UnrecognizedMessages.note(timeline).orElse("nothing"));
       case "shard 0?" -> shard(ShardOwners.of(timeline, 2).get(0));
       case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));
       default -> throw new IllegalArgumentException("no answer to " + question);
@@ -118,7 +118,7 @@ class SyntheticRunsTest {
   private static String logOfS0(ServerStates states) {
     List<String> runs =
         states.log(0).stream().map(it -> it.first() + "-" + it.last() + " t" + it.term()).toList();
-    return (states.of(0).snapshot() < 0 ? "… " : "") + String.join(", ", runs);
+    return (states.of(0).snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs);
   }
 
   private static ServerStates states(Timeline timeline) {

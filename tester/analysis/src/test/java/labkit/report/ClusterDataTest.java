@@ -11,7 +11,7 @@ import labkit.report.ClusterData.Problem;
 import labkit.report.ClusterData.Step;
 import labkit.report.ScriptOutline.Scene;
 import labkit.timeline.LogCommands;
-import labkit.timeline.LogRun;
+import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,12 +24,12 @@ class ClusterDataTest {
   }
 
   /** A server's log at the end of the run. */
-  static List<LogRun> finalLog(ClusterData cluster, int server) {
-    List<LogRun> log = new ArrayList<>();
+  static List<LogSegment> finalLog(ClusterData cluster, int server) {
+    List<LogSegment> log = new ArrayList<>();
     int position = cluster.servers().get(server).states().getLast().log();
-    while (position != ClusterData.NO_RUN) {
-      ClusterData.LinkedRun run = cluster.logs().get(position);
-      log.addFirst(new LogRun(run.first(), run.last(), run.term()));
+    while (position != ClusterData.NO_SEGMENT) {
+      ClusterData.LinkedSegment run = cluster.logs().get(position);
+      log.addFirst(new LogSegment(run.first(), run.last(), run.term()));
       position = run.previous();
     }
     return log;
@@ -46,8 +46,8 @@ class ClusterDataTest {
   @Test
   void showsAnEntryThatTheLeaderHasNotSent() {
     ClusterData cluster = cluster(ScriptedRuns.story("x"));
-    assertThat(finalLog(cluster, 0)).containsExactly(new LogRun(1, 2, 1));
-    assertThat(finalLog(cluster, 1)).containsExactly(new LogRun(1, 1, 1));
+    assertThat(finalLog(cluster, 0)).containsExactly(new LogSegment(1, 2, 1));
+    assertThat(finalLog(cluster, 1)).containsExactly(new LogSegment(1, 1, 1));
     assertThat(cluster.commands().getFirst().entries())
         .containsExactly(new LogCommands.Entry(1, 1, "x"), new LogCommands.Entry(2, 1, "unsent"));
   }
@@ -56,7 +56,8 @@ class ClusterDataTest {
   void dropsAnUnsentEntryThatANewLeaderOverwrites() {
     SyntheticRun run = ScriptedRuns.story("x").add(new Event.Accepted(0, 3, 1));
     run.appendEntries(1, 0, 2, 1, 1, 0).accept(0, 2);
-    assertThat(finalLog(cluster(run), 0)).containsExactly(new LogRun(1, 1, 1), new LogRun(2, 2, 2));
+    assertThat(finalLog(cluster(run), 0))
+        .containsExactly(new LogSegment(1, 1, 1), new LogSegment(2, 2, 2));
   }
 
   @Test
@@ -66,7 +67,8 @@ class ClusterDataTest {
     String heartbeat = "{'term':2,'prevLogIndex':20,'prevLogTerm':2,'entries':[],'leaderCommit':0}";
     run.send(0, 1, "Raft.appendEntries", heartbeat).accept(1, 2);
     assertThat(finalLog(cluster(run), 1))
-        .containsExactly(new LogRun(1, 10, 1), new LogRun(11, 19, 0), new LogRun(20, 20, 2));
+        .containsExactly(
+            new LogSegment(1, 10, 1), new LogSegment(11, 19, 0), new LogSegment(20, 20, 2));
   }
 
   @ParameterizedTest

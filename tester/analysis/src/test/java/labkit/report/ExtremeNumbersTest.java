@@ -65,7 +65,8 @@ class ExtremeNumbersTest {
     assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())
         .isNotEmpty();
     Path log = folder.resolve("run.log");
-    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
+    TextLog.write(
+        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
     assertThat(log).isNotEmptyFile();
   }
 }

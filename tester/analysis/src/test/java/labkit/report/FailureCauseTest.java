@@ -23,7 +23,7 @@ import labkit.monitors.ClusterMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
 import labkit.timeline.FirstDifference;
-import labkit.timeline.LogRun;
+import labkit.timeline.LogSegment;
 import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -50,13 +50,13 @@ class FailureCauseTest {
 
   @BeforeEach
   void installListener() {
-    EventLog.watchWith(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
     run = SyntheticRun.watched();
   }
 
   @AfterEach
   void removeListener() {
-    EventLog.watchWith(NoOpListener::new);
+    EventLog.setListenerFactory(NoOpListener::new);
   }
 
   @Test
@@ -76,7 +76,7 @@ class FailureCauseTest {
 
   @Test
   void identifiesTheShardOfAViolationAndOfEachMigrationRequest() {
-    EventLog.watchWith(() -> new ClusterMonitors(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new ClusterMonitors(MonitorRunner.Pace.STEADY));
     run = SyntheticRun.watched().start(1).add(new Event.GroupAdded(1, 1));
     run.add(new Event.Started(100));
     Caller client = Caller.client(0);
@@ -185,8 +185,9 @@ class FailureCauseTest {
         .containsExactly(tuple(0, Map.of(1, 1)), tuple(0, null));
     assertThat(finalLog(cluster, 0))
         .isEqualTo(finalLog(cluster, 1))
-        .containsExactly(new LogRun(1, 1, 3));
-    assertThat(cluster.servers().get(1).states().getFirst().log()).isEqualTo(ClusterData.NO_RUN);
+        .containsExactly(new LogSegment(1, 1, 3));
+    assertThat(cluster.servers().get(1).states().getFirst().log())
+        .isEqualTo(ClusterData.NO_SEGMENT);
   }
 
   @Test
@@ -194,9 +195,9 @@ class FailureCauseTest {
     run.start(2).appendEntries(0, 1, 3, 0, 3, 0).accept(1, 3);
     run.appendEntries(0, 1, 4, 3, 2, 0).accept(1, 4);
     assertThat(finalLog(build().cluster(), 1))
-        .containsExactly(new LogRun(1, 2, 3), new LogRun(3, 3, 1), new LogRun(4, 5, 4));
+        .containsExactly(new LogSegment(1, 2, 3), new LogSegment(3, 3, 1), new LogSegment(4, 5, 4));
     run.appendEntries(1, 0, 5, 0, 2, 0).accept(0, 5);
-    assertThat(finalLog(build().cluster(), 0)).containsExactly(new LogRun(1, 2, 5));
+    assertThat(finalLog(build().cluster(), 0)).containsExactly(new LogSegment(1, 2, 5));
   }
 
   @Test

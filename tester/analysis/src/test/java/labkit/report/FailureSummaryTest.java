@@ -160,7 +160,9 @@ class FailureSummaryTest {
       script.appendEntries(0, 1 + i % 2, 1, 0, 0, 0);
     }
     script.at(1).requestVote(2, 0, 2, 0).fail("too many RPCs (31) for 1 second of idleness");
-    assertThat(RpcCounts.of(script.timeline())).as("the wording does not decide").isEmpty();
+    assertThat(RpcCounts.ifLimitExceeded(script.timeline()))
+        .as("the wording does not decide")
+        .isEmpty();
     script.recording().log().setFailureHarm(Harm.MESSAGES);
     assertGolden("too-many-rpcs", FailureSummary.of(script.recording(), 3));
     assertThat(FailureSummary.of(new SyntheticRun().start(1).fail("no leader").recording(), 3))

@@ -106,7 +106,8 @@ class GroupsOfServersTest {
   void theLogNamesGroupsAndTheirServers() throws IOException {
     Path log = folder.resolve("run.log");
     SyntheticRun script = run().partition(List.of(List.of(200, 201, 202)));
-    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
+    TextLog.write(
+        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
     GoldenFile.assertMatches("text-log/groups", Files.readString(log));
   }
 }

@@ -21,9 +21,11 @@ class PartitionEndsTest {
     script.add(new Event.ScriptLine(1, "crash S2")).add(new Event.Crashed(2));
     script.partition(List.of(List.of(0, 1)));
 
-    assertThat(ScriptText.of(script.recording())).noneMatch(line -> line.contains("partition"));
+    assertThat(ScriptTranscript.of(script.recording()))
+        .noneMatch(line -> line.contains("partition"));
     Path log = folder.resolve("run.log");
-    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
+    TextLog.write(
+        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
     assertThat(log)
         .content()
         .contains("partition: S0 S1 | the other servers are down")
@@ -34,6 +36,6 @@ class PartitionEndsTest {
   void healingIsReported() {
     script.add(new Event.ScriptLine(1, "heal")).partition(List.of(List.of(0, 1, 2)));
 
-    assertThat(ScriptText.of(script.recording())).contains("    net no partition");
+    assertThat(ScriptTranscript.of(script.recording())).contains("    net no partition");
   }
 }

@@ -56,7 +56,7 @@ class RunFilesTest {
   @Test
   void namesFilesAfterTestAndSeed() throws IOException {
     Path target = folder.resolve("new").resolve("pictures");
-    RunFiles.Files files = write(script.recording(), target, Optional.empty());
+    RunFiles.WrittenFiles files = write(script.recording(), target, Optional.empty());
     assertThat(files.page()).isEqualTo(target.resolve("TestSomething-17.html")).isNotEmptyFile();
     assertThat(files.log()).isEqualTo(target.resolve("TestSomething-17.log")).isNotEmptyFile();
     assertThat(files.trace())
@@ -67,7 +67,7 @@ class RunFilesTest {
   @Test
   void writesTheTimelineToTheRequestedPath() throws IOException {
     Path page = folder.resolve("other").resolve("my.html");
-    RunFiles.Files files = write(script.recording(), folder, Optional.of(page));
+    RunFiles.WrittenFiles files = write(script.recording(), folder, Optional.of(page));
     assertThat(files.page()).isEqualTo(page).isNotEmptyFile();
   }
 
@@ -79,7 +79,7 @@ class RunFilesTest {
     ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
-    RunFiles.Files files = write(script.recording(), summary, folder, Optional.empty());
+    RunFiles.WrittenFiles files = write(script.recording(), summary, folder, Optional.empty());
     assertThat(files.script().orElseThrow())
         .isEqualTo(folder.resolve("TestSomething-17.play"))
         .content()
@@ -102,7 +102,7 @@ class RunFilesTest {
   @Test
   void sanitizesTheTestName() throws IOException {
     RecordedRun recording = new RecordedRun("../../a b/é", -3, script.recording().log());
-    RunFiles.Files files = write(recording, folder, Optional.empty());
+    RunFiles.WrittenFiles files = write(recording, folder, Optional.empty());
     assertThat(files.log()).isEqualTo(folder.resolve("______a_b__--3.log"));
   }
 
@@ -203,16 +203,16 @@ class RunFilesTest {
     return trace.traceEvents.stream().filter(event -> event.ph.equals(phase)).map(part).toList();
   }
 
-  private static RunFiles.Files write(RecordedRun recording, Path folder, Optional<Path> page)
-      throws IOException {
+  private static RunFiles.WrittenFiles write(
+      RecordedRun recording, Path folder, Optional<Path> page) throws IOException {
     return write(recording, SyntheticRun.failed("no"), folder, page);
   }
 
-  private static RunFiles.Files write(
+  private static RunFiles.WrittenFiles write(
       RecordedRun recording, RunSummary summary, Path folder, Optional<Path> page)
       throws IOException {
-    RunFiles.Place place = new RunFiles.Place(folder, page);
+    RunFiles.Destination place = new RunFiles.Destination(folder, page);
     return RunFiles.write(
-        recording, summary, place, EventFormatter.Messages.SHORT, Optional.empty());
+        recording, summary, place, EventFormatter.MessageDetail.SHORT, Optional.empty());
   }
 }

@@ -95,7 +95,8 @@ class TextLogTest {
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
     assertThat(written(SyntheticRun.failed())).noneMatch(line -> line.contains(data));
     Path file = folder.resolve("whole.log");
-    TextLog.write(file, script.timeline(), SyntheticRun.failed(), EventFormatter.Messages.WHOLE);
+    TextLog.write(
+        file, script.timeline(), SyntheticRun.failed(), EventFormatter.MessageDetail.WHOLE);
     assertThat(Files.readAllLines(file)).anyMatch(line -> line.contains(data + "\"} -> S1 #1"));
   }
 
@@ -136,7 +137,7 @@ class TextLogTest {
 
   private List<String> written(RunSummary summary) throws IOException {
     Path file = folder.resolve("test.log");
-    TextLog.write(file, script.timeline(), summary, EventFormatter.Messages.SHORT);
+    TextLog.write(file, script.timeline(), summary, EventFormatter.MessageDetail.SHORT);
     return Files.readAllLines(file);
   }
 }

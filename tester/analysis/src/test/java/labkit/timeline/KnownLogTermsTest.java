@@ -29,7 +29,7 @@ class KnownLogTermsTest {
         changes.forEach(change -> change.accept(fresh));
         int first = 1 + step / 20;
         int last = random.nextBoolean() ? 22 : random.nextInt(22);
-        assertThat(log.runs(first, last)).isEqualTo(fresh.runs(first, last));
+        assertThat(log.segments(first, last)).isEqualTo(fresh.segments(first, last));
       }
     }
   }

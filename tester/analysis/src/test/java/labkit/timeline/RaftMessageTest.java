@@ -73,7 +73,7 @@ class RaftMessageTest {
     RaftMessage message =
         RaftMessage.of(
             "Raft.appendEntries", SyntheticRun.json("{'term':1,'prevLogIndex':4,'log':[1,2]}"));
-    assertThat(message.end()).isEqualTo(6);
+    assertThat(message.lastCoveredIndex()).isEqualTo(6);
   }
 
   @Test

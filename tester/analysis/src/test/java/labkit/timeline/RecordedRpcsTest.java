@@ -21,7 +21,7 @@ class RecordedRpcsTest {
     assertThat(rpc.answered().orElseThrow().nanos()).isEqualTo(4_000_000);
     assertThat(rpc.arrived().orElseThrow().nanos()).isEqualTo(5_000_000);
     assertThat(rpc.lost()).isEmpty();
-    assertThat(rpc.outcome()).isEqualTo("ok t7");
+    assertThat(rpc.describeOutcome()).isEqualTo("ok t7");
     assertThat(rpc.eventCount()).isEqualTo(4);
   }
 
@@ -34,18 +34,18 @@ class RecordedRpcsTest {
         "rpc-outcomes",
         String.join(
             "\n",
-            "sent: " + onlyRpc(run.appendEntries(0, 1, 7, 0, 0, 0)).outcome(),
-            "delivered: " + onlyRpc(run.deliver(1)).outcome(),
-            "replied: " + onlyRpc(run.accept(1, 7)).outcome(),
-            "reply lost: " + onlyRpc(run.lose(0, Event.Loss.REPLY_LOST)).outcome(),
-            "unreachable: " + onlyRpc(other).outcome()));
+            "sent: " + onlyRpc(run.appendEntries(0, 1, 7, 0, 0, 0)).describeOutcome(),
+            "delivered: " + onlyRpc(run.deliver(1)).describeOutcome(),
+            "replied: " + onlyRpc(run.accept(1, 7)).describeOutcome(),
+            "reply lost: " + onlyRpc(run.lose(0, Event.Loss.REPLY_LOST)).describeOutcome(),
+            "unreachable: " + onlyRpc(other).describeOutcome()));
   }
 
   @Test
   void usesTheFirstDeliveryOfADuplicate() {
     run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).refuse(1, 8).arrive(0).arrive(0);
     RecordedRpc rpc = onlyRpc();
-    assertThat(rpc.outcome()).isEqualTo("ok t7");
+    assertThat(rpc.describeOutcome()).isEqualTo("ok t7");
     assertThat(rpc.delivered().orElseThrow().nanos()).isEqualTo(3_000_000);
     assertThat(run.state(1).term()).isEqualTo(8);
   }
@@ -64,8 +64,8 @@ class RecordedRpcsTest {
     for (int i = 0; i < 60_000; i++) {
       run.add(new Event.Saved(1, 1, 0, false));
     }
-    assertThat(onlyRpc().outcome()).isEqualTo("the outcome was not recorded");
-    assertThat(onlyRpc(run.arrive(0)).outcome()).isEqualTo("arrived");
+    assertThat(onlyRpc().describeOutcome()).isEqualTo("the outcome was not recorded");
+    assertThat(onlyRpc(run.arrive(0)).describeOutcome()).isEqualTo("arrived");
   }
 
   @Test

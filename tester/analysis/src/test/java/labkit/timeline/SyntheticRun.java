@@ -12,7 +12,7 @@ import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 
 /**
  * Builds a run by hand, for tests. Each call adds an event one millisecond after the previous one.
@@ -32,7 +32,7 @@ public final class SyntheticRun {
     log = new EventLog(() -> now);
   }
 
-  private SyntheticRun(Traces traces) {
+  private SyntheticRun(TraceLevel traces) {
     log = new EventLog(() -> now, traces);
   }
 
@@ -43,7 +43,7 @@ public final class SyntheticRun {
 
   /** Creates a run whose log has the installed listener. */
   public static SyntheticRun watched() {
-    return new SyntheticRun(Traces.KEPT);
+    return new SyntheticRun(TraceLevel.FULL);
   }
 
   public RecordedRun recording() {

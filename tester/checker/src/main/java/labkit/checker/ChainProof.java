@@ -28,7 +28,7 @@ final class ChainProof {
    */
   static Proof of(Contradiction chain, KeyOperation culprit, List<KeyOperation> fullHistory) {
     List<KeyOperation> rejectedPuts = chain.rejectedPuts();
-    KeyOperation evidence = Objects.requireNonNull(chain.proven().evidence);
+    KeyOperation evidence = Objects.requireNonNull(chain.firstProvenVersion().evidence);
     // A Get that saw the rejected Put's value, which suggests that the Put was executed after all.
     KeyOperation confirmingGet =
         isSoleRejectedPut(culprit, rejectedPuts)
@@ -36,13 +36,14 @@ final class ChainProof {
             : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
     used.addAll(rejectedPuts);
-    used.add(earliestCreationWitness(chain.createdTooLate()));
+    used.add(earliestCreationWitness(chain.contradictedVersion()));
     used.add(confirmingGet);
     Proof proof =
         new Proof(kind(rejectedPuts, culprit, confirmingGet), used.toArray(new KeyOperation[0]));
     proof.lines.add(headline(rejectedPuts));
     String existed =
-        "version %d existed by %s".formatted(chain.proven().number, proof.returnTime(evidence));
+        "version %d existed by %s"
+            .formatted(chain.firstProvenVersion().number, proof.returnTime(evidence));
     addStep(proof, existed, evidence);
     int skipped = Math.max(0, rejectedPuts.size() - MAX_REJECTED_PUTS);
     if (skipped > 0) {
@@ -54,7 +55,7 @@ final class ChainProof {
               .formatted(put.version() + 1, proof.returnTime(put), put.version());
       addStep(proof, conclusion, put);
     }
-    addContradiction(proof, chain.createdTooLate());
+    addContradiction(proof, chain.contradictedVersion());
     if (confirmingGet != null) {
       proof.lines.add("a Get later saw the value that this Put would have written:");
       proof.lines.add(proof.line(confirmingGet));

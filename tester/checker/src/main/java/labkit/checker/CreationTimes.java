@@ -22,13 +22,15 @@ final class CreationTimes {
   /**
    * A minimal set of replies that contradict each other.
    *
-   * @param proven the start of the chain: a version that one reply directly proves to have existed
+   * @param firstProvenVersion the start of the chain: a version that one reply directly proves to
+   *     have existed
    * @param rejectedPuts Puts that required that version and its successors; each proves that one
    *     more version existed by the time it returned
-   * @param createdTooLate a version that must have existed by the end of the chain, but cannot have
-   *     been created that early
+   * @param contradictedVersion a version that must have existed by the end of the chain, but cannot
+   *     have been created that early
    */
-  record Contradiction(Version proven, List<KeyOperation> rejectedPuts, Version createdTooLate) {}
+  record Contradiction(
+      Version firstProvenVersion, List<KeyOperation> rejectedPuts, Version contradictedVersion) {}
 
   private CreationTimes() {}
 
@@ -39,24 +41,25 @@ final class CreationTimes {
     List<KeyOperation> rejectedPuts = new ArrayList<>();
     long upperBound = Operation.NEVER;
     for (Version version : versions) {
-      if (version.earliest() >= lateVersion.earliest()) {
+      if (version.earliestCreation() >= lateVersion.earliestCreation()) {
         lateVersion = version;
       }
-      if (version.latest() < upperBound) {
-        upperBound = version.latest();
+      if (version.latestCreation() < upperBound) {
+        upperBound = version.latestCreation();
         chainStart = version;
         rejectedPuts.clear();
       }
-      if (lateVersion.earliest() > upperBound) {
+      if (lateVersion.earliestCreation() > upperBound) {
         return Optional.of(new Contradiction(chainStart, rejectedPuts, lateVersion));
       }
       KeyOperation firstToReturn = null;
       for (KeyOperation put : version.rejectedPuts) {
-        if (put.call() > upperBound && (firstToReturn == null || put.end() < firstToReturn.end())) {
+        if (put.callStamp() > upperBound
+            && (firstToReturn == null || put.returnStamp() < firstToReturn.returnStamp())) {
           firstToReturn = put;
         }
       }
-      upperBound = firstToReturn == null ? Operation.NEVER : firstToReturn.end();
+      upperBound = firstToReturn == null ? Operation.NEVER : firstToReturn.returnStamp();
       if (firstToReturn != null) {
         rejectedPuts.add(firstToReturn);
       }

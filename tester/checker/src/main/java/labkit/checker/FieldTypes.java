@@ -27,7 +27,7 @@ final class FieldTypes {
                 .formatted(
                     field.getName(),
                     describe(field.getType()),
-                    OperationText.cut(value.toString())));
+                    OperationText.truncate(value.toString())));
       }
     }
     return Optional.empty();

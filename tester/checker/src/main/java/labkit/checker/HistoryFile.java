@@ -228,7 +228,7 @@ public final class HistoryFile {
     }
     String problem =
         FieldTypes.firstMismatch(GSON, text, Line.class)
-            .orElse("not a valid event: " + OperationText.cut(text.strip()));
+            .orElse("not a valid event: " + OperationText.truncate(text.strip()));
     throw new IOException("line " + lineNumber + ": " + problem);
   }
 

@@ -45,7 +45,7 @@ final class KeyExplainer {
   private long findFirstIllegalStamp() {
     long[] ends =
         history.stream()
-            .mapToLong(KeyOperation::end)
+            .mapToLong(KeyOperation::returnStamp)
             .filter(end -> end != Operation.NEVER)
             .sorted()
             .toArray();
@@ -64,7 +64,7 @@ final class KeyExplainer {
 
   private VersionFacts factsUpTo(long stamp) {
     return new VersionFacts(
-        history.stream().filter(it -> it.call() <= stamp).map(it -> it.asOf(stamp)).toList());
+        history.stream().filter(it -> it.callStamp() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
 
   /**
@@ -75,12 +75,16 @@ final class KeyExplainer {
    */
   CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> conditions) {
     KeyOperation culprit =
-        history.stream().filter(it -> it.end() == firstIllegalStamp).findFirst().orElseThrow();
+        history.stream()
+            .filter(it -> it.returnStamp() == firstIllegalStamp)
+            .findFirst()
+            .orElseThrow();
     Proof proof = proof(culprit);
     List<String> lines = new ArrayList<>();
-    lines.add(OperationText.cut(key) + ": " + proof.kind.label());
+    lines.add(OperationText.truncate(key) + ": " + proof.kind.label());
     lines.addAll(proof.lines);
-    long before = history.stream().filter(operation -> operation.end() < firstIllegalStamp).count();
+    long before =
+        history.stream().filter(operation -> operation.returnStamp() < firstIllegalStamp).count();
     if (before > 0) {
       lines.add(
           "the history before %s is linearizable (completed operations: %d)"

@@ -19,16 +19,16 @@ import org.jspecify.annotations.Nullable;
  * @param kind the combination of request and reply
  * @param version the version that a Get found, or that a Put requires
  * @param value the value that a Get found or a Put writes; empty if the Get found none
- * @param call the stamp of the call
- * @param end the stamp of the return; {@link Operation#NEVER} if pending
+ * @param callStamp the stamp of the call
+ * @param returnStamp the stamp of the return; {@link Operation#NEVER} if pending
  */
 record KeyOperation(
     Operation<KvInput, KvOutput> operation,
     Kind kind,
     long version,
     String value,
-    long call,
-    long end) {
+    long callStamp,
+    long returnStamp) {
 
   enum Kind {
     GET_FOUND,
@@ -66,13 +66,13 @@ record KeyOperation(
 
   /** This operation as it was known at a stamp: pending if it returned later. */
   KeyOperation asOf(long stamp) {
-    return end <= stamp ? this : of(operation, Optional.empty());
+    return returnStamp <= stamp ? this : of(operation, Optional.empty());
   }
 
   /** Returns whichever was called later, or the first on a tie. Ignores nulls. */
   static @Nullable KeyOperation laterCalled(
       @Nullable KeyOperation first, @Nullable KeyOperation second) {
-    return first == null || (second != null && second.call > first.call) ? second : first;
+    return first == null || (second != null && second.callStamp > first.callStamp) ? second : first;
   }
 
   private static Kind kindOfGet(KvOutput output) {

@@ -72,7 +72,7 @@ enum KeyViolationKind {
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);
     String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
-    return conditions.contains(RunCondition.SNAPSHOTS_READ)
+    return conditions.contains(RunCondition.SNAPSHOTS_RESTORED)
         ? SNAPSHOT_CAUSE + "; or " + cause
         : cause;
   }

@@ -22,7 +22,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   Proof calledTooLate(KeyOperation earliestEvidence, KeyOperation latePut) {
     KeyOperation reader = version.seenBy;
     KeyOperation evidence =
-        reader != null && reader.end() < latePut.call() ? reader : earliestEvidence;
+        reader != null && reader.returnStamp() < latePut.callStamp() ? reader : earliestEvidence;
     Suspicion suspicion =
         suspectRejectedPutCreatedVersion(evidence)
             .orElse(new Suspicion(kindForPrematureReply(evidence), "", null));
@@ -69,7 +69,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     return putsRequiringPreviousVersion(facts.operations())
         .filter(_ -> evidence.kind() == Kind.GET_FOUND || evidence.kind() == Kind.PUT_STORED)
         .filter(put -> put.kind() == Kind.PUT_REJECTED || put.kind() == Kind.PUT_NO_KEY)
-        .filter(put -> put.call() <= evidence.end() && version.matchesValueOf(put))
+        .filter(put -> put.callStamp() <= evidence.returnStamp() && version.matchesValueOf(put))
         .findFirst()
         .map(put ->
             new Suspicion(
@@ -104,7 +104,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   private Optional<Suspicion> suspectLaterPut(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
     return putsRequiringPreviousVersion(fullHistory)
-        .filter(put -> put.call() > evidence.end() && version.matchesValueOf(put))
+        .filter(put -> put.callStamp() > evidence.returnStamp() && version.matchesValueOf(put))
         .findFirst()
         .map(put ->
             new Suspicion(

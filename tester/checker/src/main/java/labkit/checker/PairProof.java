@@ -34,10 +34,10 @@ final class PairProof {
       if (evidence == null) {
         continue;
       }
-      if (reader != null && reader.call() > evidence.end()) {
+      if (reader != null && reader.callStamp() > evidence.returnStamp()) {
         return Optional.of(versionDisappeared(evidence, reader, fullHistory));
       }
-      if (creator != null && creator.call() > evidence.end()) {
+      if (creator != null && creator.callStamp() > evidence.returnStamp()) {
         // The list starts at version 1, so this is the version after the one that the Put required.
         Version created = facts.versions().get((int) creator.version());
         return Optional.of(
@@ -64,7 +64,7 @@ final class PairProof {
     List<KeyOperation> laterGets =
         fullHistory.stream()
             .filter(get -> get.kind() == Kind.GET_FOUND || get.kind() == Kind.GET_NO_KEY)
-            .filter(get -> get.call() > reader.end())
+            .filter(get -> get.callStamp() > reader.returnStamp())
             .toList();
     KeyOperation laterSighting =
         laterGets.stream().filter(get -> get.version() >= version).findFirst().orElse(null);

@@ -36,7 +36,7 @@ final class Proof {
   /** Adds a line for each operation, in call order. */
   Proof appendOperations() {
     operations.stream()
-        .sorted(Comparator.comparingLong(KeyOperation::call))
+        .sorted(Comparator.comparingLong(KeyOperation::callStamp))
         .forEach(operation -> lines.add(line(operation)));
     return this;
   }

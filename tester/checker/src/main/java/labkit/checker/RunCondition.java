@@ -5,7 +5,7 @@ public enum RunCondition {
   /** Servers crashed and restarted. */
   CRASHES,
   /** Restarted servers may have restored snapshots. */
-  SNAPSHOTS_READ,
+  SNAPSHOTS_RESTORED,
   /** Messages were dropped, or servers were partitioned. */
   LOST_MESSAGES
 }

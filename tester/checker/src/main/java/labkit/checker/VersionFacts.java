@@ -44,18 +44,18 @@ final class VersionFacts {
     /**
      * The earliest possible creation time, as a stamp; {@link Operation#NEVER} if it never existed.
      */
-    long earliest() {
+    long earliestCreation() {
       if (firstCandidatePut == null) {
         return Operation.NEVER;
       }
       return previousVersionReader == null
-          ? firstCandidatePut.call()
-          : Math.max(firstCandidatePut.call(), previousVersionReader.call());
+          ? firstCandidatePut.callStamp()
+          : Math.max(firstCandidatePut.callStamp(), previousVersionReader.callStamp());
     }
 
     /** The latest possible creation time. */
-    long latest() {
-      return evidence == null ? Operation.NEVER : evidence.end();
+    long latestCreation() {
+      return evidence == null ? Operation.NEVER : evidence.returnStamp();
     }
 
     /** Whether the Put's value is the one that Gets saw; true if no Get saw this version. */
@@ -180,14 +180,15 @@ final class VersionFacts {
         put.kind() == Kind.PUT_STORED
             || (isUnknown && next.storedBy == null && next.matchesValueOf(put));
     if (mayHaveCreated
-        && (next.firstCandidatePut == null || put.call() < next.firstCandidatePut.call())) {
+        && (next.firstCandidatePut == null
+            || put.callStamp() < next.firstCandidatePut.callStamp())) {
       next.firstCandidatePut = put;
     }
   }
 
   private void recordTimeBounds(KeyOperation operation) {
     Version proven = version(Math.min(operation.provenVersion(), versions.size()));
-    if (proven != null && operation.end() < proven.latest()) {
+    if (proven != null && operation.returnStamp() < proven.latestCreation()) {
       proven.evidence = operation;
     }
     switch (operation.kind()) {
@@ -203,8 +204,7 @@ final class VersionFacts {
 
   private static void recordPreviousVersionReader(KeyOperation reader, @Nullable Version next) {
     if (next != null) {
-      next.previousVersionReader =
-          KeyOperation.laterCalled(next.previousVersionReader, reader);
+      next.previousVersionReader = KeyOperation.laterCalled(next.previousVersionReader, reader);
     }
   }
 

@@ -97,16 +97,17 @@ final class CheckerSoak {
 
   /** Whether each step follows from the previous one, and the chain ends in a contradiction. */
   private static boolean isValidProof(Contradiction chain) {
-    int version = chain.proven().number;
-    long existsBy = chain.proven().latest();
+    int version = chain.firstProvenVersion().number;
+    long existsBy = chain.firstProvenVersion().latestCreation();
     for (KeyOperation put : chain.rejectedPuts()) {
-      if (put.call() <= existsBy || put.version() != version) {
+      if (put.callStamp() <= existsBy || put.version() != version) {
         return false;
       }
       version++;
-      existsBy = put.end();
+      existsBy = put.returnStamp();
     }
-    return chain.createdTooLate().number <= version && chain.createdTooLate().earliest() > existsBy;
+    return chain.contradictedVersion().number <= version
+        && chain.contradictedVersion().earliestCreation() > existsBy;
   }
 
   /** The history as it was known at a stamp. */

@@ -115,7 +115,8 @@ class KvCheckerTest {
             "no faults: " + causeOfALostUpdate(Set.of()),
             "lost messages: " + causeOfALostUpdate(Set.of(RunCondition.LOST_MESSAGES)),
             "crashes and snapshots: "
-                + causeOfALostUpdate(Set.of(RunCondition.CRASHES, RunCondition.SNAPSHOTS_READ))));
+                + causeOfALostUpdate(
+                    Set.of(RunCondition.CRASHES, RunCondition.SNAPSHOTS_RESTORED))));
   }
 
   private static String causeOfALostUpdate(Set<RunCondition> conditions) {

@@ -88,7 +88,7 @@ public record Compilation(
         throw new SolutionRejectedException(notes);
       }
       solution.stream()
-          .filter(file -> !SourceText.of(file).isUtf())
+          .filter(file -> !SourceText.of(file).isUnicode())
           .map(
               ("note: %s is not encoded in UTF-8, so characters such as ä may be misread;"
                       + " save it as UTF-8")
@@ -102,7 +102,7 @@ public record Compilation(
   private static JavaFileObject source(StandardJavaFileManager manager, Path file) {
     JavaFileObject source = manager.getJavaFileObjects(file).iterator().next();
     SourceText text = SourceText.of(file);
-    return text.isPlain()
+    return text.isPlainUtf8()
         ? source
         : new ForwardingJavaFileObject<>(source) {
           @Override

@@ -178,7 +178,7 @@ public final class KitFiles {
    * Whether this is the kit's contract file itself, not a copy. That happens when the solution is
    * inside the kit's own source folder.
    */
-  static boolean isOriginalKitFile(Path actualPath, Path relativePath) {
+  static boolean isOriginalContract(Path actualPath, Path relativePath) {
     Path original = PROJECT.mainSources().resolve(relativePath);
     try {
       return isContract(relativePath)

@@ -50,7 +50,7 @@ public final class LabTestCheck {
   /** Whether the classes include a lab's package, and not an unrelated one of the same name. */
   private static boolean hasLabPackage(Path classes, String name) throws IOException {
     Path folder = classes.resolve(name);
-    if (!Files.isDirectory(folder) || !Lab.LATER_PACKAGES.contains(name)) {
+    if (!Files.isDirectory(folder) || !Lab.PACKAGES_ADDED_LATER.contains(name)) {
       return Files.isDirectory(folder);
     }
     // An older solution may use this name for its own package. The lab's package is the one that

@@ -54,7 +54,7 @@ public enum Rule {
       java.lang.foreign. java.nio.ByteBuffer.allocateDirect java.nio.MappedByteBuffer sun.misc.
       jdk.internal.
       """),
-  COLLECTOR(
+  GARBAGE_COLLECTION(
       "garbage collection timing varies from run to run",
       "use an ordinary map and remove entries explicitly",
       """
@@ -108,8 +108,9 @@ public enum Rule {
       "servers must communicate only through the lab's RPC system",
       "use ClientEnd.call",
       "java.net. javax.net. java.rmi. sun.net."),
-  SCRIPTS("a solution may run only the code that was submitted", "write it in Java", "javax. jdk."),
-  OWN_NAME(
+  EXTERNAL_CODE(
+      "a solution may run only the code that was submitted", "write it in Java", "javax. jdk."),
+  RESERVED_NAME(
       "this class name or package is reserved",
       "give the class an unused name in raft, rsm, kvraft or a package of your own"),
   SEED(
@@ -123,8 +124,8 @@ public enum Rule {
           + " separate machines",
       "give each server or clerk its own instance; only constants may be shared"),
   KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
-  UNKNOWN("it does not exist in the JDK or the kit", "compile against this version of the kit"),
-  OTHER("it is not on the allowlist for submissions", "see build/allowed");
+  UNRESOLVED("it does not exist in the JDK or the kit", "compile against this version of the kit"),
+  NOT_ALLOWLISTED("it is not on the allowlist for submissions", "see build/allowed");
 
   final String reason;
   final String advice;
@@ -143,7 +144,7 @@ public enum Rule {
 
   /** The rule that explains why a JDK name is not allowed. */
   static Rule forJdkName(String name) {
-    Rule best = OTHER;
+    Rule best = NOT_ALLOWLISTED;
     int longestMatch = 0;
     for (Rule rule : values()) {
       int length =

@@ -46,20 +46,20 @@ public final class SharedStatics {
       "java/util/(?!.*(Random|Updater)).*\\.(<init>|new.*|synchronized.*)";
 
   private final ClassModel model;
-  private final Set<Rejection> found;
+  private final Set<Finding> found;
 
   private final Map<String, Integer> initializerLines = new HashMap<>();
 
   private final Set<String> mutableFields = new HashSet<>();
 
-  private SharedStatics(ClassModel model, Set<Rejection> found) {
+  private SharedStatics(ClassModel model, Set<Finding> found) {
     this.model = model;
     this.found = found;
   }
 
   /** Finds the shared state in a folder of classes, sorted by location. */
-  public static List<Rejection> find(Path folder) throws IOException {
-    Set<Rejection> found = new TreeSet<>();
+  public static List<Finding> find(Path folder) throws IOException {
+    Set<Finding> found = new TreeSet<>();
     SolutionClasses.readAll(folder).forEach(model -> new SharedStatics(model, found).check());
     return List.copyOf(found);
   }
@@ -67,7 +67,7 @@ public final class SharedStatics {
   /** Returns a note for each of the first few findings in these source files. */
   public static List<String> notes(Path folder, Collection<Path> sources) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (Rejection each : find(folder)) {
+    for (Finding each : find(folder)) {
       if (sources.stream().anyMatch(source -> source.endsWith(each.file()))) {
         notes.add(VerifierCommand.NOTE_PREFIX + each.note());
       }
@@ -89,7 +89,7 @@ public final class SharedStatics {
       if (field.flags().has(AccessFlag.STATIC)
           && !field.flags().has(AccessFlag.SYNTHETIC)
           && (!field.flags().has(AccessFlag.FINAL) || mutableFields.contains(name))) {
-        report(initializerLines.getOrDefault(name, 0), Rejection.Kind.STATIC_FIELD, nameOf(name));
+        report(initializerLines.getOrDefault(name, 0), Finding.Kind.STATIC_FIELD, nameOf(name));
       }
     }
   }
@@ -97,7 +97,7 @@ public final class SharedStatics {
   private void check(MethodModel method) {
     String name = method.methodName().stringValue();
     if (method.flags().has(AccessFlag.STATIC) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
-      report(0, Rejection.Kind.STATIC_SYNCHRONIZED_METHOD, nameOf(name));
+      report(0, Finding.Kind.STATIC_SYNCHRONIZED_METHOD, nameOf(name));
     }
     int line = 0;
     boolean isTopShared = false; // whether the top of the stack is a constant or a static field
@@ -116,7 +116,7 @@ public final class SharedStatics {
         }
         case MonitorInstruction enter when enter.opcode() == Opcode.MONITORENTER -> {
           if (isTopShared) {
-            report(line, Rejection.Kind.SHARED_LOCK, "");
+            report(line, Finding.Kind.SHARED_LOCK, "");
           }
         }
         // javac may put these between loading a lock and entering it.
@@ -144,8 +144,7 @@ public final class SharedStatics {
     return model.thisClass().asInternalName().replace('/', '.').replace('$', '.') + "." + member;
   }
 
-  private void report(int line, Rejection.Kind kind, String displayName) {
-    found.add(
-        new Rejection(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, kind, displayName));
+  private void report(int line, Finding.Kind kind, String displayName) {
+    found.add(new Finding(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, kind, displayName));
   }
 }

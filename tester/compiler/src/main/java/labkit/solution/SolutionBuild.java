@@ -158,9 +158,9 @@ public final class SolutionBuild {
       new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS)
           .compileInto(classFolder, notes);
       notes.addAll(SharedStatics.notes(classFolder, files));
-      printIfChanged(VerifierCommand.summary(classFolder).orElse(""));
+      printIfChanged(VerifierCommand.rejectionWarning(classFolder).orElse(""));
       addTests();
-      TaskCalls.instrumentFolder(classFolder, request.libraries());
+      TaskInstrumenter.instrumentFolder(classFolder, request.libraries());
       Optional<Path> raftJar = request.raftJar();
       if (raftJar.isPresent()) {
         Files.writeString(

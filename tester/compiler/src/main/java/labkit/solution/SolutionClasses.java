@@ -49,7 +49,7 @@ final class SolutionClasses {
   }
 
   /** Whether the class is part of the solution. */
-  boolean isOwn(String internalName) {
+  boolean isInSolution(String internalName) {
     return solutionClasses.containsKey(internalName);
   }
 

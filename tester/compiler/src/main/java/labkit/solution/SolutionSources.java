@@ -89,8 +89,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * The files outside these packages. One of the {@link Lab#LATER_PACKAGES} is kept anyway if the
-   * remaining files use it, since an older solution may have its own package of that name.
+   * The files outside these packages. One of the {@link Lab#PACKAGES_ADDED_LATER} is kept anyway if
+   * the remaining files use it, since an older solution may have its own package of that name.
    */
   Collection<Path> without(Collection<String> packages) {
     Map<Path, Path> needed = new TreeMap<>(files);
@@ -99,7 +99,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         needed.values().stream()
             .map(location -> SourceText.of(location).text())
             .collect(Collectors.joining("\n"));
-    Lab.LATER_PACKAGES.stream()
+    Lab.PACKAGES_ADDED_LATER.stream()
         .filter(later -> mentions(text, later))
         .forEach(later ->
             files.entrySet().stream()
@@ -122,7 +122,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       for (Path file : read.files()) {
         Path location = folder.resolve(file);
         if (kitCopies.contains(file)) {
-          if (KitFiles.isOriginalKitFile(location, file)) {
+          if (KitFiles.isOriginalContract(location, file)) {
             kitOriginals.put(file, location);
           } else {
             copies.put(file, location);

@@ -111,7 +111,7 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
    * Emits code that replaces the task on the operand stack with its wrapper. The caller emits the
    * original call afterward.
    */
-  void emit(CodeBuilder code) {
+  void emitTaskWrapping(CodeBuilder code) {
     Deque<Integer> slots = new ArrayDeque<>();
     for (ClassDesc type : laterArguments.reversed()) {
       int slot = code.allocateLocal(TypeKind.from(type));

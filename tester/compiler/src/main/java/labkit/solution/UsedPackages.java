@@ -24,6 +24,7 @@ public final class UsedPackages {
   /** An identifier followed by a dot. Group 2 peeks at the next identifier. */
   private static final Pattern NAME_AND_DOT =
       Pattern.compile("(?<!" + IDENTIFIER_CHAR + ")(" + IDENTIFIER_CHAR + "++)\\.(?=(\\w*))");
+
   private static final int MAX_PACKAGE_DEPTH = 8;
 
   private UsedPackages() {}

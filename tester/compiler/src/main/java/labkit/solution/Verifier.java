@@ -23,7 +23,7 @@ public final class Verifier {
 
   private final AllowList allowList;
   private final SolutionClasses classes;
-  private final Set<Rejection> findings = new TreeSet<>();
+  private final Set<Finding> findings = new TreeSet<>();
 
   private Verifier(AllowList allowList, List<ClassModel> classes) {
     this.allowList = allowList;
@@ -31,7 +31,7 @@ public final class Verifier {
   }
 
   /** Returns the findings in a folder of classes, sorted by location. */
-  public static List<Rejection> verify(AllowList allowList, Path folder) throws IOException {
+  public static List<Finding> verify(AllowList allowList, Path folder) throws IOException {
     List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);
     classes.forEach(verifier::verify);
@@ -42,7 +42,7 @@ public final class Verifier {
     String file = fileOf(model);
     String name = binaryName(model.thisClass().asInternalName());
     if (!isLegalSolutionClassName(name)) {
-      findings.add(new Rejection(file, 0, Rule.OWN_NAME, name));
+      findings.add(new Finding(file, 0, Rule.RESERVED_NAME, name));
     }
     model.methods().forEach(method -> verify(method, file));
     verifyInheritedImplementations(model, file);
@@ -65,7 +65,7 @@ public final class Verifier {
   private void verify(MethodModel method, String file) {
     String name = method.methodName().stringValue();
     if (method.flags().has(AccessFlag.NATIVE)) {
-      findings.add(new Rejection(file, 0, Rule.NATIVE, name + "()"));
+      findings.add(new Finding(file, 0, Rule.NATIVE, name + "()"));
     }
     if (name.equals("finalize") && method.methodType().equalsString("()V")) {
       int line =
@@ -74,7 +74,7 @@ public final class Verifier {
               .flatMap(code -> code.findAttribute(Attributes.lineNumberTable()))
               .map(table -> table.lineNumbers().getFirst().lineNumber())
               .orElse(0);
-      findings.add(new Rejection(file, line, Rule.FINALIZER, "finalize()"));
+      findings.add(new Finding(file, line, Rule.FINALIZER, "finalize()"));
     }
   }
 
@@ -85,7 +85,7 @@ public final class Verifier {
     }
     String name = model.thisClass().asInternalName();
     classes.interfacesOf(model).stream()
-        .filter(supertype -> classes.isOwn(supertype.thisClass().asInternalName()))
+        .filter(supertype -> classes.isInSolution(supertype.thisClass().asInternalName()))
         .flatMap(supertype -> supertype.methods().stream())
         .filter(method -> !method.flags().has(AccessFlag.STATIC))
         .map(method -> MemberReference.of(name, method))
@@ -96,7 +96,7 @@ public final class Verifier {
   }
 
   private void verifyClassUse(String internalName, String file, int line) {
-    if (!classes.isOwn(internalName) && !allowList.allows(binaryName(internalName))) {
+    if (!classes.isInSolution(internalName) && !allowList.allows(binaryName(internalName))) {
       reject(binaryName(internalName), binaryName(internalName), file, line);
     }
   }
@@ -104,7 +104,7 @@ public final class Verifier {
   private void verifyUse(MemberReference member, String file, int line) {
     Optional<ClassModel> declaring = classes.resolve(member);
     if (declaring.isEmpty()) {
-      findings.add(new Rejection(file, line, Rule.UNKNOWN, displayName(member.owner(), member)));
+      findings.add(new Finding(file, line, Rule.UNRESOLVED, displayName(member.owner(), member)));
       return;
     }
     verifyUse(member, declaring.get(), file, line);
@@ -117,12 +117,12 @@ public final class Verifier {
 
   private void verifyUse(MemberReference member, ClassModel declaring, String file, int line) {
     String declarer = declaring.thisClass().asInternalName();
-    if (classes.isOwn(declarer)) {
+    if (classes.isInSolution(declarer)) {
       return;
     }
     boolean isAllowed =
         allowList.allows(binaryName(declarer), member)
-            && (CodeOrigin.ofInternal(declarer) == CodeOrigin.JDK
+            && (CodeOrigin.ofInternalName(declarer) == CodeOrigin.JDK
                 || SolutionClasses.isAccessible(declaring, member));
     if (!isAllowed) {
       reject(binaryName(declarer), displayName(declarer, member), file, line);
@@ -133,11 +133,11 @@ public final class Verifier {
     Rule rule =
         switch (CodeOrigin.of(className)) {
           case JDK -> Rule.forJdkName(displayName);
-          case LIBRARY -> Rule.OTHER;
+          case LIBRARY -> Rule.NOT_ALLOWLISTED;
           case KIT, SIMULATED_KIT, USER ->
-              classes.find(className.replace('.', '/')).isPresent() ? Rule.KIT : Rule.UNKNOWN;
+              classes.find(className.replace('.', '/')).isPresent() ? Rule.KIT : Rule.UNRESOLVED;
         };
-    findings.add(new Rejection(file, line, rule, displayName));
+    findings.add(new Finding(file, line, rule, displayName));
   }
 
   private static String displayName(String owner, MemberReference member) {

@@ -59,8 +59,8 @@ public final class VerifierCommand {
   }
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
-  public static Optional<String> summary(Path folder) throws IOException {
-    List<Rejection> rejected =
+  public static Optional<String> rejectionWarning(Path folder) throws IOException {
+    List<Finding> rejected =
         Verifier.verify(AllowList.ofKit(), folder).stream()
             .filter(each -> !isHarmless(each))
             .sorted()
@@ -72,7 +72,7 @@ public final class VerifierCommand {
                 + "%s: the grader may reject %s%s; run make check-submission to see why"
                     .formatted(
                         first.location(),
-                        first.what(),
+                        first.sourceName(),
                         rejected.size() > 1 ? " and %d more".formatted(rejected.size() - 1) : ""));
   }
 
@@ -82,13 +82,13 @@ public final class VerifierCommand {
    * @param allowed extra classes and members that this solution may use
    */
   public static boolean verify(Path folder, Collection<String> allowed) throws IOException {
-    List<Rejection> found = new ArrayList<>(Verifier.verify(AllowList.ofKit(), folder));
+    List<Finding> found = new ArrayList<>(Verifier.verify(AllowList.ofKit(), folder));
     found.addAll(SharedStatics.find(folder));
     boolean isRejected = false;
-    for (Rejection each : found.stream().sorted().toList()) {
+    for (Finding each : found.stream().sorted().toList()) {
       if (isAllowed(allowed, each)) {
         System.out.println(
-            NOTE_PREFIX + each.location() + ": the grading plan allows " + each.subject());
+            NOTE_PREFIX + each.location() + ": the grading plan allows " + each.description());
       } else if (isHarmless(each)) {
         System.out.println(NOTE_PREFIX + each.note());
       } else {
@@ -104,18 +104,18 @@ public final class VerifierCommand {
     return !isRejected;
   }
 
-  private static boolean isHarmless(Rejection finding) {
+  private static boolean isHarmless(Finding finding) {
     return HARMLESS_RULES.contains(finding.rule())
-        || matchesAny(HARMLESS_NAMES, finding.what());
+        || matchesAny(HARMLESS_NAMES, finding.sourceName());
   }
 
   /** Whether the list names the finding, or the class that it belongs to. */
-  private static boolean isAllowed(Collection<String> allowed, Rejection finding) {
+  private static boolean isAllowed(Collection<String> allowed, Finding finding) {
     return allowed.stream()
         .anyMatch(name ->
-            finding.what().equals(name)
-                || (finding.kind() == Rejection.Kind.NAME
-                    && finding.what().startsWith(name + ".")));
+            finding.sourceName().equals(name)
+                || (finding.kind() == Finding.Kind.CLASS_OR_MEMBER
+                    && finding.sourceName().startsWith(name + ".")));
   }
 
   private static boolean matchesAny(Collection<String> patterns, String name) {

@@ -31,15 +31,15 @@ class SharedStaticsTest {
     return IMPORTS + "class Raft {\n" + members + "\n}";
   }
 
-  private List<Rejection> shared(String members) throws IOException {
+  private List<Finding> shared(String members) throws IOException {
     return SharedStatics.find(TestCompiler.compile(folder, file(members)));
   }
 
   /** Compiles each string as a class body, and maps it to its findings. */
-  private Map<String, List<Rejection>> sharedIn(String... classes) throws IOException {
+  private Map<String, List<Finding>> sharedIn(String... classes) throws IOException {
     List<String> files = Stream.of(classes).map(SharedStaticsTest::file).toList();
-    List<Rejection> found = SharedStatics.find(TestCompiler.compileAll(folder, files));
-    Map<String, List<Rejection>> all = new LinkedHashMap<>();
+    List<Finding> found = SharedStatics.find(TestCompiler.compileAll(folder, files));
+    Map<String, List<Finding>> all = new LinkedHashMap<>();
     for (int i = 0; i < classes.length; i++) {
       all.put(classes[i], TestCompiler.rejectionsIn(i, found));
     }
@@ -69,8 +69,8 @@ class SharedStaticsTest {
         .allSatisfy((field, found) ->
             assertThat(found)
                 .singleElement()
-                .returns(Rejection.Kind.STATIC_FIELD, Rejection::kind)
-                .extracting(Rejection::what)
+                .returns(Finding.Kind.STATIC_FIELD, Finding::kind)
+                .extracting(Finding::sourceName)
                 .asString()
                 .startsWith("raft.Raft")
                 .endsWith(".shared"));
@@ -86,7 +86,7 @@ class SharedStaticsTest {
                 "static final Integer LOCK = 1_000; void f() { synchronized (LOCK) { hashCode(); } }",
                 "static final Object LOCK = new Object(); void f() { synchronized (LOCK) { hashCode(); } }"))
         .allSatisfy((method, found) ->
-            assertThat(found).extracting(Rejection::rule).containsExactly(Rule.SHARED_BY_SERVERS));
+            assertThat(found).extracting(Finding::rule).containsExactly(Rule.SHARED_BY_SERVERS));
   }
 
   @Test
@@ -118,11 +118,11 @@ class SharedStaticsTest {
   void reportsTheLineNumber() throws IOException {
     assertThat(shared("\n  static final List<Raft> LOG =\n      new ArrayList<>();"))
         .containsExactly(
-            new Rejection(
+            new Finding(
                 "raft/Raft.java",
                 9,
                 Rule.SHARED_BY_SERVERS,
-                Rejection.Kind.STATIC_FIELD,
+                Finding.Kind.STATIC_FIELD,
                 "raft.Raft.LOG"));
   }
 

@@ -40,7 +40,7 @@ final class TestCompiler {
   }
 
   /** The findings for the source with this index. */
-  static List<Rejection> rejectionsIn(int source, List<Rejection> found) {
+  static List<Finding> rejectionsIn(int source, List<Finding> found) {
     return found.stream()
         .filter(rejection -> rejection.file().endsWith("Raft" + source + ".java"))
         .toList();

@@ -101,7 +101,7 @@ class VerifierCommandTest {
         void g() { synchronized (Raft.class) { System.exit(0); } }
         """;
     String rejected = runVerifier(members + READS_A_SETTING, List.of("raft.Raft.allowed"));
-    String summary = VerifierCommand.summary(folder.resolve("classes")).orElseThrow();
+    String summary = VerifierCommand.rejectionWarning(folder.resolve("classes")).orElseThrow();
 
     GoldenFile.assertMatches(
         "check-submission", String.join("\n", summary, rejected, runVerifier("", List.of())));
@@ -113,7 +113,7 @@ class VerifierCommandTest {
     GoldenFile.assertMatches(
         "submission-rules",
         Stream.of(Rule.values())
-            .map(rule -> new Rejection("raft/Raft.java", 1, rule, rule.name()).message())
+            .map(rule -> new Finding("raft/Raft.java", 1, rule, rule.name()).message())
             .collect(Collectors.joining("\n")));
   }
 

@@ -32,7 +32,7 @@ final class BestExplanation {
     failureHarm = harm;
   }
 
-  boolean isFailureHarm(Harm harm) {
+  boolean failureDemonstrates(Harm harm) {
     return failureHarm == harm;
   }
 
@@ -44,7 +44,7 @@ final class BestExplanation {
     isPersistenceOptional = true;
   }
 
-  void setTriggerTime(long nanos) {
+  void setTriggeringFaultTime(long nanos) {
     triggeringFaultNanos = nanos;
   }
 

@@ -63,7 +63,10 @@ public record CodePosition(String thread, List<String> lines) {
         Stream.of(thrown.getStackTrace())
             .filter(frame -> isUserClass(frame.getClassName()))
             .toList();
-    return UserCode.withSource(userFrames).stream().limit(MAX_LINES).map(UserCode::place).toList();
+    return UserCode.preferFramesWithSource(userFrames).stream()
+        .limit(MAX_LINES)
+        .map(UserCode::describeLocation)
+        .toList();
   }
 
   /**
@@ -77,7 +80,8 @@ public record CodePosition(String thread, List<String> lines) {
       StackFrame frame = all.next();
       if (isUserClass(frame.getClassName())) {
         String place =
-            UserCode.place(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
+            UserCode.describeLocation(
+                frame.getClassName(), frame.getFileName(), frame.getLineNumber());
         if (UserCode.jarOf(frame.getClassName()).isEmpty()) {
           lines.add(place);
         } else if (libraryLine.isEmpty()) {

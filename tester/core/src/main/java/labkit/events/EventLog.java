@@ -32,11 +32,11 @@ public final class EventLog {
   private static volatile @Nullable Supplier<EventListener> listenerFactory;
 
   private final LongSupplier clock;
-  private final Traces traces;
+  private final TraceLevel traces;
   private final @Nullable EventListener listener;
   private final AtomicLong nextNumber = new AtomicLong();
   private final AtomicLong progressCount = new AtomicLong();
-  final RetainedEvents kept = new RetainedEvents();
+  final RetainedEvents retained = new RetainedEvents();
   private final BestExplanation explanations = new BestExplanation();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
@@ -48,33 +48,37 @@ public final class EventLog {
 
   /** Creates a log without a listener. The clock returns nanoseconds since the test started. */
   public EventLog(LongSupplier clock) {
-    this(clock, Traces.KEPT, null);
+    this(clock, TraceLevel.FULL, null);
   }
 
-  public EventLog(LongSupplier clock, Traces traces) {
-    this(clock, traces, traces == Traces.KEPT || traces == Traces.WATCHED ? listenerFactory : null);
+  public EventLog(LongSupplier clock, TraceLevel traces) {
+    this(
+        clock,
+        traces,
+        traces == TraceLevel.FULL || traces == TraceLevel.MONITORS_ONLY ? listenerFactory : null);
   }
 
-  private EventLog(LongSupplier clock, Traces traces, @Nullable Supplier<EventListener> factory) {
+  private EventLog(
+      LongSupplier clock, TraceLevel traces, @Nullable Supplier<EventListener> factory) {
     this.clock = clock;
     this.traces = traces;
     listener = factory == null ? null : factory.get();
-    isOn = traces != Traces.NONE;
+    isOn = traces != TraceLevel.NONE;
   }
 
   /** Sets the factory for the listeners of future logs, which check events for violations. */
-  public static void watchWith(Supplier<EventListener> factory) {
+  public static void setListenerFactory(Supplier<EventListener> factory) {
     listenerFactory = factory;
   }
 
   /** Whether a listener sees each event as it happens. */
-  public boolean isWatched() {
+  public boolean hasListener() {
     return listener != null;
   }
 
   /** Whether the events can be read after the run. */
-  public boolean isKept() {
-    return traces == Traces.KEPT || traces == Traces.SKETCHED;
+  public boolean retainsEvents() {
+    return traces == TraceLevel.FULL || traces == TraceLevel.EVENTS_ONLY;
   }
 
   /** Everything that the listener has found: certain violations first, then suspicions. */
@@ -93,8 +97,8 @@ public final class EventLog {
   }
 
   /** Whether the test's failure demonstrates this kind of harm. */
-  public boolean isFailureHarm(Harm harm) {
-    return explanations.isFailureHarm(harm);
+  public boolean failureDemonstrates(Harm harm) {
+    return explanations.failureDemonstrates(harm);
   }
 
   /**
@@ -116,8 +120,8 @@ public final class EventLog {
    * Records when the fault that triggers the failure was injected. The test passes without that
    * fault, so violations that were merely suspected before then cannot be the cause.
    */
-  public void setTriggerTime(long nanos) {
-    explanations.setTriggerTime(nanos);
+  public void setTriggeringFaultTime(long nanos) {
+    explanations.setTriggeringFaultTime(nanos);
   }
 
   /** Says which client has been blocked longest and why; empty if none has waited long. */
@@ -154,7 +158,7 @@ public final class EventLog {
   }
 
   /** What an event should store: the command itself, or only its text. */
-  public Object retainable(Object command) {
+  public Object commandOrItsText(Object command) {
     return retainsCommands ? command : "%s".formatted(command);
   }
 
@@ -217,7 +221,7 @@ public final class EventLog {
 
   /** Whether any server has events. If not, there is no timeline to show. */
   public boolean hasServers() {
-    return kept.hasServers();
+    return retained.hasServers();
   }
 
   public long nowNanos() {
@@ -242,7 +246,7 @@ public final class EventLog {
    * or if this log does not record positions.
    */
   public @Nullable CodePosition currentPosition() {
-    return isOn && traces == Traces.KEPT ? CodePosition.current() : null;
+    return isOn && traces == TraceLevel.FULL ? CodePosition.current() : null;
   }
 
   private void append(Event event, @Nullable CodePosition position) {
@@ -255,8 +259,8 @@ public final class EventLog {
       listener.onEvent(entry);
       runCallbackIfMatched(listener);
     }
-    if (isKept()) {
-      kept.add(entry, listener == null ? List.of() : listener.latestViolations());
+    if (retainsEvents()) {
+      retained.add(entry, listener == null ? List.of() : listener.latestViolations());
     }
   }
 
@@ -267,13 +271,13 @@ public final class EventLog {
 
   /** All events that were not dropped, in the order in which they happened. */
   public List<RecordedEvent> entries() {
-    return kept.entries(listener == null ? List.of() : listener.eventsToRetain());
+    return retained.entries(listener == null ? List.of() : listener.eventsToRetain());
   }
 
   /** The oldest events that one buffer has dropped. See {@link Event#bufferId}. */
   public record Gap(int bufferId, long dropped, long keptFromNanos) {}
 
   public List<Gap> gaps() {
-    return kept.gaps();
+    return retained.gaps();
   }
 }

@@ -16,7 +16,7 @@ import java.util.stream.Collectors;
 public final class OperationText {
 
   /** A new shard controller's call to finish a configuration change that its predecessor began. */
-  public static final String RECOVERY = "initController()";
+  public static final String INIT_CONTROLLER = "initController()";
 
   /** The result of {@link #acquire}. */
   public static final String HAS_LOCK = "has the lock";
@@ -44,7 +44,7 @@ public final class OperationText {
   private OperationText() {}
 
   /** Truncates a user-supplied string, and replaces its control characters. */
-  public static String cut(String text) {
+  public static String truncate(String text) {
     String shown =
         text.length() <= MAX_TEXT_LENGTH
             ? text
@@ -54,7 +54,7 @@ public final class OperationText {
 
   /** A key or value in quotes, truncated if it is long. */
   public static String quoted(String text) {
-    return '"' + cut(text) + '"';
+    return '"' + truncate(text) + '"';
   }
 
   // ---- Keys and values

@@ -42,7 +42,7 @@ public record Grammar(String lab, List<Syntax> all) {
    * A grammar with only the forms that begin with {@code verb}, which is changed to {@code
    * newVerb}.
    */
-  Grammar withVerb(String verb, String newVerb) {
+  Grammar withVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,
         all.stream()

@@ -79,7 +79,7 @@ record LineReader(Grammar grammar, int servers, int groups) {
 
   /** Every {@code expect} form also works with {@code await} as its verb. */
   private Action parseAwait(List<String> words) throws ScriptException {
-    return grammar.withVerb(EXPECT, AWAIT).parse(words, servers, groups);
+    return grammar.withVerbRenamed(EXPECT, AWAIT).parse(words, servers, groups);
   }
 
   private Duration timeout(String word) throws ScriptException {

@@ -63,9 +63,9 @@ class BestExplanationTest {
   @Test
   void ignoresSuspicionsBeforeTheTrigger() {
     BestExplanation best = new BestExplanation();
-    best.setTriggerTime(5);
+    best.setTriggeringFaultTime(5);
     assertThat(best.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE, SILENCE);
-    best.setTriggerTime(6);
+    best.setTriggeringFaultTime(6);
     assertThat(best.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
   }
 

@@ -41,7 +41,7 @@ class CodePositionTest {
 
   @Test
   void skipsTheStackWalkIfEventsAreNotKept() {
-    EventLog watched = new EventLog(() -> 0, Traces.WATCHED);
+    EventLog watched = new EventLog(() -> 0, TraceLevel.MONITORS_ONLY);
     Students.save(() -> assertThat(watched.currentPosition()).isNull());
   }
 

@@ -29,7 +29,7 @@ class OperationTextTest {
   void truncatesLongTextToOneLine() {
     assertThat(OperationText.put("a\nb", "x".repeat(41), 2))
         .isEqualTo("Put(\"a?b\", \"" + "x".repeat(37) + "...\", version 2)");
-    assertThat(OperationText.cut("x".repeat(40))).isEqualTo("x".repeat(40));
+    assertThat(OperationText.truncate("x".repeat(40))).isEqualTo("x".repeat(40));
   }
 
   @Test
@@ -50,6 +50,6 @@ class OperationTextTest {
     String first = OperationText.initConfig(1, List.of());
     assertThat(OperationText.groupsOf(first)).contains(List.of());
     assertThat(OperationText.isInitConfig(first)).isTrue();
-    assertThat(OperationText.groupsOf(OperationText.RECOVERY)).isEmpty();
+    assertThat(OperationText.groupsOf(OperationText.INIT_CONTROLLER)).isEmpty();
   }
 }

@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import labkit.Lab;
 import labkit.grader.marks.AuditFile.Finding;
-import labkit.grader.submissions.AffectsRuns;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 public final class Auditor {
 
   /** Even code that fails half its runs is very unlikely to fail this many in a row. */
@@ -87,20 +87,21 @@ public final class Auditor {
     Path commandFile = Files.createTempFile("node-", ".command");
     try {
       List<String> nodeCommand =
-          sandbox.command(
-              NodeCommand.of(classPath),
+          sandbox.wrapCommand(
+              NodeCommand.withClassPath(classPath),
               List.of(),
-              SandboxedWorker.folders(classPath),
-              ProcessLimits.ofNode());
+              SandboxedWorker.classPathFolders(classPath),
+              ProcessLimits.forServerOrClerk());
       Process started =
           new ProcessBuilder(
-                  WorkerCommand.withProcesses(
+                  WorkerCommand.forProcessMode(
                       kitClassPath, NodeCommand.write(nodeCommand, commandFile)))
               .redirectErrorStream(true)
               .start();
       process = started;
       try {
-        return run(started, lab, SandboxedWorker.task(attempt, lab, test, attempt, "PROCESS=all"));
+        return run(
+            started, lab, SandboxedWorker.newTask(attempt, lab, test, attempt, "PROCESS=all"));
       } finally {
         sandbox.terminate(started);
       }
@@ -111,8 +112,8 @@ public final class Auditor {
 
   private Optional<Failure> run(Process started, Lab lab, Task task) throws MachineException {
     throwIfStopped();
-    WorkerSetup setup = WorkerSetup.withProcesses(lab.testClass());
-    try (Worker worker = new Worker(started, setup, SandboxedWorker.SILENT, MAX_SILENCE)) {
+    WorkerSetup setup = WorkerSetup.forProcessMode(lab.testClass());
+    try (Worker worker = new Worker(started, setup, SandboxedWorker.NO_OP_LISTENER, MAX_SILENCE)) {
       Optional<TaskResult> result = worker.run(task);
       throwIfStopped();
       return result.isPresent() ? failure(result.get()) : Optional.of(worker.causeOfDeath());
@@ -125,8 +126,9 @@ public final class Auditor {
   private static Optional<Failure> failure(TaskResult result) {
     return switch (result.kind()) {
       case PASSED -> Optional.empty();
-      case SKIPPED -> Optional.of(Failure.of(Failure.Kind.FATAL, "skipped: " + result.skipped()));
-      case FAILED, ENDED -> Optional.of(result.requireFailure());
+      case SKIPPED ->
+          Optional.of(Failure.of(Failure.Kind.FATAL, "skipped: " + result.skipReason()));
+      case FAILED, WORKER_EXITED -> Optional.of(result.requireFailure());
     };
   }
 

@@ -79,7 +79,7 @@ public record Audits(RaftSetting raft) {
    * The tests still to be audited; none once an audit has failed, since a person must then review
    * the submission.
    */
-  public List<String> missing(SubmissionResult result, AuditFile audit) {
+  public List<String> pendingTests(SubmissionResult result, AuditFile audit) {
     List<String> passed = auditableTests(result);
     return failedAudits(result, audit).isEmpty()
         ? passed.stream()
@@ -141,7 +141,7 @@ public record Audits(RaftSetting raft) {
     if (auditableTests(result).isEmpty()) {
       return result;
     }
-    if (!missing(result, audit).isEmpty()) {
+    if (!pendingTests(result, audit).isEmpty()) {
       return result.withoutGrade(
           Status.INCOMPLETE,
           "the audit has not finished; rerun the grader to resume it",
@@ -149,7 +149,7 @@ public record Audits(RaftSetting raft) {
     }
     List<String> failed = failedAudits(result, audit);
     return failed.isEmpty()
-        ? result.with(new Audit(Audit.Verdict.AGREES, List.of()))
+        ? result.withAudit(new Audit(Audit.Verdict.AGREES, List.of()))
         : result.withoutGrade(
             Status.REVIEW,
             "the submission fails %s when each server runs in a separate process; check whether the servers share state"

@@ -45,17 +45,18 @@ final class CalibrateCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ResultsFolder existing = new ResultsFolder(out);
-    existing.requireSupported(_ -> true);
+    existing.requireSupportedFormats(_ -> true);
     existing.requireSupportedRuns(SKELETON);
-    GradingSettings settings = options.settings(out);
+    GradingSettings settings = options.createSettings(out);
     int status =
-        Grading.run(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
-            .map(Summary::status)
+        Grading.run(settings, List.of(KitClasses.skeleton()), options.parallelRuns(settings.plan()))
+            .map(GradingSummary::exitStatus)
             .orElse(GraderCommand.EXIT_INCOMPLETE);
     if (status != GraderCommand.EXIT_OK) {
       return status;
     }
-    SubmissionResult result = SubmissionResult.read(settings.out().folder(SKELETON));
+    SubmissionResult result =
+        SubmissionResult.read(settings.resultsFolder().submissionFolder(SKELETON));
     Map<String, Double> floors =
         result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
     Plan plan = settings.plan().withFloors(floors);

@@ -15,7 +15,7 @@ import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.FileNames;
@@ -70,15 +70,14 @@ final class CheckCommand implements Callable<Integer> {
     TestList testList = TestList.read();
     Optional<Plan> plan =
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
-    Set<RaftChoice> rafts =
-        plan.map(loadedPlan -> loadedPlan.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
+    Set<RaftImplementation> rafts =
+        plan.map(loadedPlan -> loadedPlan.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     KitClasses kit = KitClasses.open();
     Map<String, Optional<Submission>> all =
         read(plan.isPresent() ? plan.get().labs(testList) : Lab.all());
     plan.ifPresent(loadedPlan ->
-        all.replaceAll(
-            (_, read) ->
-                read.map(submission -> kit.addGivenPackages(submission, loadedPlan.given()))));
+        all.replaceAll((_, read) ->
+            read.map(submission -> kit.addGivenPackages(submission, loadedPlan.given()))));
     Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
     try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
@@ -99,10 +98,10 @@ final class CheckCommand implements Callable<Integer> {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
     if (sources.size() == 1 && Submission.containsSeveral(sources.getFirst())) {
       List<Submission> submissions = Submission.readAll(sources.getFirst(), _ -> false, labs);
-      boolean isArchive = submissions.stream().map(Submission::source).distinct().count() == 1;
+      boolean isArchive = submissions.stream().map(Submission::origin).distinct().count() == 1;
       for (Submission submission : submissions) {
-        String source = submission.source().toString();
-        boolean sourceShowsId = FileNames.of(submission.source()).startsWith(submission.id());
+        String source = submission.origin().toString();
+        boolean sourceShowsId = FileNames.fileName(submission.origin()).startsWith(submission.id());
         String nameFormat = isArchive ? "%s: %s" : sourceShowsId ? "%s" : "%s (%s)";
         all.put(nameFormat.formatted(source, submission.id()), Optional.of(submission));
       }

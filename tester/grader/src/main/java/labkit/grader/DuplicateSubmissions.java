@@ -21,13 +21,13 @@ import labkit.grader.submissions.Submission;
  */
 final class DuplicateSubmissions {
 
-  private final ResultsFolder out;
+  private final ResultsFolder resultsFolder;
   private final List<Submission> originals = new ArrayList<>();
   private final List<Submission> copies = new ArrayList<>();
   private final Map<String, Submission> byHash = new HashMap<>();
 
-  DuplicateSubmissions(ResultsFolder out, List<Submission> all) {
-    this.out = out;
+  DuplicateSubmissions(ResultsFolder resultsFolder, List<Submission> all) {
+    this.resultsFolder = resultsFolder;
     for (Submission each : all) {
       boolean isCopy = !each.isRefused() && byHash.putIfAbsent(each.hash(), each) != null;
       (isCopy ? copies : originals).add(each);
@@ -57,8 +57,9 @@ final class DuplicateSubmissions {
 
   private void copyToDuplicates(String glob, boolean overwrite) throws IOException {
     for (Submission copy : copies) {
-      Path folder = Files.createDirectories(out.folder(copy.id()));
-      Path from = out.folder(Objects.requireNonNull(byHash.get(copy.hash())).id());
+      Path folder = Files.createDirectories(resultsFolder.submissionFolder(copy.id()));
+      Path from =
+          resultsFolder.submissionFolder(Objects.requireNonNull(byHash.get(copy.hash())).id());
       try (DirectoryStream<Path> files = Files.newDirectoryStream(from, glob)) {
         for (Path file : files) {
           Path target = folder.resolve(file.getFileName());

@@ -13,15 +13,16 @@ import labkit.runner.UsageException;
  * The earlier grades in a results folder. All grades in a folder must share one plan, kit and seed
  * key, so these stay fixed when only some submissions are regraded, for example after an appeal.
  *
- * @param others the submissions in the folder that are not being regraded
+ * @param otherIds the submissions in the folder that are not being regraded
  */
-record EarlierGrading(ResultsFolder out, List<String> others) {
+record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
 
-  static EarlierGrading of(ResultsFolder out, Set<String> regradedIds) throws IOException {
+  static EarlierGrading of(ResultsFolder resultsFolder, Set<String> regradedIds)
+      throws IOException {
     return new EarlierGrading(
-        out,
-        out.isInitialized()
-            ? out.ids().stream().filter(id -> !regradedIds.contains(id)).toList()
+        resultsFolder,
+        resultsFolder.isInitialized()
+            ? resultsFolder.ids().stream().filter(id -> !regradedIds.contains(id)).toList()
             : List.of());
   }
 
@@ -31,39 +32,39 @@ record EarlierGrading(ResultsFolder out, List<String> others) {
    */
   Plan choosePlan(Plan requested, Path file, Metadata metadata, TestList testList)
       throws IOException {
-    if (!out.isInitialized()) {
+    if (!resultsFolder.isInitialized()) {
       return requested;
     }
-    if (others.isEmpty()) {
-      if (!out.hasPlan(requested, testList)) {
+    if (otherIds.isEmpty()) {
+      if (!resultsFolder.hasPlan(requested, testList)) {
         System.err.println(
             "%s has changed since the last grading run; updating the grader's copy, %s"
-                .formatted(file, out.planFile()));
+                .formatted(file, resultsFolder.planFile()));
       }
       return requested;
     }
-    Metadata stored = out.metadata();
+    Metadata stored = resultsFolder.readMetadata();
     if (!stored.kit().equals(metadata.kit()) || !stored.keyHash().equals(metadata.keyHash())) {
       throw new UsageException(
           "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
               .formatted(
-                  out.path(),
+                  resultsFolder.path(),
                   describeOthers(),
                   stored.kit().equals(metadata.kit()) ? "key" : "kit"));
     }
-    Plan plan = out.plan(testList);
+    Plan plan = resultsFolder.readPlan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
           "ignoring %s, because a different plan was already used for %s; to change the plan for everyone, replace %s"
-              .formatted(file, describeOthers(), out.planFile()));
+              .formatted(file, describeOthers(), resultsFolder.planFile()));
     }
     // Per-student exceptions may change, because they affect nobody else's grade.
     return plan.withAllowancesOf(requested);
   }
 
   private String describeOthers() {
-    int more = others.size() - 1;
-    return others.getFirst()
+    int more = otherIds.size() - 1;
+    return otherIds.getFirst()
         + (more == 0 ? "" : " and %d other%s".formatted(more, more == 1 ? "" : "s"));
   }
 }

@@ -8,10 +8,10 @@ import labkit.KitJar;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.TestList;
-import labkit.grader.reports.Autograders;
+import labkit.grader.reports.AutograderPackager;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
 final class ExportAutograderCommand implements Callable<Integer> {
 
   @Parameters(index = "0", paramLabel = "HOST", description = "One of ${COMPLETION-CANDIDATES}.")
-  private Autograders.Host host = Autograders.Host.GRADESCOPE;
+  private AutograderPackager.Host host = AutograderPackager.Host.GRADESCOPE;
 
   @Parameters(
       index = "1",
@@ -57,7 +57,7 @@ final class ExportAutograderCommand implements Callable<Integer> {
       throw new UsageException(
           "hosted autograders do not support isolation box; set \"isolation\" to \"uid\" in the plan");
     }
-    if (plan.audit() != AuditChoice.NONE) {
+    if (plan.audit() != AuditMode.NONE) {
       throw new UsageException(
           "hosted autograders are too slow for the audit; set \"audit\" to \"none\" in the plan");
     }
@@ -65,9 +65,9 @@ final class ExportAutograderCommand implements Callable<Integer> {
     Set<String> packages = Lab.packagesOf(plan.labs(testList));
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
-    Autograders.write(host, libraries, plan.name(), packages, planFile, key, folder);
+    AutograderPackager.write(host, libraries, plan.name(), packages, planFile, key, folder);
     Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
-    Autograders.zip(folder, zip);
+    AutograderPackager.zip(folder, zip);
     System.out.println(
         folder + " and " + zip + " contain the key and the reference solution: keep them secret");
     return GraderCommand.EXIT_OK;

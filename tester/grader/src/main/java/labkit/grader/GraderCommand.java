@@ -190,13 +190,13 @@ public final class GraderCommand {
   int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) Path path) throws IOException {
     ResultsFolder out = ResultsFolder.open(path);
     TestList testList = TestList.read();
-    ResultsFolder.Metadata metadata = out.metadata();
-    Plan plan = out.plan(testList);
+    ResultsFolder.Metadata metadata = out.readMetadata();
+    Plan plan = out.readPlan(testList);
     out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
     // The results keep the version of the kit that made the runs, which may not be this one.
     Scorer scorer =
         new Scorer(plan, testList, metadata.kit(), metadata.keyHash(), metadata.kitVersion());
-    return new ResultCalculator(scorer, out).merge();
+    return new ResultCalculator(scorer, out).recomputeAll();
   }
 
   @Command(

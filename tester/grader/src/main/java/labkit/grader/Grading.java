@@ -30,7 +30,7 @@ final class Grading {
   private final int threads;
   private final GradingProgress progress;
   private final WorkQueue queue;
-  private final Summary summary = new Summary();
+  private final GradingSummary summary = new GradingSummary();
 
   /** Compiled submissions that still need runs. */
   private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
@@ -48,12 +48,14 @@ final class Grading {
   }
 
   /** Returns empty if a signal interrupts grading. Completed runs are kept. */
-  static Optional<Summary> run(GradingSettings settings, List<Submission> submissions, int threads)
+  static Optional<GradingSummary> run(
+      GradingSettings settings, List<Submission> submissions, int threads)
       throws IOException, InterruptedException {
     try (GradingProgress progress =
         new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {
       Grading grading = new Grading(settings, threads, progress);
-      DuplicateSubmissions duplicates = new DuplicateSubmissions(settings.out(), submissions);
+      DuplicateSubmissions duplicates =
+          new DuplicateSubmissions(settings.resultsFolder(), submissions);
       boolean completed =
           Signals.runInterruptibly(grading.queue::stop, () -> grading.gradeAll(duplicates));
       return completed ? Optional.of(grading.summary) : Optional.empty();
@@ -62,7 +64,7 @@ final class Grading {
 
   private void gradeAll(DuplicateSubmissions duplicates) throws InterruptedException, IOException {
     grade(duplicates.originals());
-    if (summary.status() != GraderCommand.EXIT_INCOMPLETE
+    if (summary.exitStatus() != GraderCommand.EXIT_INCOMPLETE
         && !queue.isStopped()
         && !duplicates.copies().isEmpty()) {
       duplicates.shareRuns();
@@ -90,7 +92,7 @@ final class Grading {
       }
     }
     progress.clear();
-    settings.out().writeManifest();
+    settings.resultsFolder().writeManifest();
   }
 
   private void abort(Exception e) {
@@ -118,7 +120,7 @@ final class Grading {
 
   private void finish(SubmissionGrader grader) throws IOException {
     unfinished.remove(grader);
-    SubmissionResult result = grader.finish();
+    SubmissionResult result = grader.writeResult();
     progress.countFinished();
     if (grader.missingAudits().isEmpty()) {
       report(result);
@@ -130,9 +132,9 @@ final class Grading {
   private void report(SubmissionResult result) throws IOException {
     summary.add(result);
     progress.clear();
-    String line = Summary.lineFor(result);
+    String line = GradingSummary.lineFor(result);
     System.out.println(line);
-    settings.out().log(line);
+    settings.resultsFolder().log(line);
   }
 
   // ---- Audits
@@ -162,14 +164,14 @@ final class Grading {
 
   private Job auditRetryJob(SubmissionGrader grader) {
     return runner -> {
-      grader.audit(runner.auditor());
+      grader.runRemainingAudits(runner.auditor());
       finishAudit(grader);
     };
   }
 
   private void finishAudit(SubmissionGrader grader) throws IOException {
     unaudited.remove(grader);
-    report(grader.finish());
+    report(grader.writeResult());
     progress.countFinished();
   }
 }

@@ -73,7 +73,7 @@ final class GradingProgress implements AutoCloseable {
     String speed =
         runs == 0
             ? ""
-            : ", %d runs, %s per second".formatted(runs, PlainText.number(runs / seconds, 1));
+            : ", %d runs, %s per second".formatted(runs, PlainText.formatNumber(runs / seconds, 1));
     double fractionDone = (double) finishedCount / Math.max(1, total);
     if (maxRunsPerSubmission > 0) {
       fractionDone = Math.clamp((double) runs / total / maxRunsPerSubmission, fractionDone, 1);

@@ -7,7 +7,7 @@ import labkit.KitVersion;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Scorer;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.KitClasses;
@@ -16,22 +16,22 @@ import labkit.grader.submissions.KitClasses;
  * The settings shared by all submissions in a grading run.
  *
  * @param kit the kit's classes and the labs' compiled tests
- * @param key the secret from which the seeds are derived
+ * @param seedKey the secret from which the seeds are derived
  */
 record GradingSettings(
     Plan plan,
     TestList testList,
     KitClasses kit,
-    SeedKey key,
+    SeedKey seedKey,
     Isolation isolation,
-    ResultsFolder out) {
+    ResultsFolder resultsFolder) {
 
   Scorer scorer() {
-    return new Scorer(plan, testList, kit.hash(), key.hash(), KitVersion.number());
+    return new Scorer(plan, testList, kit.hash(), seedKey.hash(), KitVersion.number());
   }
 
   ResultCalculator calculator() {
-    return new ResultCalculator(scorer(), out);
+    return new ResultCalculator(scorer(), resultsFolder);
   }
 
   SubmissionRunner newRunner() {
@@ -51,11 +51,11 @@ record GradingSettings(
    * A compiled submission's class path for each Raft implementation (the student's or the kit's);
    * empty if classes are missing.
    */
-  Map<RaftChoice, String> classPaths(String id) {
-    return kit.classPaths(out.folder(id), rafts());
+  Map<RaftImplementation, String> classPaths(String id) {
+    return kit.classPaths(resultsFolder.submissionFolder(id), rafts());
   }
 
-  Set<RaftChoice> rafts() {
+  Set<RaftImplementation> rafts() {
     return plan.rafts(testList);
   }
 

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.ReplaysFile.Seed;
@@ -18,26 +18,26 @@ import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.UsageException;
 
 /** Builds commands that replay runs with the secret seeds that grading used. */
-record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKey key) {
+record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testList, SeedKey key) {
 
   /** Opens a results folder, and checks that it was graded with this key. */
   static HiddenSeedReplays open(Path path, Path keyFile) throws IOException {
-    ResultsFolder out = ResultsFolder.open(path);
+    ResultsFolder resultsFolder = ResultsFolder.open(path);
     SeedKey key = SeedKey.readOrCreate(keyFile);
-    if (!out.metadata().keyHash().equals(key.hash())) {
+    if (!resultsFolder.readMetadata().keyHash().equals(key.hash())) {
       throw new UsageException(
           "%s was graded with a different key; pass the original key file with --key"
               .formatted(path));
     }
     TestList testList = TestList.read();
-    return new HiddenSeedReplays(out, out.plan(testList), testList, key);
+    return new HiddenSeedReplays(resultsFolder, resultsFolder.readPlan(testList), testList, key);
   }
 
   /** The command with which an instructor can rerun a submission on the test's k-th seed. */
   String command(String id, String test, int k) {
-    Path source = out.folder(id).resolve("src");
+    Path source = resultsFolder.submissionFolder(id).resolve("src");
     if (!Files.isDirectory(source)) {
-      throw new UsageException("submission %s not found in %s".formatted(id, out.path()));
+      throw new UsageException("submission %s not found in %s".formatted(id, resultsFolder.path()));
     }
     int seeds =
         plan.test(test)
@@ -47,7 +47,7 @@ record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKe
       throw new UsageException(
           "the seed number for %s must be between 1 and %d, not %d".formatted(test, seeds, k));
     }
-    boolean usesKitRaft = plan.rafts(testList.lab(test)).getFirst() == RaftChoice.GIVEN;
+    boolean usesKitRaft = plan.rafts(testList.lab(test)).getFirst() == RaftImplementation.GIVEN;
     return commandWithSeed(
         "SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, k);
   }
@@ -58,7 +58,7 @@ record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKe
 
   /** Stores a replay command for every failure, and returns the number of submissions. */
   int reveal() throws IOException {
-    ClassResults all = ClassResults.read(out.path());
+    ClassResults all = ClassResults.read(resultsFolder.path());
     for (SubmissionResult result : all.results()) {
       List<Replay> replays = new ArrayList<>();
       for (TestResult test : result.tests()) {
@@ -69,7 +69,7 @@ record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKe
       }
       new ReplaysFile(result.submission(), replays).write(all.folder(result));
     }
-    out.writeReports(); // adds the commands to the feedback pages
+    resultsFolder.writeReports(); // adds the commands to the feedback pages
     return all.results().size();
   }
 }

@@ -54,7 +54,7 @@ final class MakeVariables {
   }
 
   /** Warns about variables that are ignored because they come from the environment. */
-  static List<String> notes() {
+  static List<String> ignoredVariableNotes() {
     return VARIABLES.values().stream()
         .filter(variable -> invokedByMake() && !isOnCommandLine(variable))
         .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))

@@ -92,9 +92,9 @@ final class PlanCommand implements Callable<Integer> {
           file + " already exists; use --update to change its seeds, or choose another file name");
     }
     TestList testList = TestList.read();
-    Plan plan = plan(testList, labs, seeds);
+    Plan plan = createPlan(testList, labs, seeds);
     if (otherLabsAreGiven) {
-      plan = plan.withGivenPackages(testList.packagesGivenWith(plan.labs(testList)));
+      plan = plan.withGivenPackages(testList.precompiledPackagesFor(plan.labs(testList)));
     }
     DefaultFiles.hideFromGit(file);
     PlanFile.write(file, plan);
@@ -115,7 +115,7 @@ final class PlanCommand implements Callable<Integer> {
     return GraderCommand.EXIT_OK;
   }
 
-  static Plan plan(TestList testList, List<String> labs, @Nullable Integer seeds) {
+  static Plan createPlan(TestList testList, List<String> labs, @Nullable Integer seeds) {
     Set<String> names = new LinkedHashSet<>(); // the valid labs and parts
     testList.parts().forEach(part -> names.add(part.lab()));
     testList.parts().forEach(part -> names.add(part.name()));
@@ -132,7 +132,7 @@ final class PlanCommand implements Callable<Integer> {
     Plan plan =
         seeds == null ? DefaultPlan.of(testList, chosen) : DefaultPlan.of(testList, chosen, seeds);
     plan.tests()
-        .flatMap(test -> testList.problem(test.name()).stream())
+        .flatMap(test -> testList.problemWithName(test.name()).stream())
         .findFirst()
         .ifPresent(problem -> {
           throw new UsageException(problem);

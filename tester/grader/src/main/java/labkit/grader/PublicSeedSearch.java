@@ -19,14 +19,14 @@ import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.JsonFile.BrokenFileException;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.ReplaysFile.Seed;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
-import labkit.grader.reports.SubmittedCode;
+import labkit.grader.reports.MissingParts;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
 
@@ -59,7 +59,7 @@ final class PublicSeedSearch {
     this.lastSeed = lastSeed;
     this.progress = progress;
     this.result = result;
-    folder = settings.out().folder(result.id());
+    folder = settings.resultsFolder().submissionFolder(result.id());
   }
 
   /**
@@ -67,17 +67,19 @@ final class PublicSeedSearch {
    */
   static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
       throws IOException, InterruptedException {
-    DuplicateSubmissions duplicates = new DuplicateSubmissions(settings.out(), submissions);
+    DuplicateSubmissions duplicates =
+        new DuplicateSubmissions(settings.resultsFolder(), submissions);
     Set<String> ids =
         duplicates.originals().stream().map(Submission::id).collect(Collectors.toSet());
     try (GradingProgress progress =
         new GradingProgress("submissions searched for public seeds", ids.size(), 0)) {
       List<Job> jobs = new ArrayList<>();
       try {
-        ClassResults all = ClassResults.read(settings.out().path());
-        SubmittedCode code = new SubmittedCode(all);
+        ClassResults all = ClassResults.read(settings.resultsFolder().path());
+        MissingParts missingParts = new MissingParts(all);
         for (SubmissionResult result : quickestFirst(all, ids)) {
-          jobs.addAll(new PublicSeedSearch(settings, lastSeed, progress, result).jobs(code));
+          jobs.addAll(
+              new PublicSeedSearch(settings, lastSeed, progress, result).jobs(missingParts));
         }
       } catch (IOException e) {
         reportAborted(e, progress);
@@ -104,7 +106,7 @@ final class PublicSeedSearch {
   }
 
   /** One job per test that still needs a search, skipping unimplemented parts. */
-  private synchronized List<Job> jobs(SubmittedCode code) throws IOException {
+  private synchronized List<Job> jobs(MissingParts missingParts) throws IOException {
     List<TestResult> tests = List.of();
     try {
       ReplaysFile stored = ReplaysFile.read(folder, result);
@@ -112,7 +114,8 @@ final class PublicSeedSearch {
       if (!settings.classPaths(result.id()).isEmpty()) {
         tests =
             result.tests().stream()
-                .filter(test -> needsSearch(test, stored) && !code.lacksPartFor(result, test))
+                .filter(test ->
+                    needsSearch(test, stored) && !missingParts.needsMissingPart(result, test))
                 .toList();
       }
     } catch (BrokenFileException _) {
@@ -148,12 +151,12 @@ final class PublicSeedSearch {
    * the student's own Raft, unless there is none or the plan does not use it.
    */
   private String classPath(Lab lab) {
-    Map<RaftChoice, String> classPaths = settings.classPaths(result.id());
+    Map<RaftImplementation, String> classPaths = settings.classPaths(result.id());
     boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
-    boolean usesKitRaft = settings.plan().rafts(lab).contains(RaftChoice.GIVEN);
-    String own = classPaths.get(RaftChoice.OWN);
+    boolean usesKitRaft = settings.plan().rafts(lab).contains(RaftImplementation.GIVEN);
+    String own = classPaths.get(RaftImplementation.OWN);
     return own == null || (usesKitRaft && !hasOwnRaft)
-        ? Objects.requireNonNull(classPaths.get(RaftChoice.GIVEN))
+        ? Objects.requireNonNull(classPaths.get(RaftImplementation.GIVEN))
         : own;
   }
 
@@ -181,7 +184,7 @@ final class PublicSeedSearch {
     for (int seed = 1;
         seed <= lastSeed && !unreproduced.isEmpty() && System.nanoTime() < deadlineNanos;
         seed++) {
-      RunKey key = new RunKey(test.name(), RaftChoice.OWN, seed);
+      RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
       CompletedRun run = runner.run(classPath, identity, lab, key, seed);
       progress.countRun();
       FailureGroup failure = run.hasFailed() ? unreproduced.remove(run.groupingKey()) : null;

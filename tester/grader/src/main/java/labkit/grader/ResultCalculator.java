@@ -9,7 +9,7 @@ import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JsonFile.BrokenFileException;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.RunJournal;
 import labkit.grader.marks.Scorer;
 import labkit.grader.marks.SubmissionResult;
@@ -19,25 +19,25 @@ import labkit.grader.marks.SubmissionResult.Status;
  * Computes results from nothing but the files in the results folder: each submission's intake (the
  * outcome of compiling it), its journal of runs, and its audit for shared state.
  */
-record ResultCalculator(Scorer scorer, ResultsFolder out) {
+record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   SubmissionResult compute(IntakeFile intake) throws IOException {
     SubmissionResult result = withoutAudit(intake);
     return hasAudits()
         ? Audits.noteUnauditedLabs(
-            audits().apply(result, audit(result)), scorer.plan().labs(scorer.testList()))
+            audits().apply(result, readAudit(result)), scorer.plan().labs(scorer.testList()))
         : result;
   }
 
   /** Recomputes every stored result, and returns the exit status. */
-  int merge() throws IOException {
-    List<String> ids = out.ids();
-    Summary summary = new Summary();
+  int recomputeAll() throws IOException {
+    List<String> ids = resultsFolder.ids();
+    GradingSummary summary = new GradingSummary();
     summary.expect(ids.size());
     // Compute everything before writing anything, in case a journal turns out to be unsupported.
     List<SubmissionResult> all = new ArrayList<>();
     for (String id : ids) {
-      Optional<IntakeFile> intake = IntakeFile.read(out.folder(id));
+      Optional<IntakeFile> intake = IntakeFile.read(resultsFolder.submissionFolder(id));
       if (intake.isPresent()) {
         all.add(compute(intake.get()));
       } else {
@@ -50,12 +50,12 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
         System.err.println(result.id() + ": " + problem);
       }
       summary.add(result);
-      System.out.println(Summary.lineFor(result));
+      System.out.println(GradingSummary.lineFor(result));
     }
-    out.writeManifest();
-    out.writeReports();
-    System.out.println(summary.line());
-    return summary.status();
+    resultsFolder.writeManifest();
+    resultsFolder.writeReports();
+    System.out.println(summary.totalsLine());
+    return summary.exitStatus();
   }
 
   private Audits audits() {
@@ -63,7 +63,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
   }
 
   private boolean hasAudits() {
-    return scorer.plan().audit() != AuditChoice.NONE;
+    return scorer.plan().audit() != AuditMode.NONE;
   }
 
   private SubmissionResult withoutAudit(IntakeFile intake) throws IOException {
@@ -72,7 +72,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
   }
 
   private RunJournal journal(String id, String filesHash) throws IOException {
-    return RunJournal.read(out.folder(id), scorer.identity(filesHash), scorer.plan().isolation());
+    return RunJournal.read(
+        resultsFolder.submissionFolder(id), scorer.identity(filesHash), scorer.plan().isolation());
   }
 
   List<String> missingAudits(IntakeFile intake) throws IOException {
@@ -80,11 +81,12 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
       return List.of();
     }
     SubmissionResult result = withoutAudit(intake);
-    return audits().missing(result, audit(result));
+    return audits().pendingTests(result, readAudit(result));
   }
 
-  AuditFile audit(SubmissionResult result) throws IOException {
-    return AuditFile.read(out.folder(result.id()), result, scorer.plan().isolation());
+  AuditFile readAudit(SubmissionResult result) throws IOException {
+    return AuditFile.read(
+        resultsFolder.submissionFolder(result.id()), result, scorer.plan().isolation());
   }
 
   /**
@@ -95,7 +97,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
     for (String id : ids) {
       Optional<SubmissionResult> grade = storedGrade(id);
       if (grade.isPresent() && !grade.get().plan().hash().equals(scorer.plan().hash())) {
-        grade.get().asOutdated().write(out.folder(id));
+        grade.get().asOutdated().write(resultsFolder.submissionFolder(id));
       }
     }
   }
@@ -110,7 +112,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
     String id = result.id();
     recordWaivedTests(id);
     if (result.status() != Status.INCOMPLETE) {
-      result.write(out.folder(id));
+      result.write(resultsFolder.submissionFolder(id));
       return List.of();
     }
     List<String> problems = new ArrayList<>(journal(id, result.submission()).corruptLines());
@@ -119,14 +121,14 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
     if (grade.isPresent() && !problems.isEmpty()) {
       problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
     } else if (grade.isEmpty() || !grade.get().isOutdated()) {
-      result.write(out.folder(id));
+      result.write(resultsFolder.submissionFolder(id));
     }
     return problems;
   }
 
   private Optional<SubmissionResult> storedGrade(String id) throws IOException {
     try {
-      return Optional.of(SubmissionResult.read(out.folder(id)))
+      return Optional.of(SubmissionResult.read(resultsFolder.submissionFolder(id)))
           .filter(before -> before.status() == Status.GRADED);
     } catch (BrokenFileException _) {
       return Optional.empty();
@@ -144,11 +146,11 @@ record ResultCalculator(Scorer scorer, ResultsFolder out) {
    * submission.
    */
   private void recordWaivedTests(String id) throws IOException {
-    Optional<AboutFile> before = AboutFile.read(out.folder(id));
+    Optional<AboutFile> before = AboutFile.read(resultsFolder.submissionFolder(id));
     Optional<AboutFile> updated =
         before.map(about -> about.withWaivedTests(scorer.plan().waivedTests(id)));
     if (!updated.equals(before)) {
-      updated.orElseThrow().write(out.folder(id));
+      updated.orElseThrow().write(resultsFolder.submissionFolder(id));
     }
   }
 }

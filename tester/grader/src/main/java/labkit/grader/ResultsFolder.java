@@ -61,7 +61,7 @@ record ResultsFolder(Path path) {
     if (Files.notExists(path.resolve(METADATA))) {
       throw new UsageException(path + " is not a results folder: it does not contain " + METADATA);
     }
-    out.requireSupported(_ -> true);
+    out.requireSupportedFormats(_ -> true);
     return out;
   }
 
@@ -71,7 +71,7 @@ record ResultsFolder(Path path) {
    *
    * @param checkJournal selects the ids whose journals are checked too
    */
-  void requireSupported(Predicate<String> checkJournal) throws IOException {
+  void requireSupportedFormats(Predicate<String> checkJournal) throws IOException {
     JsonFile.requireSupported(path.resolve(PlanFile.NAME));
     JsonFile.requireSupportedLines(path.resolve(MANIFEST));
     // Missing or corrupt files are fine here: they are rewritten, or reported when needed.
@@ -92,7 +92,7 @@ record ResultsFolder(Path path) {
   /** Throws if a submission's journal has any field or value that this kit does not know. */
   void requireSupportedRuns(String id) throws IOException {
     // Reading parses every line. The runs themselves are not needed, so match none of them.
-    RunJournal.read(folder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
+    RunJournal.read(submissionFolder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
   }
 
   boolean isInitialized() {
@@ -102,40 +102,40 @@ record ResultsFolder(Path path) {
   void initialize(Plan plan, Metadata metadata) throws IOException {
     Files.createDirectories(path);
     PlanFile.write(planFile(), plan);
-    JsonFile.writeLine(path.resolve(METADATA), metadata);
+    JsonFile.writeCompact(path.resolve(METADATA), metadata);
   }
 
   Path planFile() {
     return path.resolve(PlanFile.NAME);
   }
 
-  Plan plan(TestList testList) throws IOException {
+  Plan readPlan(TestList testList) throws IOException {
     return PlanFile.read(planFile(), testList);
   }
 
   /** Whether the stored plan is this one; false if it cannot be read. */
   boolean hasPlan(Plan plan, TestList testList) throws IOException {
     try {
-      return plan(testList).hash().equals(plan.hash());
+      return readPlan(testList).hash().equals(plan.hash());
     } catch (UsageException _) {
       return false;
     }
   }
 
-  Path report() {
+  Path reportFile() {
     return path.resolve(ClassReport.NAME);
   }
 
-  Metadata metadata() throws IOException {
+  Metadata readMetadata() throws IOException {
     return JsonFile.read(path.resolve(METADATA), Metadata.class);
   }
 
-  Path folder(String id) {
+  Path submissionFolder(String id) {
     return path.resolve(id);
   }
 
-  boolean has(String id) {
-    return Files.isDirectory(folder(id));
+  boolean hasSubmission(String id) {
+    return Files.isDirectory(submissionFolder(id));
   }
 
   /** The ids of all submissions that the grader has tried to compile, sorted. */
@@ -154,8 +154,8 @@ record ResultsFolder(Path path) {
   void updateRoster(Collection<String> ids) throws IOException {
     Path dropped = path.resolve(DROPPED_FOLDER);
     for (String id : ids) {
-      if (Files.exists(dropped.resolve(id)) && Files.notExists(folder(id))) {
-        Files.move(dropped.resolve(id), folder(id));
+      if (Files.exists(dropped.resolve(id)) && Files.notExists(submissionFolder(id))) {
+        Files.move(dropped.resolve(id), submissionFolder(id));
       }
     }
     List<String> before = ids();
@@ -174,7 +174,7 @@ record ResultsFolder(Path path) {
     }
     Files.createDirectories(dropped);
     for (String id : gone) {
-      Files.move(folder(id), dropped.resolve(id));
+      Files.move(submissionFolder(id), dropped.resolve(id));
     }
     System.err.printf(
         "removed from the tables because they have no submission: %s; their grades are kept in %s%n",
@@ -204,7 +204,7 @@ record ResultsFolder(Path path) {
   private List<String> similarIds(String listed, Set<String> known) throws IOException {
     List<String> similar = new ArrayList<>();
     for (String id : known) {
-      String name = AboutFile.read(folder(id)).map(AboutFile::name).orElse(id);
+      String name = AboutFile.read(submissionFolder(id)).map(AboutFile::name).orElse(id);
       if (id.equalsIgnoreCase(listed) || name.equalsIgnoreCase(listed)) {
         similar.add(id);
       }
@@ -226,7 +226,9 @@ record ResultsFolder(Path path) {
     StringBuilder lines = new StringBuilder();
     for (String id : ids()) {
       try {
-        lines.append(JsonFile.readAsOneLine(folder(id).resolve(IntakeFile.NAME))).append('\n');
+        lines
+            .append(JsonFile.readAsOneLine(submissionFolder(id).resolve(IntakeFile.NAME)))
+            .append('\n');
       } catch (BrokenFileException _) {
         // Regrading the submission rewrites it.
       }

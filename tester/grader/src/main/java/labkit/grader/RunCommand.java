@@ -73,48 +73,49 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    MakeVariables.notes().forEach(System.err::println);
+    MakeVariables.ignoredVariableNotes().forEach(System.err::println);
     ResultsFolder existing = new ResultsFolder(out);
     List<String> allIds = submissions.ids(existing);
     List<String> ids = selectedIds(allIds);
     // Check the format of only these submissions' run journals, because many cluster jobs may run
     // this at once.
-    existing.requireSupported(_ -> false);
+    existing.requireSupportedFormats(_ -> false);
     for (String id : ids) {
       existing.requireSupportedRuns(id);
     }
     GradingSettings settings = initialize(ids);
     List<Submission> chosen = submissions.read(ids, settings);
-    int jobs = options.jobs(settings.plan());
-    Optional<Summary> summary = Grading.run(settings, chosen, jobs);
-    settings.out().writeReports();
+    int jobs = options.parallelRuns(settings.plan());
+    Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
+    settings.resultsFolder().writeReports();
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
-    int status = summary.get().status();
+    int status = summary.get().exitStatus();
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
-      settings.out().writeReports();
+      settings.resultsFolder().writeReports();
     }
-    settings.out().unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
-    System.out.println(summary.get().line());
-    System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
+    settings.resultsFolder().unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
+    System.out.println(summary.get().totalsLine());
+    System.out.println(
+        "report: " + settings.resultsFolder().reportFile().toAbsolutePath().normalize());
     return status;
   }
 
   /** Reads the plan and the key, and records them in the results folder. */
   private GradingSettings initialize(List<String> ids) throws Exception {
-    GradingSettings requested = options.settings(out);
+    GradingSettings requested = options.createSettings(out);
     if (only.isEmpty()) {
-      requested.out().updateRoster(ids);
+      requested.resultsFolder().updateRoster(ids);
     }
     ResultsFolder.Metadata metadata =
-        new ResultsFolder.Metadata(requested.kit().hash(), requested.key().hash());
+        new ResultsFolder.Metadata(requested.kit().hash(), requested.seedKey().hash());
     Plan plan =
-        EarlierGrading.of(requested.out(), Set.copyOf(ids))
+        EarlierGrading.of(requested.resultsFolder(), Set.copyOf(ids))
             .choosePlan(requested.plan(), options.planFile, metadata, requested.testList());
     DefaultFiles.hideFromGit(out);
-    requested.out().initialize(plan, metadata);
+    requested.resultsFolder().initialize(plan, metadata);
     GradingSettings settings = options.withPlan(plan, requested);
     settings.calculator().flagOutdatedGrades(ids);
     return settings;

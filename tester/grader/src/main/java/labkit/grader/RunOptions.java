@@ -72,7 +72,7 @@ final class RunOptions {
    * The number of parallel runs. Tells the user if the machine's (or container's) CPUs or memory
    * force fewer runs or a smaller heap than requested.
    */
-  int jobs(Plan plan) {
+  int parallelRuns(Plan plan) {
     MemoryBudget memory = MemoryBudget.of(plan.limits());
     int heapMb = memory.effectiveLimits().heapMb();
     int processors = Runtime.getRuntime().availableProcessors();
@@ -97,7 +97,7 @@ final class RunOptions {
   /**
    * Reads the plan, first creating it for Labs 3 and 4 if it is the default file and is missing.
    */
-  Plan plan(TestList testList) throws IOException {
+  Plan readPlan(TestList testList) throws IOException {
     if (Files.notExists(planFile)
         && planFile.equals(MakeVariables.resolvePath(DefaultFiles.PLAN))) {
       DefaultFiles.hideFromGit(planFile);
@@ -108,12 +108,12 @@ final class RunOptions {
   }
 
   /** Reads the plan and the key, and opens the kit. Fails early if the sandbox does not work. */
-  GradingSettings settings(Path out) throws IOException, MachineException {
+  GradingSettings createSettings(Path out) throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
     TestList testList = TestList.read();
-    Plan plan = plan(testList);
+    Plan plan = readPlan(testList);
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open();
@@ -123,6 +123,11 @@ final class RunOptions {
 
   GradingSettings withPlan(Plan plan, GradingSettings settings) {
     return new GradingSettings(
-        plan, settings.testList(), settings.kit(), settings.key(), isolation(plan), settings.out());
+        plan,
+        settings.testList(),
+        settings.kit(),
+        settings.seedKey(),
+        isolation(plan),
+        settings.resultsFolder());
   }
 }

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
 import labkit.grader.marks.Plan.RunLimits;
-import labkit.grader.submissions.AffectsRuns;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.workers.ReplayLine;
@@ -21,25 +21,29 @@ import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
 /** A worker, which is a JVM that runs one simulated test after another, inside a sandbox. */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 
-  static final Worker.Listener SILENT = new Worker.Listener() {};
+  static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   static SandboxedWorker start(
       Sandbox sandbox, String classPath, String testClass, RunLimits limits)
       throws IOException, Worker.NotStartedException {
     // The shell merges stderr into stdout.
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
-    command.addAll(WorkerCommand.forSweep(WorkerSetup.Races.IGNORED, classPath, limits.heapMb()));
+    command.addAll(
+        WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
     Process process =
         sandbox.start(
-            command, List.of(), folders(classPath), ProcessLimits.ofWorker(limits.heapMb()));
+            command,
+            List.of(),
+            classPathFolders(classPath),
+            ProcessLimits.forWorker(limits.heapMb()));
     try {
       WorkerSetup setup =
           WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()));
       return new SandboxedWorker(
-          sandbox, process, new Worker(process, setup, SILENT, limits.maxSilence()));
+          sandbox, process, new Worker(process, setup, NO_OP_LISTENER, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {
       sandbox.terminate(process);
       throw e;
@@ -47,7 +51,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   }
 
   /** The folders on a class path, which the sandbox must make readable. */
-  static List<Path> folders(String classPath) {
+  static List<Path> classPathFolders(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
         .map(Path::of)
         .filter(Files::isDirectory)
@@ -55,7 +59,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   }
 
   /** Creates a task whose replay command sets this make variable, such as {@code SIM=1}. */
-  static Task task(int number, Lab lab, String test, long seed, String variable) {
+  static Task newTask(int number, Lab lab, String test, long seed, String variable) {
     String flags = "-run '^" + test + "$'";
     ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(variable), flags);
     return new Task(number, test, seed, replay);

@@ -13,14 +13,14 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import labkit.grader.marks.JsonFile;
 import labkit.grader.marks.ShortHash;
-import labkit.grader.submissions.AffectsRuns;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 
 /**
  * The secret key from which the seeds for grading are derived. Every submission gets the same
  * seeds, which cannot be predicted without the key. The processes that run submissions never see
  * the key.
  */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 public final class SeedKey {
 
   private static final String ALGORITHM = "HmacSHA256";

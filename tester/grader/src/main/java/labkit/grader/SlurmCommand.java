@@ -74,9 +74,9 @@ final class SlurmCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ResultsFolder results = new ResultsFolder(out);
     List<String> ids = submissions.ids(results);
-    results.requireSupported(_ -> true);
+    results.requireSupportedFormats(_ -> true);
     TestList testList = TestList.read();
-    Plan plan = options.plan(testList);
+    Plan plan = options.readPlan(testList);
     Isolation isolation = options.isolation(plan);
     SeedKey key = SeedKey.readOrCreate(options.keyFile()); // created once, before the jobs need it
     if (cpus < 1) {

@@ -26,7 +26,7 @@ import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JournalWriter;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.RunJournal;
 import labkit.grader.marks.StudentsFile;
@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Several threads may run tests at once. The other methods are called by one thread, either
  * before or after all runs.
  */
-final class SubmissionGrader implements WorkQueue.Source {
+final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** With fewer seeds left, starting another worker takes longer than running them. */
   private static final int MIN_SEEDS_TO_SHARE = 5;
@@ -67,7 +67,7 @@ final class SubmissionGrader implements WorkQueue.Source {
     this.settings = settings;
     this.progress = progress;
     this.submission = submission;
-    folder = settings.out().folder(submission.id());
+    folder = settings.resultsFolder().submissionFolder(submission.id());
     identity = settings.scorer().identity(submission.hash());
   }
 
@@ -75,7 +75,7 @@ final class SubmissionGrader implements WorkQueue.Source {
    * All seeds of one test on one Raft implementation (the student's or the kit's). Several threads
    * may share them.
    */
-  private record SeedBatch(PlannedTest test, RaftChoice raft) {}
+  private record SeedBatch(PlannedTest test, RaftImplementation raft) {}
 
   /** How many threads are working on a batch, and which seeds they are running. */
   private static final class Claims {
@@ -159,7 +159,7 @@ final class SubmissionGrader implements WorkQueue.Source {
 
   /** Prefers a lab that no other thread is testing. */
   @Override
-  public synchronized Optional<Job> take() {
+  public synchronized Optional<Job> claimJob() {
     Set<String> busyTestClasses =
         running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
     Optional<SeedBatch> next =
@@ -177,7 +177,7 @@ final class SubmissionGrader implements WorkQueue.Source {
   }
 
   @Override
-  public synchronized Optional<Job> share() {
+  public synchronized Optional<Job> joinJob() {
     return running.keySet().stream()
         .filter(batch -> seedsLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()
@@ -211,7 +211,7 @@ final class SubmissionGrader implements WorkQueue.Source {
     OptionalInt k = claimSeed(batch);
     while (k.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), k.getAsInt());
-      long seed = settings.key().seed(settings.plan().name(), test, key.k());
+      long seed = settings.seedKey().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
       CompletedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
       Objects.requireNonNull(writer).add(run);
@@ -221,10 +221,7 @@ final class SubmissionGrader implements WorkQueue.Source {
         failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
       progress.countRun();
-      k =
-          failedRunTime().compareTo(failureBudget) < 0
-              ? claimSeed(batch)
-              : OptionalInt.empty();
+      k = failedRunTime().compareTo(failureBudget) < 0 ? claimSeed(batch) : OptionalInt.empty();
     }
     leaveBatch(batch);
   }
@@ -244,7 +241,7 @@ final class SubmissionGrader implements WorkQueue.Source {
   private IntStream seedsLeft(SeedBatch batch) {
     PlannedTest test = batch.test();
     OptionalInt first =
-        journal.countedRuns(test, batch.raft(), settings.plan().stops()).nextSeed();
+        journal.countedRuns(test, batch.raft(), settings.plan().stops()).nextSeedNumber();
     return first.isEmpty()
         ? IntStream.empty()
         : IntStream.rangeClosed(first.getAsInt(), test.seeds())
@@ -264,7 +261,7 @@ final class SubmissionGrader implements WorkQueue.Source {
   // ---- After the runs
 
   /** Computes and writes the result, using only the files in the submission's folder. */
-  SubmissionResult finish() throws IOException {
+  SubmissionResult writeResult() throws IOException {
     if (writer != null) {
       writer.close();
     }
@@ -283,7 +280,7 @@ final class SubmissionGrader implements WorkQueue.Source {
   }
 
   /** Runs the remaining audits, retrying each one as necessary. */
-  void audit(Auditor auditor) throws IOException, MachineException {
+  void runRemainingAudits(Auditor auditor) throws IOException, MachineException {
     for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
       String test = missing.getFirst();
       recordFinding(auditor.audit(settings.lab(test), test, classPaths(test)));
@@ -303,13 +300,13 @@ final class SubmissionGrader implements WorkQueue.Source {
     return settings.plan().rafts(settings.lab(test)).stream().map(this::classPath).toList();
   }
 
-  private String classPath(RaftChoice raft) {
+  private String classPath(RaftImplementation raft) {
     return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
   }
 
   /** Returns whether the audit is now complete. */
   private synchronized boolean recordFinding(Finding finding) throws IOException {
-    settings.calculator().audit(finish()).with(finding).write(folder);
+    settings.calculator().readAudit(writeResult()).withFinding(finding).write(folder);
     return missingAudits().isEmpty();
   }
 }

@@ -14,7 +14,7 @@ import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RunLimits;
-import labkit.grader.submissions.AffectsRuns;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.execution.Failure;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 final class SubmissionRunner implements AutoCloseable {
 
   /** Every 20th seed is also run in a second process, and the two runs are compared. */
@@ -56,7 +56,8 @@ final class SubmissionRunner implements AutoCloseable {
     fitsOnlyOneWorker = memory.fitsOnlyOneWorker();
   }
 
-  private record RunRequest(String classPath, String testClass, Task task, RunResults results) {}
+  private record RunRequest(
+      String classPath, String testClass, Task task, RunResultConverter results) {}
 
   /**
    * Runs one seed. Repeats the run after a crash, and occasionally to check determinism.
@@ -69,12 +70,12 @@ final class SubmissionRunner implements AutoCloseable {
         new RunRequest(
             classPath,
             lab.testClass(),
-            SandboxedWorker.task(key.k(), lab, key.test(), seed, "SIM=1"),
-            new RunResults(identity, isolation, lab, key));
+            SandboxedWorker.newTask(key.k(), lab, key.test(), seed, "SIM=1"),
+            new RunResultConverter(identity, isolation, lab, key));
     CompletedRun run = mainWorker.run(request);
     if (run.outcome() == Outcome.CRASHED) {
       mainWorker.discard();
-      return run.matches(mainWorker.run(request))
+      return run.agreesWith(mainWorker.run(request))
           ? run
           : run.asNondeterministic(
               "not deterministic: the test process died on the first attempt (%s), but the rerun ended differently"
@@ -89,7 +90,7 @@ final class SubmissionRunner implements AutoCloseable {
       mainWorker.discard(); // so that the second run gets a fresh process
     }
     CompletedRun other = (fitsOnlyOneWorker ? mainWorker : checkWorker).run(request);
-    return run.matches(other)
+    return run.agreesWith(other)
         ? run
         : run.asNondeterministic(
             "not deterministic: the same seed produced a different run in a second process");
@@ -173,14 +174,14 @@ final class SubmissionRunner implements AutoCloseable {
           if (current.hasEnded()) {
             discard();
           }
-          return request.results().of(result.get(), cpu);
+          return request.results().convert(result.get(), cpu);
         }
         Failure failure = hasTimedOut ? timeoutFailure() : current.causeOfDeath();
         boolean wasKilled = !hasTimedOut && current.wasKilled();
         discard();
         throwIfStopped();
         if (!wasKilled || retries == MAX_RETRIES_AFTER_KILL) {
-          return request.results().ofDeadWorker(failure, cpu);
+          return request.results().convertDeadWorker(failure, cpu);
         }
       }
     }
@@ -212,7 +213,7 @@ final class SubmissionRunner implements AutoCloseable {
         throw new MachineException(e);
       }
       Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(why.getMessage()));
-      return request.results().ofDeadWorker(failure, Duration.ZERO);
+      return request.results().convertDeadWorker(failure, Duration.ZERO);
     }
 
     private Worker ensureStarted(RunRequest request)

@@ -32,7 +32,7 @@ final class SubmissionsOption {
     }
     List<String> all;
     try {
-      all = Submission.ids(folder, out::has);
+      all = Submission.ids(folder, out::hasSubmission);
     } catch (NotDirectoryException _) {
       throw new UsageException(folder + " is neither a folder nor a zip");
     }
@@ -45,7 +45,8 @@ final class SubmissionsOption {
   /** Reads these submissions, limited to the packages that the plan's labs need. */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
     Map<String, Submission> all =
-        Submission.readAll(folder, settings.out()::has, settings.labs()).stream()
+        Submission.readAll(folder, settings.resultsFolder()::hasSubmission, settings.labs())
+            .stream()
             .map(submission -> settings.kit().addGivenPackages(submission, settings.plan().given()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();

@@ -33,7 +33,7 @@ final class WorkQueue {
 
   // Guarded by this.
   private final Queue<Job> waiting = new ArrayDeque<>();
-  private final Map<Source, Job> finalJobBySource = new LinkedHashMap<>(); // all active sources
+  private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>(); // all active sources
   private int running;
   private boolean isStopped;
 
@@ -48,13 +48,13 @@ final class WorkQueue {
   }
 
   /** Supplies a compiled submission's jobs, which depend on the results of earlier ones. */
-  interface Source {
+  interface JobSource {
 
     /** Claims a test that no thread is working on; empty if there is none. */
-    Optional<Job> take();
+    Optional<Job> claimJob();
 
     /** Joins a test that other threads are working on; empty if they need no help. */
-    Optional<Job> share();
+    Optional<Job> joinJob();
 
     /** Whether all of the submission's runs have completed. */
     boolean isDone();
@@ -81,7 +81,7 @@ final class WorkQueue {
   }
 
   /** Starts handing out a source's jobs. The final job runs once the source is done. */
-  synchronized void add(Source source, Job finalJob) {
+  synchronized void add(JobSource source, Job finalJob) {
     finalJobBySource.put(source, finalJob);
     notifyAll();
   }
@@ -144,18 +144,19 @@ final class WorkQueue {
    * Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> takeMostUrgent() {
-    Predicate<Source> isQuick =
+    Predicate<JobSource> isQuick =
         source -> source.failedRunTime().compareTo(SLOW_FAILURE_THRESHOLD) < 0;
-    return firstJob(Source::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
-        .or(() -> firstJob(isQuick, Source::take))
+    return firstJob(
+            JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
+        .or(() -> firstJob(isQuick, JobSource::claimJob))
         .or(() -> Optional.ofNullable(waiting.poll()))
-        .or(() -> firstJob(isQuick, Source::share))
-        .or(() -> firstJob(_ -> true, Source::take))
-        .or(() -> firstJob(_ -> true, Source::share));
+        .or(() -> firstJob(isQuick, JobSource::joinJob))
+        .or(() -> firstJob(_ -> true, JobSource::claimJob))
+        .or(() -> firstJob(_ -> true, JobSource::joinJob));
   }
 
   private Optional<Job> firstJob(
-      Predicate<Source> isWanted, Function<Source, Optional<Job>> getJob) {
+      Predicate<JobSource> isWanted, Function<JobSource, Optional<Job>> getJob) {
     // Sort a snapshot of the times, because other threads keep changing them.
     return List.copyOf(finalJobBySource.keySet()).stream()
         .filter(isWanted)

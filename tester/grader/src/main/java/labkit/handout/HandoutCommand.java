@@ -229,7 +229,7 @@ public final class HandoutCommand {
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
   private void writeLabSpecificFiles() throws IOException {
     writeText(PROJECT.labList(), filteredLabList());
-    writeText(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
+    writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
     Stream<String> tests =
         KitFiles.tests().stream().map(file -> PROJECT.testSources().relativize(file) + "\n");
     writeText(PROJECT.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));

@@ -56,7 +56,7 @@ final class LabTexts {
   }
 
   /** Rewrites the table in the submission rules to list the packages of these labs. */
-  static String withPackages(String rules, List<Lab> all) {
+  static String replacePackageTable(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     all.stream()
         .filter(lab -> !lab.extendsOneOf(all))

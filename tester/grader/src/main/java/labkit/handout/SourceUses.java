@@ -33,7 +33,8 @@ final class SourceUses {
     Deque<String> unread = new ArrayDeque<>(roots);
     while (!unread.isEmpty() && !unused.isEmpty()) {
       Set<String> names =
-          IDENTIFIER.matcher(stripCommentsAndStrings(unread.pop()))
+          IDENTIFIER
+              .matcher(stripCommentsAndStrings(unread.pop()))
               .results()
               .map(MatchResult::group)
               .collect(Collectors.toSet());

@@ -35,20 +35,20 @@ class AuditsTest {
 
   @Test
   void staysIncompleteUntilTheSubsumingTestIsAudited() {
-    assertThat(audits.missing(result, audit)).containsExactly(SUBSUMING);
+    assertThat(audits.pendingTests(result, audit)).containsExactly(SUBSUMING);
     assertThat(audits.apply(result, audit).status()).isEqualTo(Status.INCOMPLETE);
     WORDING.assertMatches("unfinished", audits.apply(result, audit).why().getFirst());
 
-    audit = audit.with(new Finding(SUBSUMING, ""));
-    assertThat(audits.missing(result, audit)).isEmpty();
+    audit = audit.withFinding(new Finding(SUBSUMING, ""));
+    assertThat(audits.pendingTests(result, audit)).isEmpty();
     assertThat(audits.apply(result, audit).status()).isEqualTo(Status.GRADED);
     assertThat(audits.apply(result, audit).audit().verdict()).isEqualTo(Audit.Verdict.AGREES);
   }
 
   @Test
   void acceptsAnEarlierAuditOfTheSubsumedTests() {
-    audit = audit.with(new Finding(SUBSUMED, ""));
-    assertThat(audits.missing(result, audit)).isEmpty();
+    audit = audit.withFinding(new Finding(SUBSUMED, ""));
+    assertThat(audits.pendingTests(result, audit)).isEmpty();
     assertThat(audits.apply(result, audit).status()).isEqualTo(Status.GRADED);
   }
 
@@ -64,9 +64,9 @@ class AuditsTest {
 
   @Test
   void oneFailedAuditTriggersAReview() {
-    audit = audit.with(new Finding(SUBSUMED, "the value is wrong"));
+    audit = audit.withFinding(new Finding(SUBSUMED, "the value is wrong"));
 
-    assertThat(audits.missing(result, audit)).isEmpty();
+    assertThat(audits.pendingTests(result, audit)).isEmpty();
     SubmissionResult audited = audits.apply(result, audit);
     assertThat(audited.status()).isEqualTo(Status.REVIEW);
     assertThat(audited.why().getFirst()).contains(SUBSUMED).doesNotContain(SUBSUMING);

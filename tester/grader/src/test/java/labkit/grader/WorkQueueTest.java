@@ -29,7 +29,7 @@ class WorkQueueTest {
   }
 
   /** A submission with one test: one job starts it, and a second one joins in and finishes it. */
-  private final class OneTest implements WorkQueue.Source {
+  private final class OneTest implements WorkQueue.JobSource {
 
     private final String name;
     private final Duration failed;
@@ -41,12 +41,12 @@ class WorkQueueTest {
     }
 
     @Override
-    public Optional<Job> take() {
+    public Optional<Job> claimJob() {
       return jobIf(jobsLeft == 2, "runs ");
     }
 
     @Override
-    public Optional<Job> share() {
+    public Optional<Job> joinJob() {
       return jobIf(jobsLeft == 1, "shares ");
     }
 

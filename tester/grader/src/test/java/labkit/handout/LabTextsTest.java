@@ -20,11 +20,11 @@ class LabTextsTest {
   void theRulesNameThePackagesOfAllLabs() throws IOException {
     String rules = Files.readString(Path.of("docs", "submission-rules.md"));
     List<Lab> courseLabs = Lab.all().stream().filter(lab -> lab.part().matches("[1-5]")).toList();
-    assertThat(LabTexts.withPackages(rules, courseLabs)).isEqualTo(rules);
+    assertThat(LabTexts.replacePackageTable(rules, courseLabs)).isEqualTo(rules);
 
     List<Lab> all = new ArrayList<>(courseLabs);
     all.add(CUSTOM_LAB);
-    assertThat(LabTexts.withPackages(rules, all))
+    assertThat(LabTexts.replacePackageTable(rules, all))
         .isEqualTo(rules.replace("`shardkv` |\n", "`shardkv` |\n| backup | `backup` |\n"));
   }
 }

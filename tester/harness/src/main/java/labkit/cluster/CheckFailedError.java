@@ -19,16 +19,16 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     OTHER
   }
 
-  private final boolean isUnsafe;
+  private final boolean isSafetyViolation;
   private final Cause failureCause;
 
   public CheckFailedError(String message) {
     this(message, false, Cause.OTHER);
   }
 
-  private CheckFailedError(String message, boolean isUnsafe, Cause failureCause) {
+  private CheckFailedError(String message, boolean isSafetyViolation, Cause failureCause) {
     super(message);
-    this.isUnsafe = isUnsafe;
+    this.isSafetyViolation = isSafetyViolation;
     this.failureCause = failureCause;
   }
 
@@ -50,7 +50,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   CheckFailedError withMessage(String newMessage) {
-    CheckFailedError copy = new CheckFailedError(newMessage, isUnsafe, failureCause);
+    CheckFailedError copy = new CheckFailedError(newMessage, isSafetyViolation, failureCause);
     copy.setStackTrace(getStackTrace());
     return copy;
   }
@@ -59,8 +59,8 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    * Whether this is a safety violation: servers disagree, or a client got a result that is not
    * linearizable. No server or network fault excuses a safety violation.
    */
-  public boolean isUnsafe() {
-    return isUnsafe;
+  public boolean isSafetyViolation() {
+    return isSafetyViolation;
   }
 
   /** Fails a test whose thread was interrupted. Some solutions interrupt every thread. */
@@ -93,7 +93,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     throw recordFailure(new CheckFailedError(String.format(format, args)));
   }
 
-  /** Like {@link #fatal}, for a safety violation. See {@link #isUnsafe}. */
+  /** Like {@link #fatal}, for a safety violation. See {@link #isSafetyViolation}. */
   public static CheckFailedError unsafe(String format, @Nullable Object... args) {
     throw recordFailure(new CheckFailedError(String.format(format, args), true, Cause.OTHER));
   }

@@ -65,7 +65,7 @@ public final class ClientConnections implements Servers {
 
   private Connection connectTo(String server) {
     String name = Cluster.randomName(run.random());
-    recorder.addEnd(name, Caller.client(client));
+    recorder.addEndpoint(name, Caller.client(client));
     ClientEnd end = network.makeEnd(name);
     network.connect(name, server);
     network.enable(name, isConnected);

@@ -18,7 +18,7 @@ import labkit.checker.KvOutput;
 import labkit.checker.OverlappingCalls;
 import labkit.checker.RunCondition;
 import labkit.events.Harm;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 
 /**
  * The history of a key/value service's client operations and their results. The history must be
@@ -101,13 +101,13 @@ public final class ClientHistory {
   private CheckResult runChecker() {
     Set<RunCondition> conditions = EnumSet.noneOf(RunCondition.class);
     for (ServerGroup servers : cluster.groups()) {
-      if (servers.haveCrashed()) {
+      if (servers.hasAnyCrashed()) {
         conditions.add(RunCondition.CRASHES);
         if (servers.snapshotSize() > 0) {
-          conditions.add(RunCondition.SNAPSHOTS_READ);
+          conditions.add(RunCondition.SNAPSHOTS_RESTORED);
         }
       }
-      if (servers.haveBeenCut()) {
+      if (servers.hasBeenPartitioned()) {
         conditions.add(RunCondition.LOST_MESSAGES);
       }
     }
@@ -141,7 +141,7 @@ public final class ClientHistory {
   /** Saves the history if this run keeps traces, and returns a line that says how to get it. */
   private String saveHistory() {
     TestRun run = cluster.run();
-    if (run.settings().traces() != Traces.KEPT) {
+    if (run.settings().traces() != TraceLevel.FULL) {
       return "the full history: run the replay command to save it"; // a sweep would fill the disk
     }
     Path file =

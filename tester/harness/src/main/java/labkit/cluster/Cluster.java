@@ -52,7 +52,7 @@ public final class Cluster {
 
   private final TestRun run = TestRun.current();
   private final NetworkRecorder recorder =
-      new NetworkRecorder(run.events(), run.time.openRpcs, run.crashPoints(), this::onFlood);
+      new NetworkRecorder(run.events(), run.time.inFlightRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
   private final OperationRecorder operationRecorder = new OperationRecorder(run.events(), 0);
   private final ServerGroup servers;
@@ -92,7 +92,7 @@ public final class Cluster {
   }
 
   public Network network() {
-    run.checkMayAct();
+    run.checkNotTakenOver();
     return network;
   }
 
@@ -103,7 +103,7 @@ public final class Cluster {
 
   /** The servers of group 0. */
   public ServerGroup servers() {
-    run.checkMayAct();
+    run.checkNotTakenOver();
     return servers;
   }
 
@@ -117,7 +117,7 @@ public final class Cluster {
    * @throws IllegalStateException if the group already exists
    */
   public ServerGroup addGroup(int group, int size, ServerFactory factory) {
-    run.checkMayAct();
+    run.checkNotTakenOver();
     return add(group, size, factory);
   }
 
@@ -148,7 +148,7 @@ public final class Cluster {
    * @throws IllegalStateException if there is no such group
    */
   public synchronized ServerGroup group(int group) {
-    run.checkMayAct();
+    run.checkNotTakenOver();
     ServerGroup found = groupsByNumber.get(group);
     if (found == null) {
       throw new IllegalStateException("there is no group " + group);

@@ -85,7 +85,7 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(ServerThreads.of(run), run.time.openRpcs);
+    return RealTimeDeadlock.find(ServerThreads.of(run), run.time.inFlightRpcs);
   }
 
   /** Returns a deadlock that two consecutive samples show, if any. */

@@ -51,7 +51,7 @@ public @interface LabTest {
       TestRun.execute(
           testClass.getName(),
           method.getExecutable().getName(),
-          settings.withLimitOf(testClass),
+          settings.withTimeLimitOf(testClass),
           invocation::proceed);
     }
   }

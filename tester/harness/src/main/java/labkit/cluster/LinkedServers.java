@@ -43,7 +43,7 @@ public abstract class LinkedServers {
 
   private final SortedSet<Integer> connected = new TreeSet<>();
   private List<List<Integer>> lastSides = List.of(); // the connected components
-  private boolean haveBeenCut;
+  private boolean hasBeenPartitioned;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
     if (size > ServerId.MAX_GROUP_SIZE) {
@@ -112,7 +112,7 @@ public abstract class LinkedServers {
     for (int to = 0; to < size; to++) {
       String name = Cluster.randomName(run.random());
       names.add(name);
-      recorder.addEnd(name, Caller.server(id(server)));
+      recorder.addEndpoint(name, Caller.server(id(server)));
       created.add(network.makeEnd(name));
       network.connect(name, serverName(to));
     }
@@ -120,7 +120,7 @@ public abstract class LinkedServers {
     return created;
   }
 
-  /** Takes a stopping server off the network. Call {@link #recordSides} afterward. */
+  /** Takes a stopping server off the network. Call {@link #recordPartition} afterward. */
   final void removeLinks(int server) {
     cutOff(server);
     network.deleteServer(serverName(server));
@@ -141,13 +141,13 @@ public abstract class LinkedServers {
     }
     connected.add(server);
     enable(server, connected.stream().filter(others::contains).toList(), true);
-    recordSides();
+    recordPartition();
   }
 
   /** Cuts a server off from all the others. The server keeps running. */
   public synchronized void disconnect(int server) {
     cutOff(server);
-    recordSides();
+    recordPartition();
   }
 
   private void cutOff(int server) {
@@ -167,14 +167,14 @@ public abstract class LinkedServers {
       enable(server, one, true);
     }
     other.forEach(server -> enable(server, other, true));
-    recordSides();
+    recordPartition();
   }
 
   /** Forms a star: cuts all links except those to the center, so only it can be elected. */
   public synchronized void star(int center, Collection<Integer> others) {
     all().forEach(server -> enable(server, all(), false));
     enable(center, others, true);
-    recordSides();
+    recordPartition();
   }
 
   /** Partitions the group so that the leader is in the minority, where it is listed last. */
@@ -200,7 +200,7 @@ public abstract class LinkedServers {
   public synchronized void connectMuted(int server) {
     connect(server);
     running().stream().filter(to -> to != server).forEach(to -> enableOneWay(server, to, false));
-    recordSides();
+    recordPartition();
   }
 
   /** Enables or disables the links between a server and others, in both directions. */
@@ -220,18 +220,18 @@ public abstract class LinkedServers {
   }
 
   /** Whether any two running servers have ever been cut off from each other. */
-  public synchronized boolean haveBeenCut() {
-    return haveBeenCut;
+  public synchronized boolean hasBeenPartitioned() {
+    return hasBeenPartitioned;
   }
 
   /** Records a partition event if connectivity has changed and there is or was a partition. */
-  final void recordSides() {
+  final void recordPartition() {
     List<List<Integer>> now = new ArrayList<>();
     List<Integer> remaining = new ArrayList<>(running());
     while (!remaining.isEmpty()) {
       now.add(removeComponent(remaining));
     }
-    haveBeenCut |= now.size() > 1;
+    hasBeenPartitioned |= now.size() > 1;
     if (!now.equals(lastSides) && (now.size() > 1 || lastSides.size() > 1)) {
       run.events().add(new Event.PartitionChanged(now));
     }
@@ -277,7 +277,7 @@ public abstract class LinkedServers {
 
   /** Starts saving requests to servers, so that {@link #bringOldRequest} can redeliver them. */
   public void keepOldRequests() {
-    recorder.oldRequests().keep();
+    recorder.oldRequests().startRecording();
   }
 
   /** The servers' replies to redelivered requests. */
@@ -289,7 +289,7 @@ public abstract class LinkedServers {
   public void bringOldRequest(int server) {
     recorder
         .oldRequests()
-        .draw(id(server), run.random())
+        .pickRandom(id(server), run.random())
         .ifPresent(old -> {
           run.step("an old %s arrives at S%d".formatted(old.method(), id(server)));
           network.arrivesLate(old.endName(), serverName(server), old.method(), old.request());

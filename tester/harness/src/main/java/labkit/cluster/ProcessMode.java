@@ -32,7 +32,7 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
   }
 
   /** Returns the given timeout, or a much longer one if a debugger may be attached. */
-  public Duration patience(Duration limit) {
+  public Duration timeoutAllowingDebugger(Duration limit) {
     return debugPort > 0 ? DEBUG_TIMEOUT : limit;
   }
 

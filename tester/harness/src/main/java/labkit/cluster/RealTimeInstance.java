@@ -27,10 +27,10 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  public void setControl(ProcessControl control) {
+  public void setProcessControl(ProcessControl control) {
     process = control;
     if (isGone()) { // the test ended while the server was starting
-      control.end();
+      control.killProcess();
     }
   }
 
@@ -42,7 +42,7 @@ final class RealTimeInstance extends ServerInstance {
   @Override
   <T> Optional<T> ask(Supplier<T> call) {
     // askTheDead() also works on a live server: it returns empty only if the process has exited.
-    Optional<T> result = ServerGroup.askTheDead(() -> callAsOwner(call));
+    Optional<T> result = ServerGroup.askTheDead(() -> callOwningNewThreads(call));
     return isCrashed ? Optional.empty() : result;
   }
 
@@ -51,7 +51,7 @@ final class RealTimeInstance extends ServerInstance {
     ProcessControl control = process;
     if (control != null) {
       killFailure = mode == StopMode.CRASH ? Optional.empty() : callKill();
-      control.end();
+      control.killProcess();
     }
     isCrashed = mode == StopMode.CRASH;
     return super.detach(mode);

@@ -38,7 +38,7 @@ public final class RecordedControllers {
 
     @Override
     public void initController() {
-      call(OperationText.RECOVERY, controller::initController);
+      call(OperationText.INIT_CONTROLLER, controller::initController);
     }
 
     @Override

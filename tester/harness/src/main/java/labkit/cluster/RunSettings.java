@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.cluster.environment.AttackPlan;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.script.ScriptFile;
 
 /**
@@ -27,7 +27,7 @@ import labkit.script.ScriptFile;
 public record RunSettings(
     long seed,
     Set<String> topics,
-    Traces traces,
+    TraceLevel traces,
     ProcessMode processes,
     Duration limit,
     Optional<AttackPlan> attack,
@@ -47,26 +47,26 @@ public record RunSettings(
   }
 
   public RunSettings(
-      long seed, Set<String> topics, Traces traces, ProcessMode processes, Duration limit) {
+      long seed, Set<String> topics, TraceLevel traces, ProcessMode processes, Duration limit) {
     this(seed, topics, traces, processes, limit, Optional.empty(), Optional.empty());
   }
 
   /** Creates settings with the default time limit. */
-  public RunSettings(long seed, Set<String> topics, Traces traces, ProcessMode processes) {
-    this(seed, topics, traces, processes, processes.patience(LIMIT));
+  public RunSettings(long seed, Set<String> topics, TraceLevel traces, ProcessMode processes) {
+    this(seed, topics, traces, processes, processes.timeoutAllowingDebugger(LIMIT));
   }
 
   /** Creates settings that run everything in this process. */
-  public RunSettings(long seed, Set<String> topics, Traces traces) {
+  public RunSettings(long seed, Set<String> topics, TraceLevel traces) {
     this(seed, topics, traces, ProcessMode.NONE);
   }
 
-  public RunSettings with(Traces newTraces) {
+  public RunSettings with(TraceLevel newTraces) {
     return new RunSettings(seed, topics, newTraces, processes, limit, attack, script);
   }
 
   /** Returns a copy with the test class's time limit, if that is longer than the default. */
-  RunSettings withLimitOf(Class<?> testClass) {
+  RunSettings withTimeLimitOf(Class<?> testClass) {
     LabTest annotation = testClass.getAnnotation(LabTest.class);
     Duration extra =
         annotation == null
@@ -93,7 +93,7 @@ public record RunSettings(
 
   /** Creates settings that print none of the solution's log and keep all traces. */
   public static RunSettings withSeed(long seed) {
-    return new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE);
+    return new RunSettings(seed, Set.of(), TraceLevel.FULL, ProcessMode.NONE);
   }
 
   public static RunSettings withAnySeed() {
@@ -101,7 +101,7 @@ public record RunSettings(
   }
 
   /** Parses a comma-separated list of topics. */
-  public static Set<String> topics(String list) {
+  public static Set<String> parseTopics(String list) {
     return Stream.of(list.split(","))
         .map(String::strip)
         .filter(topic -> !topic.isEmpty())
@@ -121,9 +121,9 @@ public record RunSettings(
             .apply(SEED)
             .map(seed -> withSeed(Long.parseLong(seed)))
             .orElseGet(RunSettings::withAnySeed);
-    Set<String> topics = topics(parameters.apply(TOPICS).orElse(""));
+    Set<String> topics = parseTopics(parameters.apply(TOPICS).orElse(""));
     ProcessMode processes =
         parameters.apply(PROCESSES).map(ProcessMode::decode).orElse(ProcessMode.NONE);
-    return new RunSettings(settings.seed, topics, Traces.KEPT, processes);
+    return new RunSettings(settings.seed, topics, TraceLevel.FULL, processes);
   }
 }

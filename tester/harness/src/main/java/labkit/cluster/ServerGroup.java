@@ -44,7 +44,7 @@ public final class ServerGroup extends LinkedServers {
   private final @Nullable ServerInstance[] instances;
   private final Persister[] disks;
   private final int[] appliedBeforeStop;
-  private boolean haveCrashed;
+  private boolean hasAnyCrashed;
   private boolean isClosed;
   private boolean hasPrintedProcessNote;
 
@@ -96,7 +96,7 @@ public final class ServerGroup extends LinkedServers {
    */
   public <T> T callAsService(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
-    return instance == null ? call.get() : instance.callAsOwner(call);
+    return instance == null ? call.get() : instance.callOwningNewThreads(call);
   }
 
   private synchronized @Nullable ServerInstance instance(int server) {
@@ -175,7 +175,7 @@ public final class ServerGroup extends LinkedServers {
                   + " objects from the test")
               .formatted(instance));
     }
-    network.addServer(instance.toString(), instance.services);
+    network.addServer(instance.toString(), instance.rpcServer);
     connect(ServerId.numberOf(instance.server()), others);
     instance.runProgram(
         () -> run.forkFromServer("end of " + instance, () -> onProgramEnded(instance, true)));
@@ -274,14 +274,14 @@ public final class ServerGroup extends LinkedServers {
     disks[server] = instance.detach(mode);
     appliedBeforeStop[server] = applied(server);
     instances[server] = null;
-    haveCrashed = true;
+    hasAnyCrashed = true;
     run.events().add(event);
-    recordSides();
+    recordPartition();
     return instance.stop(mode);
   }
 
-  public synchronized boolean haveCrashed() {
-    return haveCrashed;
+  public synchronized boolean hasAnyCrashed() {
+    return hasAnyCrashed;
   }
 
   /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */
@@ -310,7 +310,7 @@ public final class ServerGroup extends LinkedServers {
     ServerInstance instance = instances[server];
     return instance == null
         ? appliedBeforeStop[server]
-        : Math.max(appliedBeforeStop[server], instance.service.index());
+        : Math.max(appliedBeforeStop[server], instance.progress.lastIndex());
   }
 
   // ---- Disks

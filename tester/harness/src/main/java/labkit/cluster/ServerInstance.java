@@ -47,12 +47,12 @@ abstract sealed class ServerInstance extends ThreadOwner
   private final TestRun run;
   final Persister disk;
   private final List<ClientEnd> peers;
-  final Server services;
+  final Server rpcServer;
 
   /** The types that this instance has registered with its codec. */
-  final Set<Class<?>> registered = ConcurrentHashMap.newKeySet();
+  final Set<Class<?>> codecTypes = ConcurrentHashMap.newKeySet();
 
-  final ServiceProgress service = new ServiceProgress();
+  final ServiceProgress progress = new ServiceProgress();
 
   private volatile boolean gone;
 
@@ -68,9 +68,9 @@ abstract sealed class ServerInstance extends ThreadOwner
     this.name = name;
     this.server = server;
     this.run = run;
-    this.disk = callAsOwner(disk::copy);
+    this.disk = callOwningNewThreads(disk::copy);
     this.peers = peers;
-    services =
+    rpcServer =
         new Server(
             task -> newThread(Thread.ofVirtual(), HANDLER_THREAD_PREFIX + " of " + name, task));
   }
@@ -82,7 +82,7 @@ abstract sealed class ServerInstance extends ThreadOwner
           "start " + name,
           "starting " + name,
           () -> createReplica(factory),
-          run.settings().processes().patience(START_LIMIT));
+          run.settings().processes().timeoutAllowingDebugger(START_LIMIT));
     } catch (ExecutionException e) {
       throw ServerCall.unwrapped(e);
     } catch (InterruptedException e) {
@@ -100,12 +100,13 @@ abstract sealed class ServerInstance extends ThreadOwner
     kill = replica.kill();
     program = replica.program();
     if (this instanceof SimulatedInstance simulated) {
-      simulated.host.publish(); // for the race detector: construction precedes all later work
+      simulated.host
+          .publishConstruction(); // for the race detector: construction precedes all later work
     }
     if (gone) { // the test ended while the server was starting
       kill.run();
     }
-    replica.services().forEach(services::addService);
+    replica.services().forEach(rpcServer::addService);
     replica
         .raft()
         .ifPresent(raft ->

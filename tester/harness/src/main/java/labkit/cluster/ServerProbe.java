@@ -70,7 +70,7 @@ final class ServerProbe extends Probe {
   public void notSent(String method, Exception why) {
     ThreadOwner owner = ThreadOwner.currentOrLatestTest();
     if (owner != null && !owner.isGone()) {
-      owner.testRun().hidden.onRpcNotSent(method, why);
+      owner.testRun().hiddenExceptions.onRpcNotSent(method, why);
     }
   }
 
@@ -92,7 +92,7 @@ final class ServerProbe extends Probe {
   @Override
   public void applied(int index, Object command) {
     recordReceived(index);
-    addAtSendPosition(new Event.Applied(server(), index, events.retainable(command)));
+    addAtSendPosition(new Event.Applied(server(), index, events.commandOrItsText(command)));
     reportMoment(Moment.APPLIED);
   }
 
@@ -110,7 +110,7 @@ final class ServerProbe extends Probe {
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
       MessageJson prefix =
-          events.isWatched()
+          events.hasListener()
               ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
       // A shrinking log reveals a new snapshot that is empty or equal to the previous one.
@@ -131,7 +131,7 @@ final class ServerProbe extends Probe {
 
   private void recordReceived(int index) {
     if (owner() instanceof ServerInstance server) {
-      server.service.onReceived(index);
+      server.progress.onReceived(index);
     }
   }
 
@@ -140,8 +140,8 @@ final class ServerProbe extends Probe {
    * snapshot is empty, which the monitors check.
    */
   private int snapshotIndexInProgress(boolean isEmpty) {
-    return (isEmpty || events.isKept()) && owner() instanceof ServerInstance server
-        ? server.service.snapshotIndexInProgress()
+    return (isEmpty || events.retainsEvents()) && owner() instanceof ServerInstance server
+        ? server.progress.snapshotIndexInProgress()
         : Event.Saved.NO_SNAPSHOT_INDEX;
   }
 
@@ -161,7 +161,7 @@ final class ServerProbe extends Probe {
 
   private void reportMoment(Moment moment) {
     if (owner() instanceof ServerInstance instance && !instance.isGone()) {
-      instance.testRun().crashPoints().happens(moment, instance.server());
+      instance.testRun().crashPoints().onMoment(moment, instance.server());
     }
   }
 

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.cluster.environment.AllThreads;
 import labkit.cluster.environment.OwnedThread;
-import labkit.events.Counted;
+import labkit.events.Plurals;
 
 /**
  * Finds a server's threads, however they were started, in order to interrupt them on a crash,
@@ -57,12 +57,12 @@ final class ServerThreads {
   static void interrupt(ServerInstance instance) {
     find(owner -> owner == instance).stream()
         .map(OwnedThread::thread)
-        .filter(thread -> !instance.testRun().hasStarted(thread))
+        .filter(thread -> !instance.testRun().isTestThread(thread))
         .forEach(Thread::interrupt);
   }
 
   /** Gives killed servers' threads a moment to end, then warns about any that remain. */
-  static void warnOfSurvivors(TestRun run) throws InterruptedException {
+  static void warnOfLeakedThreads(TestRun run) throws InterruptedException {
     Predicate<ThreadOwner> isServer =
         owner ->
             owner instanceof ServerInstance instance
@@ -88,7 +88,7 @@ final class ServerThreads {
         of(run).stream()
             .filter(it ->
                 !it.thread().getName().startsWith(StateSampler.THREAD_NAME_PREFIX)
-                    || !it.atLocation().isEmpty())
+                    || !it.locationSuffix().isEmpty())
             .toList();
     List<OwnedThread> testThreads = all.stream().filter(it -> it.owner() == run).toList();
     List<OwnedThread> serverThreads = all.stream().filter(it -> it.owner() != run).toList();
@@ -109,7 +109,7 @@ final class ServerThreads {
         .forEach(servers -> lines.add(servers.getFirst().line(servers.size() - 1)));
     int others = similarServers.stream().skip(MAX_SERVERS_SHOWN).mapToInt(List::size).sum();
     if (others > 0) {
-      lines.add("... and " + Counted.of(others, "other server", "other servers"));
+      lines.add("... and " + Plurals.of(others, "other server", "other servers"));
     }
     describeExitedReceivers(serverThreads).ifPresent(lines::add);
     return lines;
@@ -123,7 +123,7 @@ final class ServerThreads {
             .distinct()
             .flatMap(owner ->
                 owner instanceof ServerInstance instance
-                    ? instance.service.endedReceiver().stream()
+                    ? instance.progress.exitedReceiver().stream()
                         .map(thread -> new OwnedThread(thread, instance).fullName())
                     : Stream.empty())
             .sorted()
@@ -146,8 +146,8 @@ final class ServerThreads {
   /** The distinct lines of user code where the test's own threads are. */
   static String locationsOf(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
-        .filter(found -> run.hasStarted(found.thread())) // even inside a server's code
-        .map(OwnedThread::atLocation)
+        .filter(found -> run.isTestThread(found.thread())) // even inside a server's code
+        .map(OwnedThread::locationSuffix)
         .filter(location -> !location.isEmpty())
         .distinct()
         .sorted()

@@ -96,7 +96,7 @@ public final class ServersFolder implements SharedFolder {
         int end = endOfPiece(contents, piece);
         file.append(contents.substring(written, end));
         written = end;
-        run.crashPoints().happens(Moment.WRITTEN, writer.server());
+        run.crashPoints().onMoment(Moment.WRITTEN, writer.server());
       }
     }
     partialWriters.remove(name, writer);

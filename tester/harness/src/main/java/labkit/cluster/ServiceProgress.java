@@ -27,13 +27,13 @@ final class ServiceProgress {
   }
 
   /** The last message's index, or 0 before the first one. */
-  int index() {
+  int lastIndex() {
     Received received = last;
     return received == null ? 0 : received.index;
   }
 
   /** The thread that received the last message, if that thread has exited. */
-  Optional<Thread> endedReceiver() {
+  Optional<Thread> exitedReceiver() {
     return Optional.ofNullable(last).map(Received::thread).filter(thread -> !thread.isAlive());
   }
 

@@ -40,7 +40,7 @@ final class SimulatedInstance extends ServerInstance {
     if (shouldPause != isPaused) {
       isPaused = shouldPause;
       if (shouldPause) {
-        host.stop();
+        host.suspend();
       } else {
         host.resume();
       }
@@ -59,7 +59,7 @@ final class SimulatedInstance extends ServerInstance {
       call.cancel();
     }
     try {
-      Thread.ofVirtual().name("test's call to " + this).start(owned(call));
+      Thread.ofVirtual().name("test's call to " + this).start(withOwnership(call));
       return call.result().join();
     } catch (CompletionException e) {
       throw ServerCall.unwrapped(e);

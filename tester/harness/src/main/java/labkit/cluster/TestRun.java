@@ -46,7 +46,7 @@ public final class TestRun extends ThreadOwner {
   private static final Duration BODY_EXIT_TIMEOUT = Duration.ofMillis(500);
 
   final TestTime time = new TestTime(this);
-  final HiddenExceptions hidden = new HiddenExceptions();
+  final HiddenExceptions hiddenExceptions = new HiddenExceptions();
   private final String testClass;
   private final String name;
   private final RunSettings settings;
@@ -68,7 +68,7 @@ public final class TestRun extends ThreadOwner {
     random = time.random(settings.seed());
     events = new EventLog(time::nanosSinceStart, settings.traces());
     verdict = new TestVerdict(events, time);
-    crashPoints = new CrashPoints(time.hostPause());
+    crashPoints = new CrashPoints(time.serverPauser());
   }
 
   /**
@@ -104,7 +104,7 @@ public final class TestRun extends ThreadOwner {
     UncaughtExceptions.install();
     // Gives each server instance its own set of registered codec types.
     PerServer.keepIn(
-        () -> OWNER.get() instanceof ServerInstance instance ? instance.registered : null);
+        () -> OWNER.get() instanceof ServerInstance instance ? instance.codecTypes : null);
     Probe.install(new ServerProbe(events, settings.topics()));
     new RecordedRun(name, seed(), events).begin();
   }
@@ -141,7 +141,7 @@ public final class TestRun extends ThreadOwner {
 
   /** The points at which this test can crash servers. */
   public CrashPoints crashPoints() {
-    checkMayAct();
+    checkNotTakenOver();
     return crashPoints;
   }
 
@@ -150,7 +150,7 @@ public final class TestRun extends ThreadOwner {
    * on the cluster, and only a safety violation fails the test.
    */
   public void takeOver() {
-    control.take();
+    control.takeOver();
   }
 
   /** Passes the test, because targeted fault injection (the attack) broke no safety property. */
@@ -159,9 +159,9 @@ public final class TestRun extends ThreadOwner {
   }
 
   /** Throws on an original test thread once targeted fault injection has taken over. */
-  void checkMayAct() {
-    if (control.isTaken() && OWNER.get() == this && !isDecided()) {
-      control.check();
+  void checkNotTakenOver() {
+    if (control.isTakenOver() && OWNER.get() == this && !isDecided()) {
+      control.checkHeld();
     }
   }
 
@@ -229,7 +229,7 @@ public final class TestRun extends ThreadOwner {
    * partway, so the code may safely use locks.
    */
   public <T extends @Nullable Object> T callTest(Supplier<T> code) {
-    return time.outsideOfServers(code);
+    return time.callShieldedFromCrash(code);
   }
 
   /** Whether the test has passed or failed. After that, the body's actions are ignored. */
@@ -239,9 +239,10 @@ public final class TestRun extends ThreadOwner {
 
   /** Fails the test. Later failures are treated as consequences and ignored. */
   public void fail(Throwable failure) {
-    if (!control.isTaken() || (failure instanceof CheckFailedError check && check.isUnsafe())) {
+    if (!control.isTakenOver()
+        || (failure instanceof CheckFailedError check && check.isSafetyViolation())) {
       verdict.fail(failure);
-    } else if (control.isMine() || OWNER.get() != this) {
+    } else if (control.isHeldByCurrentThread() || OWNER.get() != this) {
       verdict.pass(); // fault injection cannot continue, and the original test is moot
     }
   }
@@ -276,7 +277,7 @@ public final class TestRun extends ThreadOwner {
     return name;
   }
 
-  boolean hasStarted(Thread thread) {
+  boolean isTestThread(Thread thread) {
     return threads.contains(thread);
   }
 
@@ -291,7 +292,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
-  public String places() {
+  public String testThreadLocations() {
     return ServerThreads.locationsOf(this);
   }
 
@@ -303,7 +304,7 @@ public final class TestRun extends ThreadOwner {
         name,
         () -> {
           body.run();
-          control.check();
+          control.checkHeld();
           DataRaces.found().ifPresentOrElse(this::fail, verdict::pass);
         });
   }
@@ -335,7 +336,7 @@ public final class TestRun extends ThreadOwner {
     markOver();
     threads.forEach(Thread::interrupt);
     bodyThread.join(BODY_EXIT_TIMEOUT);
-    callAsOwner(() -> {
+    callOwningNewThreads(() -> {
       atEnd.forEach(Runnable::run);
       return this;
     });

@@ -8,7 +8,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.cluster.TestRun.Body;
 import labkit.cluster.environment.DataRaces;
-import labkit.cluster.environment.OpenRpcs;
+import labkit.cluster.environment.InFlightRpcs;
 import labkit.cluster.environment.StallWatch;
 import labkit.events.Event;
 import labkit.events.Harm;
@@ -29,7 +29,8 @@ final class TestTime {
   private final long start = isVirtual ? 0 : System.nanoTime();
 
   /** The RPCs in flight. Empty in a simulation, which tracks them itself. */
-  final Optional<OpenRpcs> openRpcs = isVirtual ? Optional.empty() : Optional.of(new OpenRpcs());
+  final Optional<InFlightRpcs> inFlightRpcs =
+      isVirtual ? Optional.empty() : Optional.of(new InFlightRpcs());
 
   TestTime(TestRun test) {
     this.test = test;
@@ -48,12 +49,12 @@ final class TestTime {
    * Returns a function that pauses the calling thread's server and returns an action to resume it.
    * In real time, the function does nothing.
    */
-  Supplier<Runnable> hostPause() {
-    return isVirtual ? SimulatedHost::stopCurrentHost : () -> () -> {};
+  Supplier<Runnable> serverPauser() {
+    return isVirtual ? SimulatedHost::suspendCurrentHost : () -> () -> {};
   }
 
   /** Shields the code, and any threads that it starts, from a crash of the calling server. */
-  <T extends @Nullable Object> T outsideOfServers(Supplier<T> code) {
+  <T extends @Nullable Object> T callShieldedFromCrash(Supplier<T> code) {
     return isVirtual ? SimulatedHost.runOffHost(code) : code.get();
   }
 
@@ -108,7 +109,7 @@ final class TestTime {
         test.otherProcesses().notes().forEach(TestOutput::print);
       }
       test.stop(bodyThread);
-      ServerThreads.warnOfSurvivors(test);
+      ServerThreads.warnOfLeakedThreads(test);
       printNotes(failure);
       if (failure != null) {
         stalls.notes().forEach(TestOutput::print);
@@ -147,7 +148,7 @@ final class TestTime {
     test.stop(bodyThread);
     if (!wasDeadlocked) {
       print("after kill(): ", deadlocks());
-      ServerThreads.warnOfSurvivors(test);
+      ServerThreads.warnOfLeakedThreads(test);
     }
     return DataRaces.found().orElse(null);
   }
@@ -166,7 +167,7 @@ final class TestTime {
     if (blockedOn.isEmpty()) {
       test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so the solution may just be slow
     }
-    String locations = test.places();
+    String locations = test.testThreadLocations();
     String why =
         blockedOn
             .or(() -> test.scriptLine.map("the limit stopped the script at %s"::formatted))
@@ -184,7 +185,7 @@ final class TestTime {
 
   /** Prints which exceptions the solution may have hidden; multi-seed runs count these lines. */
   private void printNotes(@Nullable Throwable failure) {
-    for (String note : test.hidden.notes(failure)) {
+    for (String note : test.hiddenExceptions.notes(failure)) {
       test.events().warn(note);
       TestOutput.print(note);
     }

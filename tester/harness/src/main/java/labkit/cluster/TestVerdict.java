@@ -113,7 +113,7 @@ final class TestVerdict {
 
   /** Records the failure as the run's last event. */
   private void recordFinalEvents(Throwable failure) {
-    if (failure instanceof CheckFailedError check && check.isUnsafe()) {
+    if (failure instanceof CheckFailedError check && check.isSafetyViolation()) {
       events.setFailureHarm(Harm.DATA);
     }
     if (failure instanceof DeadlockError) {

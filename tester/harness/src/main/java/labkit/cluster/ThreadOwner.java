@@ -50,7 +50,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   public abstract boolean isGone();
 
   /** Registers the separate process in which this server instance runs. */
-  public void setControl(ProcessControl control) {
+  public void setProcessControl(ProcessControl control) {
     throw new IllegalStateException(this + " does not run in its own process");
   }
 
@@ -58,7 +58,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
    * Wraps a thread's body so that the thread belongs to this owner. Ownership is never reset, so
    * that an uncaught exception is still attributed correctly.
    */
-  final Runnable owned(Runnable body) {
+  final Runnable withOwnership(Runnable body) {
     return () -> {
       OWNER.set(this);
       onThreadStart();
@@ -68,7 +68,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
 
   /** Creates an unstarted thread for this owner that inherits nothing from the calling thread. */
   final Thread newThread(Thread.Builder builder, String name, Runnable body) {
-    return builder.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
+    return builder.name(name).inheritInheritableThreadLocals(false).unstarted(withOwnership(body));
   }
 
   void onThreadStart() {}
@@ -78,7 +78,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
    * Afterward, clears any interrupt that the code left behind, which would break the test's next
    * wait.
    */
-  final <T> T callAsOwner(Supplier<T> code) {
+  final <T> T callOwningNewThreads(Supplier<T> code) {
     ThreadOwner previousOwner = OWNER.get();
     OWNER.set(this);
     try {

@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the tasks that a solution submits to the JDK's executors and futures, to observe their
- * exceptions. {@link labkit.solution.TaskCalls} inserts calls to these methods, by name, into a
- * solution's bytecode.
+ * exceptions. {@link labkit.solution.TaskInstrumenter} inserts calls to these methods, by name,
+ * into a solution's bytecode.
  */
 @SuppressWarnings("overloads") // only generated calls use these, with exact types
 public final class WatchedTasks {
@@ -137,7 +137,7 @@ public final class WatchedTasks {
 
     void report(Throwable thrown) {
       if (owner != null) {
-        owner.testRun().hidden.onTaskFailed(thrown, kind, owner);
+        owner.testRun().hiddenExceptions.onTaskFailed(thrown, kind, owner);
       }
     }
   }

@@ -32,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 public abstract class Connection {
 
   /** The exit status of a node whose standard input or output is closed. */
-  public static final int DISCONNECTED = 113;
+  public static final int EXIT_DISCONNECTED = 113;
 
   /** An object, and the interface ({@code contract}) through which the other end may call it. */
   private record Exported(Class<?> contract, Object object) {}
@@ -58,7 +58,7 @@ public abstract class Connection {
   private final AtomicInteger lastCallId = new AtomicInteger();
   private final Map<Integer, CompletableFuture<Frame>> pendingCalls = new ConcurrentHashMap<>();
   private final AtomicInteger incomingCalls = new AtomicInteger();
-  private final List<Runnable> atEnd = Collections.synchronizedList(new ArrayList<>());
+  private final List<Runnable> onClose = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isClosed;
 
   /**
@@ -99,15 +99,13 @@ public abstract class Connection {
   }
 
   /** The connection behind a proxy, or null if the object is not one. */
-  public static @Nullable Connection of(Object proxy) {
+  public static @Nullable Connection ofProxy(Object proxy) {
     return stubOf(proxy) instanceof Stub stub ? stub.connection : null;
   }
 
   /** The ID of the remote object behind one of this connection's proxies, or -1. */
   final int remoteIdOf(Object object) {
-    return stubOf(object) instanceof Stub(Connection owner, int id) && owner.equals(this)
-        ? id
-        : -1;
+    return stubOf(object) instanceof Stub(Connection owner, int id) && owner.equals(this) ? id : -1;
   }
 
   private static @Nullable InvocationHandler stubOf(Object object) {
@@ -136,7 +134,7 @@ public abstract class Connection {
       throws InterruptedException {
     Signature signature = Signature.of(method);
     List<byte @Nullable []> parts = new ArrayList<>(2 + arguments.length);
-    parts.add(Values.ofNumber(objectId));
+    parts.add(Values.encodeInt(objectId));
     parts.add(signature.bytes());
     for (int i = 0; i < arguments.length; i++) {
       parts.add(values.toBytes(signature.parameters().get(i), arguments[i]));
@@ -148,7 +146,7 @@ public abstract class Connection {
     Frame answer = sendAndWait(parts, signature.isInterruptible());
     byte[] value = answer.parts().isEmpty() ? null : answer.parts().getFirst();
     if (answer.kind() == Kind.THREW) {
-      throw values.<RemoteThrowable>read(RemoteThrowable.class, value).toUnchecked();
+      throw values.<RemoteThrowable>decodeJson(RemoteThrowable.class, value).toUnchecked();
     }
     return values.toObject(method.getGenericReturnType(), value);
   }
@@ -189,7 +187,7 @@ public abstract class Connection {
   /** Handles a frame without blocking. */
   protected void onFrame(Frame frame) {
     if (frame.kind() != Kind.CALL) {
-      CompletableFuture<Frame> request = pendingCalls.remove(frame.number());
+      CompletableFuture<Frame> request = pendingCalls.remove(frame.callId());
       if (request == null) {
         throw new BadFrameException("a reply to a call that was never made");
       }
@@ -199,7 +197,7 @@ public abstract class Connection {
     if (frame.parts().size() < 2) { // the object ID and the method precede the arguments
       throw new BadFrameException("a call without an object or a method");
     }
-    int objectId = Values.toNumber(frame.parts().getFirst());
+    int objectId = Values.decodeInt(frame.parts().getFirst());
     Object method = values.toObject(String.class, frame.parts().get(1));
     Exported target = exported.get(objectId);
     Signature signature = target == null ? null : Signature.allOf(target.contract).get(method);
@@ -214,7 +212,7 @@ public abstract class Connection {
       throw new BadFrameException("more than %,d calls at once".formatted(maxIncomingCalls));
     } else {
       String thread = signature.method().getName() + "() of " + this;
-      (signature.isUrgent() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
+      (signature.needsPlatformThread() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
           .name(thread)
           .start(() -> executeAndReply(frame, target.object, signature));
     }
@@ -236,13 +234,13 @@ public abstract class Connection {
     try {
       Object result = execute(call, object, signature);
       byte[] value = values.toBytes(signature.method().getGenericReturnType(), result);
-      answer = new Frame(Kind.ANSWER, call.number(), Collections.singletonList(value)).toBytes();
+      answer = new Frame(Kind.ANSWER, call.callId(), Collections.singletonList(value)).toBytes();
     } catch (Throwable thrown) {
       if (thrown instanceof BadFrameException bad) {
         onBadFrame(bad);
       }
       byte[] value = Json.encode(RemoteThrowable.of(thrown));
-      answer = new Frame(Kind.THREW, call.number(), List.of(value)).toBytes();
+      answer = new Frame(Kind.THREW, call.callId(), List.of(value)).toBytes();
     }
     incomingCalls.decrementAndGet();
     frameWriter.accept(answer);
@@ -263,14 +261,14 @@ public abstract class Connection {
   // ---- Closing
 
   /** Registers an action to run when the connection closes. */
-  final void atEnd(Runnable action) {
-    atEnd.add(action);
+  final void onClose(Runnable action) {
+    onClose.add(action);
   }
 
   /** Fails all outstanding and future calls, because the other end has exited. */
   public final void close() {
     isClosed = true;
     pendingCalls.values().forEach(call -> call.completeExceptionally(new ProcessGoneException()));
-    List.copyOf(atEnd).forEach(Runnable::run);
+    List.copyOf(onClose).forEach(Runnable::run);
   }
 }

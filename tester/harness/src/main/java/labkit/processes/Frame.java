@@ -16,9 +16,9 @@ import org.jspecify.annotations.Nullable;
  * the length of what follows (4 bytes), the kind (1 byte), the number (4 bytes), and each part
  * after its length (4 bytes; -1 if the part is null). Numbers are big-endian.
  *
- * @param number identifies a call and its answer; 0 for a call without an answer
+ * @param callId identifies a call and its answer; 0 for a call without an answer
  */
-public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
+public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
 
   /** Determines what a frame's parts mean. */
   public enum Kind {
@@ -50,7 +50,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
               .formatted(length, MAX_BYTES));
     }
     ByteBuffer out = ByteBuffer.allocate(4 + (int) length);
-    out.putInt((int) length).put((byte) kind.ordinal()).putInt(number);
+    out.putInt((int) length).put((byte) kind.ordinal()).putInt(callId);
     for (byte[] part : parts) {
       if (part == null) {
         out.putInt(-1);

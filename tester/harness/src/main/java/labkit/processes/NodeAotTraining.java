@@ -50,7 +50,7 @@ public final class NodeAotTraining {
     private volatile @Nullable Service service;
 
     TestEnd(Pipe toNode) {
-      super(NodeProgram.writerTo(Channels.newOutputStream(toNode.sink())), TRAINING_CALLS);
+      super(NodeSideConnection.writerTo(Channels.newOutputStream(toNode.sink())), TRAINING_CALLS);
       Object ignoreReports =
           Proxy.newProxyInstance(
               Reports.class.getClassLoader(), new Class<?>[] {Reports.class}, (_, _, _) -> null);
@@ -105,7 +105,7 @@ public final class NodeAotTraining {
     Thread.ofPlatform()
         .daemon()
         .start(() -> test.readAll(Channels.newInputStream(toTest.source())));
-    NodeProgram node = new NodeProgram(Channels.newOutputStream(toTest.sink()));
+    NodeSideConnection node = new NodeSideConnection(Channels.newOutputStream(toTest.sink()));
     ClassPreloader.run();
     Thread.ofPlatform()
         .daemon()

@@ -74,7 +74,7 @@ public final class NodeCommand {
   private NodeCommand() {}
 
   /** Returns the command for a node with these extra JVM flags. */
-  static List<String> with(List<String> moreFlags) {
+  static List<String> withFlags(List<String> moreFlags) {
     if (OVERRIDE_FILE != null) {
       return read(Path.of(OVERRIDE_FILE));
     }
@@ -87,7 +87,7 @@ public final class NodeCommand {
   }
 
   /** Returns the command for a node with a different class path. */
-  public static List<String> of(String classPath) {
+  public static List<String> withClassPath(String classPath) {
     List<String> command = javaCommand();
     command.addAll(cacheFlags());
     return withMainClass(command, classPath);

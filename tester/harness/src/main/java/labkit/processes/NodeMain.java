@@ -19,7 +19,7 @@ public final class NodeMain {
 
   public static void main(String[] arguments) {
     InputStream in = new FileInputStream(FileDescriptor.in);
-    NodeProgram program = new NodeProgram(new FileOutputStream(FileDescriptor.out));
+    NodeSideConnection program = new NodeSideConnection(new FileOutputStream(FileDescriptor.out));
     System.setOut(System.err);
     Locale.setDefault(Locale.US); // as in the test's process
     System.setIn(InputStream.nullInputStream());
@@ -31,6 +31,6 @@ public final class NodeMain {
     } catch (RuntimeException | Error e) {
       e.printStackTrace(System.err); // the test's process reads this, if it is still running
     }
-    Runtime.getRuntime().halt(Connection.DISCONNECTED);
+    Runtime.getRuntime().halt(Connection.EXIT_DISCONNECTED);
   }
 }

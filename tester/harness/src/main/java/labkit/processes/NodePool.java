@@ -30,7 +30,7 @@ public final class NodePool {
   }
 
   /** Sets the total number of processes, idle or in use, and starts any that are missing. */
-  public synchronized void prepare(int processes) {
+  public synchronized void resize(int processes) {
     targetSize = processes;
     while (!idle.isEmpty() && idle.size() + inUse > targetSize) {
       idle.removeLast().close();
@@ -48,13 +48,13 @@ public final class NodePool {
     NodeProcess process = next == null ? start(List.of()) : next;
     inUse++;
     targetSize = Math.max(targetSize, inUse);
-    process.onEnd(this::onProcessExited);
+    process.onExit(this::onProcessExited);
     return process;
   }
 
   /** Starts a process outside the pool, with extra JVM flags. */
   public static NodeProcess start(List<String> flags) {
-    return NodeProcess.start(NodeCommand.with(flags));
+    return NodeProcess.start(NodeCommand.withFlags(flags));
   }
 
   private synchronized void onProcessExited() {

@@ -159,7 +159,7 @@ public final class NodeProcess {
   }
 
   /** Waits briefly for the exit status, or returns empty if the process is still running. */
-  public OptionalInt awaitEnd() {
+  public OptionalInt awaitExit() {
     try {
       return process.waitFor(EXIT_WAIT_MS, TimeUnit.MILLISECONDS)
           ? OptionalInt.of(process.exitValue())
@@ -184,7 +184,7 @@ public final class NodeProcess {
   }
 
   /** Runs an action when the process has ended, on a thread that belongs to no test. */
-  void onEnd(Runnable action) {
+  void onExit(Runnable action) {
     process.onExit().thenRunAsync(action, REPLACER);
   }
 

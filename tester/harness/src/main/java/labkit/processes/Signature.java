@@ -60,7 +60,7 @@ record Signature(
   }
 
   /** Whether it needs a platform thread, so that spinning virtual threads cannot starve it. */
-  boolean isUrgent() {
+  boolean needsPlatformThread() {
     boolean isThreadDump =
         method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
     return Connection.isKill(method) || isThreadDump;

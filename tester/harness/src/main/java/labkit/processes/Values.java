@@ -100,7 +100,7 @@ final class Values {
       return (byte[]) value;
     }
     if (declared == int.class) {
-      return ofNumber((int) value);
+      return encodeInt((int) value);
     }
     if (declared == String.class) {
       return ((String) value).getBytes(StandardCharsets.UTF_8);
@@ -112,7 +112,7 @@ final class Values {
     if (isPassedByReference(declared)) {
       int remoteId = connection.remoteIdOf(value);
       // A complemented ID refers to one of the receiver's own objects.
-      return ofNumber(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
+      return encodeInt(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
     }
     return Json.encodeAs(declared, value);
   }
@@ -134,7 +134,7 @@ final class Values {
       return bytes;
     }
     if (declared == int.class) {
-      return toNumber(bytes);
+      return decodeInt(bytes);
     }
     if (declared == String.class) {
       return new String(bytes, StandardCharsets.UTF_8);
@@ -144,12 +144,12 @@ final class Values {
       return converter.toObject.apply(Objects.requireNonNull(toObject(converter.data, bytes)));
     }
     if (isPassedByReference(declared)) {
-      int number = toNumber(bytes);
+      int number = decodeInt(bytes);
       return number >= 0
           ? connection.proxy((Class<?>) declared, number)
           : connection.exported(~number);
     }
-    return read(declared, bytes);
+    return decodeJson(declared, bytes);
   }
 
   /** True for the contracts' interfaces, whose objects stay in their own process. */
@@ -161,11 +161,11 @@ final class Values {
   }
 
   /** Most values are integers or strings, so they bypass JSON. */
-  static byte[] ofNumber(int number) {
+  static byte[] encodeInt(int number) {
     return ByteBuffer.allocate(4).putInt(number).array();
   }
 
-  static int toNumber(byte @Nullable [] bytes) {
+  static int decodeInt(byte @Nullable [] bytes) {
     if (bytes == null || bytes.length != 4) {
       throw new BadFrameException("something other than a number where one was expected");
     }
@@ -174,7 +174,7 @@ final class Values {
 
   /** Decodes JSON that must be present. */
   @SuppressWarnings("unchecked")
-  <T> T read(Type type, byte @Nullable [] bytes) {
+  <T> T decodeJson(Type type, byte @Nullable [] bytes) {
     if (bytes == null) {
       throw new BadFrameException("a missing " + type.getTypeName());
     }
@@ -226,7 +226,7 @@ final class Values {
   }
 
   private int export(ApplyChannel channel) {
-    connection.atEnd(channel::close);
+    connection.onClose(channel::close);
     return export(ApplySink.class, channel::send);
   }
 

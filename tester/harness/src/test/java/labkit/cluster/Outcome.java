@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 
@@ -42,7 +42,7 @@ public record Outcome(Optional<Throwable> failure, String output) {
   static Outcome of(Duration limit, TestRun.Body body) {
     // A simulation always uses the same seed, so that the run is repeatable.
     long seed = Simulation.isAvailable() ? 1 : RunSettings.withAnySeed().seed();
-    return of(new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE, limit), body);
+    return of(new RunSettings(seed, Set.of(), TraceLevel.FULL, ProcessMode.NONE, limit), body);
   }
 
   public static Outcome of(RunSettings settings, TestRun.Body body) {

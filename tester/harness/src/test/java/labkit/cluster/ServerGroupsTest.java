@@ -82,9 +82,9 @@ class ServerGroupsTest {
         .containsExactly(false, true, true);
     cluster.group(7).connectAll();
     assertThat(echo.instance(2).peers).allMatch(EchoService::answers);
-    assertThat(cluster.servers().haveBeenCut()).isFalse();
-    assertThat(cluster.group(7).haveBeenCut()).isTrue();
-    assertThat(cluster.group(7).haveCrashed()).isFalse();
+    assertThat(cluster.servers().hasBeenPartitioned()).isFalse();
+    assertThat(cluster.group(7).hasBeenPartitioned()).isTrue();
+    assertThat(cluster.group(7).hasAnyCrashed()).isFalse();
     assertThat(cluster.servers().size()).isEqualTo(1);
   }
 

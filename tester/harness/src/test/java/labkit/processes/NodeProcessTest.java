@@ -26,7 +26,7 @@ class NodeProcessTest {
 
     process.kill();
 
-    assertThat(process.awaitEnd()).hasValue(137);
+    assertThat(process.awaitExit()).hasValue(137);
     assertThat(process.output().readAllBytes()).hasSize(WRITTEN);
     process.close();
   }
@@ -35,7 +35,7 @@ class NodeProcessTest {
   void keepsTheLastErrorLines() throws IOException {
     NodeProcess process = start("for i in 1 2 3 4 5; do echo word $i >&2; done; exit 3");
 
-    assertThat(process.awaitEnd()).hasValue(3);
+    assertThat(process.awaitExit()).hasValue(3);
     assertThat(process.lastLines()).containsExactly("word 3", "word 4", "word 5");
   }
 
@@ -45,9 +45,9 @@ class NodeProcessTest {
     NodeProcess process = start("exec >&-");
 
     assertThat(process.output().readAllBytes()).isEmpty();
-    assertThat(process.awaitEnd()).isEmpty();
+    assertThat(process.awaitExit()).isEmpty();
     process.kill();
-    assertThat(process.awaitEnd()).hasValue(137);
+    assertThat(process.awaitExit()).hasValue(137);
   }
 
   @Test

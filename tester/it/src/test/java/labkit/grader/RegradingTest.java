@@ -53,13 +53,14 @@ class RegradingTest {
     stored = requested.withFloors(Map.of("TestBasic4A", 0.5));
     out.initialize(stored, METADATA);
     for (String id : List.of("s01", "s02")) {
-      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of()).write(out.folder(id));
+      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of())
+          .write(out.submissionFolder(id));
     }
   }
 
   @Test
   void suggestsCorrectionsForUnknownIds() throws IOException {
-    new AboutFile("s02", "Müller, Ada", List.of(), List.of()).write(out.folder("s02"));
+    new AboutFile("s02", "Müller, Ada", List.of(), List.of()).write(out.submissionFolder("s02"));
     Map<String, List<String>> allowed = new TreeMap<>();
     for (String id : List.of("S01", "Müller, Ada", "s02", "s03", "s04")) {
       allowed.put(id, List.of("TestBasic4A"));
@@ -107,7 +108,7 @@ class RegradingTest {
 
     out.updateRoster(List.of("s01", "s02"));
     assertThat(out.ids()).containsExactly("s01", "s02");
-    assertThat(IntakeFile.read(out.folder("s02"))).isPresent();
+    assertThat(IntakeFile.read(out.submissionFolder("s02"))).isPresent();
   }
 
   /** Late submissions can come in a folder of their own. */

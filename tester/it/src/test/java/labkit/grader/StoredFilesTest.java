@@ -64,10 +64,10 @@ class StoredFilesTest {
     ResultsFolder stored = new ResultsFolder(out);
     stored.initialize(read, new ResultsFolder.Metadata("kit", seeds.hash()));
     new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
-        .write(stored.folder("ada"));
+        .write(stored.submissionFolder("ada"));
     GradingIdentity identity =
         new GradingIdentity("files", read.runSettingsHash(), "kit", seeds.hash());
-    try (JournalWriter journal = JournalWriter.create(stored.folder("ada"))) {
+    try (JournalWriter journal = JournalWriter.create(stored.submissionFolder("ada"))) {
       journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 1)));
       journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 2)));
     }

@@ -14,7 +14,7 @@ import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.RunFixtures;
 import labkit.grader.marks.TestList;
@@ -216,6 +216,10 @@ class SubmissionRunnerTest {
   private CompletedRun run(String test, int seedIndex) throws Exception {
     Lab lab = TestList.read().lab("TestInitialElection3A");
     return runner.run(
-        classPath, RunFixtures.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, seedIndex), 42);
+        classPath,
+        RunFixtures.IDENTITY,
+        lab,
+        new RunKey(test, RaftImplementation.OWN, seedIndex),
+        42);
   }
 }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class AllMonitorsTest {
 
-  private final List<Monitor> monitors = AllMonitors.of(MonitorRunner.Pace.STEADY);
+  private final List<Monitor> monitors = AllMonitors.create(MonitorRunner.Pace.STEADY);
   private final List<RuleId> ids = monitors.stream().map(Monitor::id).toList();
 
   @Test

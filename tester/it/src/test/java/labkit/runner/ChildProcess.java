@@ -61,7 +61,7 @@ public final class ChildProcess {
   /** The variables to remove: every one that the kit or a Makefile reads. */
   static Set<String> removedVariables() {
     Set<String> variables = new TreeSet<>(makefileVariables());
-    variables.addAll(Variables.known());
+    variables.addAll(Variables.knownNames());
     variables.addAll(INHERITED_FROM_MAKE);
     variables.removeAll(MACHINE_SETTINGS);
     return variables;

@@ -45,7 +45,8 @@ class FinalFieldsTest {
 
   @Test
   void setsFinalFieldsInAServerProcess() throws IOException {
-    List<String> command = new ArrayList<>(NodeCommand.of(System.getProperty("java.class.path")));
+    List<String> command =
+        new ArrayList<>(NodeCommand.withClassPath(System.getProperty("java.class.path")));
     command.removeLast(); // the main class
     assertThat(runFixture(command)).contains("term 7\n");
   }

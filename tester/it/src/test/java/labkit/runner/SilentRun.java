@@ -9,9 +9,9 @@ final class SilentRun {
 
   public static void main(String[] arguments) {
     Console console = new Console(System.out, "fixtures", Console.Format.TEXT);
-    TestProgress progress = new TestProgress(Flags.parse("fixtures.Verdicts"), console);
+    PerRunReport progress = new PerRunReport(Flags.parse("fixtures.Verdicts"), console);
     new RunShutdown(progress, (_, _) -> true, () -> {}).installHandlers();
-    progress.started(new RunList.Run("TestPasses", 1));
+    progress.runStarted(new RunList.Run("TestPasses", 1));
     while (true) {
       LockSupport.park();
     }

@@ -13,7 +13,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.simulator.Simulation.Outcome;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -45,8 +45,9 @@ class ChoicesTest {
 
   private static Outcome runTest(
       String test, long seed, Set<Fault> faults, AllowedChoices allowed) {
-    RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
-    SimulationOptions options = new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDS);
+    RunSettings settings = new RunSettings(seed, Set.of(), TraceLevel.NONE);
+    SimulationOptions options =
+        new SimulationOptions(faults).with(allowed, ChoiceRecordingLevel.IDS);
     return Simulation.run(seed, options, () -> SimulatedTest.run(TEST_CLASS, test, settings));
   }
 
@@ -146,7 +147,8 @@ class ChoicesTest {
   }
 
   private static Outcome runSample(long seed, AllowedChoices allowed, Simulation.Body body) {
-    SimulationOptions options = SimulationOptions.DEFAULT.with(allowed, ChoiceRecorder.DETAILS);
+    SimulationOptions options =
+        SimulationOptions.DEFAULT.with(allowed, ChoiceRecordingLevel.DETAILS);
     Outcome outcome = Simulation.run(seed, options, body);
     assertThat(outcome.failure()).isNull();
     return outcome;

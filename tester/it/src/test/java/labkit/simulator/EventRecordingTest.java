@@ -8,7 +8,7 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.monitors.MonitorRunner;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -30,7 +30,7 @@ class EventRecordingTest {
   @Tag("long")
   void recordingDoesNotChangeARun(String testClass, String test) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
-    EventLog.watchWith(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
+    EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
 
     for (int seed = 5; seed < 5 + SEEDS; seed++) {
       assertRecordingChangesNothing(testClass, test, seed, Set.of());
@@ -40,9 +40,9 @@ class EventRecordingTest {
 
   private static void assertRecordingChangesNothing(
       String testClass, String test, int seed, Set<Fault> faults) {
-    Simulation.Outcome recorded = run(testClass, test, seed, faults, Traces.KEPT);
+    Simulation.Outcome recorded = run(testClass, test, seed, faults, TraceLevel.FULL);
     int events = RecordedRun.latest().orElseThrow().log().entries().size();
-    Simulation.Outcome unrecorded = run(testClass, test, seed, faults, Traces.NONE);
+    Simulation.Outcome unrecorded = run(testClass, test, seed, faults, TraceLevel.NONE);
 
     if (faults.isEmpty()) {
       assertThat(recorded.failure()).isNull();
@@ -56,7 +56,7 @@ class EventRecordingTest {
   }
 
   private static Simulation.Outcome run(
-      String testClass, String test, int seed, Set<Fault> faults, Traces traces) {
+      String testClass, String test, int seed, Set<Fault> faults, TraceLevel traces) {
     RunSettings settings = new RunSettings(seed, Set.of(), traces);
     return Simulation.run(
         seed, new SimulationOptions(faults), () -> SimulatedTest.run(testClass, test, settings));

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Set;
 import labkit.cluster.RunSettings;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import org.junit.jupiter.api.Tag;
@@ -23,7 +23,7 @@ class FaultProfileTest {
         new SimulatedTestExecutor(type, SimulationOptions.DEFAULT, Runs.ONCE);
     Set<Fault> faults = EnumSet.noneOf(Fault.class);
     for (int seed = 1; seed <= SEEDS; seed++) {
-      RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
+      RunSettings settings = new RunSettings(seed, Set.of(), TraceLevel.NONE);
       assertThat(executor.execute(test, settings).failure()).isNull();
       faults.addAll(FaultProfiles.SEEN); // the simulator resets SEEN before each run
     }

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
-import labkit.report.ScriptText;
+import labkit.report.ScriptTranscript;
 import labkit.runner.execution.ScriptRunner;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.Tag;
@@ -47,7 +47,7 @@ class ScenariosTest {
     ScriptRunner runner = new ScriptRunner(FOLDER.relativize(file).getName(0).toString());
     List<String> actual =
         new ArrayList<>(expected.stream().filter(line -> line.startsWith("#")).toList());
-    actual.addAll(ScriptText.of(runner.run(new ScriptFile("scenario", script)).recording()));
+    actual.addAll(ScriptTranscript.of(runner.run(new ScriptFile("scenario", script)).recording()));
     if (GoldenFile.isRewriting()) {
       Files.write(file, actual);
     } else {

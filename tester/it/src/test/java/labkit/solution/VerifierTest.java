@@ -25,15 +25,17 @@ class VerifierTest {
   // ---- Rejected code
 
   /** Each sample's findings. The samples are compiled together, which is much faster. */
-  private static final Map<Sample, List<Rejection>> REFUSED = new LinkedHashMap<>();
+  private static final Map<Sample, List<Finding>> REFUSED = new LinkedHashMap<>();
 
   @BeforeAll
   static void verifySamples(@TempDir Path folder) throws IOException {
     List<Sample> samples = Sample.refused();
     for (boolean isOwnName : List.of(true, false)) { // reserved names would shadow the kit
       List<Sample> batch =
-          samples.stream().filter(each -> (each.rule() == Rule.OWN_NAME) == isOwnName).toList();
-      List<Rejection> found =
+          samples.stream()
+              .filter(each -> (each.rule() == Rule.RESERVED_NAME) == isOwnName)
+              .toList();
+      List<Finding> found =
           verifyAll(
               Files.createDirectory(folder.resolve("own-" + isOwnName)),
               batch.stream().map(sample -> Sample.file(sample.code())).toList());
@@ -52,7 +54,7 @@ class VerifierTest {
   void rejectsHostileSample(Sample sample) {
     assertThat(REFUSED.get(sample))
         .anySatisfy(rejection -> {
-          assertThat(rejection.what()).isEqualTo(sample.what());
+          assertThat(rejection.sourceName()).isEqualTo(sample.what());
           assertThat(rejection.rule()).isEqualTo(sample.rule());
           assertThat(sample.startsAtLine(rejection.line())).isTrue();
         });
@@ -61,15 +63,15 @@ class VerifierTest {
   @Test
   void eachRuleHasASample() {
     assertThat(samples().map(Sample::rule).distinct())
-        .containsAll(EnumSet.range(Rule.STACK_TRACES, Rule.SCRIPTS))
-        .contains(Rule.OWN_NAME, Rule.NATIVE, Rule.FINALIZER, Rule.KIT, Rule.OTHER);
+        .containsAll(EnumSet.range(Rule.STACK_TRACES, Rule.EXTERNAL_CODE))
+        .contains(Rule.RESERVED_NAME, Rule.NATIVE, Rule.FINALIZER, Rule.KIT, Rule.NOT_ALLOWLISTED);
   }
 
   @Test
   void reportsLocationRuleAndMember() throws IOException {
     assertThat(verify("System.exit(1);"))
         .containsExactly(
-            new Rejection(
+            new Finding(
                 "raft/Raft.java", Sample.FIRST_LINE, Rule.PROCESS, "java.lang.System.exit"));
   }
 
@@ -77,7 +79,7 @@ class VerifierTest {
   void reportsEachLocationOnce() throws IOException {
     String code = "System.exit(1); System.exit(2);\nSystem.exit(3);\nSystem.out.println();";
     assertThat(verify(code))
-        .extracting(Rejection::line)
+        .extracting(Finding::line)
         .containsExactly(Sample.FIRST_LINE, Sample.FIRST_LINE + 1);
   }
 
@@ -100,12 +102,12 @@ class VerifierTest {
 
   // ---- Helpers
 
-  private List<Rejection> verify(String statements) throws IOException {
+  private List<Finding> verify(String statements) throws IOException {
     return Verifier.verify(
         AllowList.ofKit(), TestCompiler.compile(folder, Sample.file(statements)));
   }
 
-  private static List<Rejection> verifyAll(Path folder, List<String> files) throws IOException {
+  private static List<Finding> verifyAll(Path folder, List<String> files) throws IOException {
     return Verifier.verify(AllowList.ofKit(), TestCompiler.compileAll(folder, files));
   }
 }

@@ -11,7 +11,7 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner.Pace;
 import labkit.runner.execution.Failure;
@@ -31,7 +31,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
 
   LabHarness {
     // The monitors check invariants, and must know whether injected faults can pause servers.
-    EventLog.watchWith(() ->
+    EventLog.setListenerFactory(() ->
         new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.MAY_PAUSE, _ -> {}));
   }
 
@@ -45,7 +45,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
 
   @Override
   public Body supervise(Body test, long seed, Duration limit, boolean isDetailed) {
-    Traces traces = isDetailed ? Traces.KEPT : Traces.NONE;
+    TraceLevel traces = isDetailed ? TraceLevel.FULL : TraceLevel.NONE;
     RunSettings settings = new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, limit);
     return () -> TestRun.execute(method, settings, test::run);
   }

@@ -66,7 +66,7 @@ final class PlainHarness implements Harness {
     List<String> lines = new ArrayList<>(List.of(title + " (limitSeconds)" + cause));
     Simulation.threads()
         .flatMap(thread ->
-            UserCode.innermostIn(thread.getStackTrace())
+            UserCode.innermostLine(thread.getStackTrace())
                 .map(place -> "  %s is at %s".formatted(nameOf(thread), place))
                 .stream())
         .limit(MAX_THREADS_SHOWN)
@@ -86,12 +86,12 @@ final class PlainHarness implements Harness {
 
   @Override
   public String groupingKey(Throwable failure) {
-    return failure.getClass().getName() + UserCode.innermostIn(failure.getStackTrace());
+    return failure.getClass().getName() + UserCode.innermostLine(failure.getStackTrace());
   }
 
   @Override
   public List<String> describe(Throwable failure, String replayCommand) {
-    String place = UserCode.innermostIn(failure.getStackTrace()).map(it -> it + ": ").orElse("");
+    String place = UserCode.innermostLine(failure.getStackTrace()).map(it -> it + ": ").orElse("");
     String message = failure instanceof AssertionError ? failure.getMessage() : null;
     return (place + (message == null || message.isBlank() ? failure : message.strip()))
         .lines()

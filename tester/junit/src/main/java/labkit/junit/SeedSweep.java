@@ -10,7 +10,7 @@ import labkit.RemoteThrowable;
 import labkit.Standalone;
 import labkit.runner.workers.FailureMinimizer;
 import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 import labkit.simulator.Simulation.Outcome;
@@ -45,14 +45,15 @@ final class SeedSweep {
     }
     test = new TestLifecycle(classes, job.method());
     harness =
-        Standalone.hasHarness()
+        Standalone.hasLabHarness()
             ? new LabHarness(classes.getFirst(), job.method())
             : new PlainHarness();
   }
 
   Verdict run() {
-    if (job.races() && Simulation.whyNoRaces().isPresent()) {
-      throw new IllegalStateException("cannot detect races: " + Simulation.whyNoRaces().get());
+    if (job.races() && Simulation.raceDetectionOffReason().isPresent()) {
+      throw new IllegalStateException(
+          "cannot detect races: " + Simulation.raceDetectionOffReason().get());
     }
     // The JDK and the test tools do some work only once per JVM. A warm-up run gets that out of the
     // way, so that a seed behaves the same alone as it does after other seeds.
@@ -120,7 +121,7 @@ final class SeedSweep {
   private Verdict replay(Outcome earlier) {
     long seed = currentSeed;
     Outcome again =
-        Simulation.runAgain(seed, harness.options(), earlier, prepare(seed, limit, true));
+        Simulation.rerunForRaceStacks(seed, harness.options(), earlier, prepare(seed, limit, true));
     Throwable failure = failureOf(again).or(() -> failureOf(earlier)).orElse(null);
     if (failure == null) {
       count(again);
@@ -141,7 +142,7 @@ final class SeedSweep {
   }
 
   private FailureMinimizer.Result rerun(
-      long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration cutoff) {
+      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration cutoff) {
     // The minimizer reruns the seed with fewer faults and delays. A rerun that reaches its cutoff
     // counts as passed, not as the test's own timeout.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;

@@ -26,7 +26,9 @@ record CommandLineArgs(Map<String, String> variables, List<String> targets, List
       if (word.startsWith("-")) {
         args.flags.add(word);
         // The runner does not know -watch, and assumes that an unknown flag takes a value.
-        if (!word.endsWith(LabCommand.WATCH) && Flags.needsValue(word) && i + 1 < words.size()) {
+        if (!word.endsWith(LabCommand.WATCH_FLAG)
+            && Flags.needsValue(word)
+            && i + 1 < words.size()) {
           i++;
           args.flags.add(words.get(i));
         }

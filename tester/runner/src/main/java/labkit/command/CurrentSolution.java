@@ -42,18 +42,18 @@ final class CurrentSolution {
       player = next;
     }
     synchronized (this) {
-      syntax = next.forms();
-      publish(List.of());
+      syntax = next.syntax();
+      publishVersion(List.of());
     }
   }
 
   /** The script syntax that the lab supports; empty until the solution first compiles. */
-  synchronized List<Syntax> forms() {
+  synchronized List<Syntax> syntax() {
     return syntax;
   }
 
   /** Announces a new version with its compile errors, if any, and wakes up waiting browsers. */
-  synchronized void publish(List<String> compileErrors) {
+  synchronized void publishVersion(List<String> compileErrors) {
     errors = List.copyOf(compileErrors);
     version++;
     notifyAll();

@@ -23,7 +23,7 @@ import labkit.runner.Main;
 import labkit.runner.WorkerAotTraining;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.Jvm.Cache;
-import labkit.simulator.rewriting.RewrittenClasses;
+import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
@@ -111,7 +111,7 @@ final class JvmCaches {
   }
 
   private static boolean areUpToDate() {
-    return Stream.of(Cache.values()).allMatch(Cache::isUpToDate) && RewrittenClasses.isCached();
+    return Stream.of(Cache.values()).allMatch(Cache::isUpToDate) && RewrittenClassCache.isCached();
   }
 
   /**
@@ -129,7 +129,7 @@ final class JvmCaches {
   }
 
   /** Records all caches, unless another process is already doing so. */
-  static void record() throws IOException, InterruptedException {
+  static void recordAll() throws IOException, InterruptedException {
     if (!tryLock()) {
       return;
     }
@@ -147,7 +147,7 @@ final class JvmCaches {
         }
         Files.move(recorded, cache.file(), StandardCopyOption.REPLACE_EXISTING);
       }
-      RewrittenClasses.ensureCached();
+      RewrittenClassCache.ensureCached();
     } finally {
       FileTree.delete(RECORDING_FOLDER);
     }
@@ -180,7 +180,7 @@ final class JvmCaches {
    * The training run whose classes end up in the caches: compiles a solution, and runs a passing
    * and a failing test.
    */
-  static int train() throws IOException, InterruptedException {
+  static int runTrainingWorkload() throws IOException, InterruptedException {
     Lab lab = Lab.all().getFirst();
     try {
       SolutionBuild.of(Map.of(), lab, RECORDING_FOLDER.resolve("build")).compile();

@@ -46,7 +46,7 @@ public final class LabCommand {
 
   private static final String DEFAULT_PLAYGROUND_LAB = "raft1";
 
-  static final String WATCH = "-watch";
+  static final String WATCH_FLAG = "-watch";
   private static final String CLASS_PATH = "class-path";
   private static final String TORTURE = "torture";
   private static final String LAB_4_TORTURE = "torture4";
@@ -162,7 +162,7 @@ public final class LabCommand {
     if (lab.isPresent()) {
       variables.notes().forEach(System.err::println);
       List<String> flags = new ArrayList<>(args.flags());
-      boolean isWatched = flags.remove(WATCH) || variables.isOn("WATCH");
+      boolean isWatched = flags.remove(WATCH_FLAG) || variables.isOn("WATCH");
       LabRun run =
           new LabRun(
               withRequestedTestClass(lab.get()), variables, flags, shell, minimizesThoroughly);
@@ -179,7 +179,7 @@ public final class LabCommand {
    * SCRIPT. If neither variable is set, the lab itself.
    */
   private Lab withRequestedTestClass(Lab lab) {
-    if (variables.get(LabRun.FOLDER).isPresent()) {
+    if (variables.get(LabRun.FOLDER_VARIABLE).isPresent()) {
       return lab.forFolder()
           .orElseThrow(() -> new UsageException(lab.name() + " does not support FOLDER"));
     }
@@ -249,9 +249,9 @@ public final class LabCommand {
         return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
       }
       case "clean" -> FileTree.delete(project.target());
-      case "record-caches" -> JvmCaches.record();
+      case "record-caches" -> JvmCaches.recordAll();
       case "train" -> { // the workload that record-caches runs in a child JVM
-        return JvmCaches.train();
+        return JvmCaches.runTrainingWorkload();
       }
       default -> {
         if (KitJar.isInHandout()) {

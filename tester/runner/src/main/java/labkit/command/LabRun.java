@@ -27,19 +27,25 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * Compiles a solution for one lab and runs the lab's tests.
  *
- * @param wantsWhy whether to search thoroughly for the fewest injected faults that cause a failure
+ * @param minimizesThoroughly whether to search thoroughly for the fewest injected faults that cause
+ *     a failure
  */
-record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell, boolean wantsWhy) {
+record LabRun(
+    Lab lab,
+    Variables variables,
+    List<String> flags,
+    UserShell shell,
+    boolean minimizesThoroughly) {
 
   /** The variable that names a folder of input files to run the solution on. */
-  static final String FOLDER = "FOLDER";
+  static final String FOLDER_VARIABLE = "FOLDER";
 
   private static final int DEBUG_PORT = 5005;
   private static final int MAX_PORT = 65_535;
 
   /** Runs the tests and returns the exit status. */
   int run() throws SolutionRejectedException, IOException, InterruptedException {
-    SolutionBuild build = build();
+    SolutionBuild build = newBuild();
     Map<String, String> values = new HashMap<>(variables.values());
     List<String> workerOptions = new ArrayList<>();
     int port = debugPort();
@@ -68,7 +74,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
         parseFlags(values, launch),
         new Main.Hooks() {
           @Override
-          public int build() throws IOException {
+          public int compile() throws IOException {
             try {
               build.compile();
             } catch (SolutionRejectedException e) {
@@ -88,7 +94,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
   private Flags parseFlags(Map<String, String> values, Launch launch) {
     List<String> arguments =
         new ArrayList<>(List.of(lab.testClass(), "-target", variables.replayPrefix() + lab.name()));
-    if (wantsWhy) {
+    if (minimizesThoroughly) {
       arguments.add("-why");
     }
     arguments.addAll(flags);
@@ -97,7 +103,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
 
   /** The flags for watch mode and the playground, which simulate and choose their own seeds. */
   Flags simulatedFlags(SolutionBuild build) {
-    if (variables.get(FOLDER).isPresent()) {
+    if (variables.get(FOLDER_VARIABLE).isPresent()) {
       throw realTimeOnlyError();
     }
     Map<String, String> values = new HashMap<>(variables.values());
@@ -108,13 +114,13 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
   }
 
   /** Sets up the solution's build, without compiling anything yet. */
-  SolutionBuild build() throws SolutionRejectedException, IOException {
+  SolutionBuild newBuild() throws SolutionRejectedException, IOException {
     return SolutionBuild.of(variables.values(), lab, lab.project().target().resolve(lab.name()));
   }
 
   /** Compiles the lab and returns the class path with which its tests run. */
   String compiledClassPath() throws SolutionRejectedException, IOException {
-    SolutionBuild build = build();
+    SolutionBuild build = newBuild();
     build.compile();
     return classPath(build);
   }
@@ -126,11 +132,11 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
 
   /** The user's folder, if FOLDER names one. */
   Optional<Path> folder() {
-    Optional<String> folder = variables.get(FOLDER);
+    Optional<String> folder = variables.get(FOLDER_VARIABLE);
     if (folder.isEmpty()) {
       return Optional.empty();
     }
-    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || wantsWhy) {
+    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || minimizesThoroughly) {
       throw realTimeOnlyError();
     }
     Path path = PathResolver.expandHome(folder.get());

@@ -69,7 +69,7 @@ final class MultiTargetRun {
   private boolean isInSolution(Lab lab) {
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
-    if (isMissing && Lab.LATER_PACKAGES.contains(lab.testPackage())) {
+    if (isMissing && Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage())) {
       System.err.printf(
           "note: skipping %s because %s has no %s package%n",
           lab.name(), solution, lab.testPackage());

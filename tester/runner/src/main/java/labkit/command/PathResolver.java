@@ -27,7 +27,7 @@ record PathResolver(Path userFolder) {
         (name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
     // Unlike other path variables, FOLDER is never a list, so it must not be split at colons.
     variables.computeIfPresent(
-        LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));
+        LabRun.FOLDER_VARIABLE, (_, folder) -> resolveOne(expandHome(folder).toString()));
     List<String> flags = new ArrayList<>(original.flags());
     for (int i = 0; i < flags.size(); i++) {
       String[] parts = flags.get(i).split("=", 2);

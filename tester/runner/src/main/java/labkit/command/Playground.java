@@ -69,7 +69,7 @@ final class Playground {
 
   private void compile() throws IOException {
     try {
-      SolutionBuild build = labRun.build().inNewFolder();
+      SolutionBuild build = labRun.newBuild().inNewFolder();
       ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
@@ -77,10 +77,10 @@ final class Playground {
         solution.replacePlayer(player);
       } else {
         player.close();
-        solution.publish(problems.lines().toList());
+        solution.publishVersion(problems.lines().toList());
       }
     } catch (SolutionRejectedException | Worker.NotStartedException e) {
-      solution.publish(List.of(String.valueOf(e.getMessage())));
+      solution.publishVersion(List.of(String.valueOf(e.getMessage())));
     }
   }
 

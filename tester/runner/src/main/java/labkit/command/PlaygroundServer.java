@@ -21,7 +21,7 @@ import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
-import labkit.report.RunPage;
+import labkit.report.PlaygroundPage;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -63,7 +63,8 @@ final class PlaygroundServer implements AutoCloseable {
   /** Keyed by the last segment of the URL. */
   private final Map<String, Handler> routes =
       Map.ofEntries(
-          Map.entry("", _ -> new Reply(OK, "text/html", RunPage.html(resource("play.html")))),
+          Map.entry(
+              "", _ -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")))),
           Map.entry("play.css", staticFile("text/css", "play.css")),
           Map.entry("play.js", staticFile("text/javascript", "play.js")),
           Map.entry("edit.js", staticFile("text/javascript", "edit.js")),
@@ -200,7 +201,7 @@ final class PlaygroundServer implements AutoCloseable {
   // ---- Handlers
 
   private Reply catalog(HttpExchange request) {
-    return json(scripts.catalog(solution.forms()));
+    return json(scripts.catalog(solution.syntax()));
   }
 
   private Reply recentDrafts(HttpExchange request) {
@@ -246,10 +247,11 @@ final class PlaygroundServer implements AutoCloseable {
 
   private Reply run(String script) throws IOException {
     VersionedResult played = solution.play(new ScriptFile("script", script));
-    String data = played.result().data();
+    String data = played.result().timelineJson();
     String result =
         GSON.toJson(
-            new Result(played.version(), played.result().problem(), played.result().printed()));
+            new Result(
+                played.version(), played.result().failureLines(), played.result().printed()));
     // The timeline data is already JSON, so splice it in before the closing brace.
     return new Reply(
         OK,

@@ -43,7 +43,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
 
   private static final List<String> SIMULATION_VARIABLES = List.of("SIM", "SEEDS");
 
-  private static final Set<String> FLAG_VARIABLES = Flags.variables();
+  private static final Set<String> FLAG_VARIABLES = Flags.variableNames();
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
   private static final int MAX_EDIT_DISTANCE = 2;
@@ -85,14 +85,14 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   /** The names of all variables that this program reads. */
-  public static Set<String> known() {
+  public static Set<String> knownNames() {
     return Stream.of(Variable.values())
         .map(Variable::name)
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean isMeantForKit(Variable variable, String value) {
-    return !variable.has(Trait.TYPED_ONLY)
+    return !variable.has(Trait.COMMAND_LINE_ONLY)
         && (value.isBlank()
             || (variable == Variable.LIBS
                 ? JARS.matcher(value.strip()).matches()
@@ -100,7 +100,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   private static boolean warnsIfIgnored(Variable variable) {
-    return !variable.has(Trait.TYPED_ONLY) && !variable.has(Trait.COMMON);
+    return !variable.has(Trait.COMMAND_LINE_ONLY) && !variable.has(Trait.SILENT_IF_INVALID);
   }
 
   /**
@@ -114,7 +114,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   private static void requireKnown(String name) {
-    if (!known().contains(name) && !FOREIGN_NAMES.matcher(name).matches()) {
+    if (!knownNames().contains(name) && !FOREIGN_NAMES.matcher(name).matches()) {
       String similar = closestName(name).map(other -> "; did you mean " + other + "?").orElse("");
       throw new UsageException(
           "Unknown variable " + name + " (see docs/command-line.md)" + similar);
@@ -123,7 +123,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
 
   private static Optional<String> closestName(String name) {
     String upper = name.toUpperCase(Locale.ROOT);
-    return known().stream()
+    return knownNames().stream()
         .filter(other ->
             DISTANCE.apply(upper, other) <= Math.min(MAX_EDIT_DISTANCE, other.length() / 2))
         .min(Comparator.comparing(other -> DISTANCE.apply(upper, other)));
@@ -167,7 +167,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
       String value = values.get(variable.name());
       boolean isDefault =
           variable == Variable.SOLUTION && ProjectLayout.DEFAULT_SOLUTION.equals(value);
-      if (variable.has(Trait.REPLAYED) && value != null && !isDefault) {
+      if (variable.has(Trait.IN_REPLAY_COMMAND) && value != null && !isDefault) {
         prefix.append(variable).append('=').append(quoted(value)).append(' ');
       }
     }

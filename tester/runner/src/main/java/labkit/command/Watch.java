@@ -67,7 +67,7 @@ final class Watch {
           Worker.NotStartedException {
     screen.begin();
     if (next == null) {
-      next = prepare(labRun.build());
+      next = prepare(labRun.newBuild());
     }
     String problems = compile(next.build);
     if (!problems.isEmpty()) {
@@ -75,13 +75,13 @@ final class Watch {
       return;
     }
     Thread thread = Thread.ofPlatform().name("watch-round").start(next.round::run);
-    files.awaitChangeOrEnd(thread);
+    files.awaitChangeOrThreadEnd(thread);
     if (thread.isAlive()) {
       next.round.stop();
       thread.join();
       screen.showRestart();
     }
-    failedSeeds = next.round.failed();
+    failedSeeds = next.round.failedSeeds();
     next = prepare(next.build);
   }
 

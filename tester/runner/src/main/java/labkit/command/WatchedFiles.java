@@ -51,7 +51,7 @@ final class WatchedFiles {
   }
 
   /** Like {@link #awaitChange}, but also returns when the thread ends. */
-  void awaitChangeOrEnd(Thread thread) throws InterruptedException {
+  void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
     while (thread.isAlive() && scan().equals(snapshot)) {
       thread.join(POLL_MILLIS);
     }

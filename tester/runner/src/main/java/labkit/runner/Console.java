@@ -57,7 +57,7 @@ final class Console {
     }
   }
 
-  synchronized void started() {
+  synchronized void commandStarted() {
     writeEvent("start", null, null);
   }
 
@@ -97,13 +97,13 @@ final class Console {
   }
 
   /** Prints the overall result. */
-  synchronized void ended(Result result, double elapsedSeconds) {
+  synchronized void commandEnded(Result result, double elapsedSeconds) {
     println(result.name());
     summarize(result, elapsedSeconds);
   }
 
   /** Ends the output of {@code -list}, without a PASS because nothing ran. */
-  synchronized void listed(double elapsedSeconds) {
+  synchronized void listEnded(double elapsedSeconds) {
     summarize(Result.PASS, elapsedSeconds);
   }
 

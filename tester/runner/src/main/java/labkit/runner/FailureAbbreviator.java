@@ -10,7 +10,7 @@ import labkit.runner.workers.TaskResult;
 /**
  * Decides which failures to print in full: the first few distinct ones. The rest get only their
  * reason and replay command, or a student starting a lab would face hundreds of lines. Guarded by
- * its {@link TestProgress}.
+ * its {@link PerRunReport}.
  */
 final class FailureAbbreviator {
 
@@ -30,7 +30,7 @@ final class FailureAbbreviator {
   boolean admitInFull(TaskResult result) {
     failureCount++;
     boolean isInFull =
-        result.kind() == TaskResult.Kind.ENDED
+        result.kind() == TaskResult.Kind.WORKER_EXITED
             || (keysShownInFull.size() < MAX_IN_FULL
                 && !keysShownInFull.contains(result.requireFailure().groupingKey()));
     if (isInFull) {
@@ -56,7 +56,7 @@ final class FailureAbbreviator {
   }
 
   /** A closing note if any failures were abbreviated. */
-  List<String> note() {
+  List<String> closingNote() {
     return abbreviatedCount == 0
         ? List.of()
         : List.of(

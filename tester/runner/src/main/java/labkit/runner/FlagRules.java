@@ -10,9 +10,9 @@ import java.util.function.Function;
 import java.util.regex.PatternSyntaxException;
 import labkit.Lab;
 import labkit.cluster.ProcessMode.Which;
-import labkit.runner.execution.FailureArtifacts.Timelines;
+import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.workers.ChoiceList;
-import labkit.runner.workers.WorkerSetup.Monitors;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.simulator.Fault;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
@@ -21,28 +21,30 @@ import picocli.CommandLine.TypeConversionException;
 /** Converts flag values, and checks that the {@link Flags} are valid in combination. */
 record FlagRules(Flags flags) {
 
-  static CommandLine registerWith(CommandLine commandLine) {
+  static CommandLine registerConverters(CommandLine commandLine) {
     return commandLine
         .registerConverter(TestSelection.class, converter(TestSelection::new))
         .registerConverter(Duration.class, FlagRules::duration)
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
-            Timelines.class,
-            oneOf("always or never", Map.of("always", Timelines.ALL, "never", Timelines.NONE)))
+            TimelinePolicy.class,
+            oneOf(
+                "always or never",
+                Map.of("always", TimelinePolicy.ALL, "never", TimelinePolicy.NONE)))
         .registerConverter(
             Which.class,
             oneOf(
                 "1 or all",
                 Map.of("", Which.NONE, "0", Which.NONE, "1", Which.SERVERS, "all", Which.ALL)))
         .registerConverter(
-            Monitors.class,
+            MonitorMode.class,
             oneOf(
                 "attack, strict or explain",
                 Map.of(
-                    "attack", Monitors.ATTACK,
-                    "strict", Monitors.STRICT,
-                    "explain", Monitors.EXPLAIN)));
+                    "attack", MonitorMode.ATTACK,
+                    "strict", MonitorMode.STRICT,
+                    "explain", MonitorMode.EXPLAIN)));
   }
 
   private static <T> ITypeConverter<T> oneOf(String expected, Map<String, T> values) {

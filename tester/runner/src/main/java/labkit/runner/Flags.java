@@ -13,16 +13,16 @@ import java.util.stream.Stream;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.execution.FailureArtifacts.Timelines;
+import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.workers.ChoiceList;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
-import labkit.runner.workers.WorkerSetup.Monitors;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
-import labkit.timeline.EventFormatter.Messages;
+import labkit.timeline.EventFormatter.MessageDetail;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.StringTokenizer;
 import org.apache.commons.text.matcher.StringMatcherFactory;
@@ -52,14 +52,14 @@ public final class Flags {
   private static final int TESTS_PER_CORE = 4;
 
   @Option(names = "-run", paramLabel = "REGEX")
-  TestSelection run = new TestSelection("");
+  TestSelection runFilter = new TestSelection("");
 
   @Option(names = "-skip", paramLabel = "REGEX")
-  TestSelection skip = new TestSelection("(?!)"); // matches nothing
+  TestSelection skipFilter = new TestSelection("(?!)"); // matches nothing
 
   /** Lists the matching tests instead of running them. */
   @Option(names = "-list", paramLabel = "REGEX")
-  @Nullable TestSelection list;
+  @Nullable TestSelection listFilter;
 
   @Option(names = "-count", paramLabel = "N")
   int count = 1;
@@ -113,7 +113,7 @@ public final class Flags {
 
   /** What to do about invariant violations; null selects the test class's default. */
   @Option(names = "-monitors", paramLabel = "attack|strict|explain")
-  @Nullable Monitors monitors;
+  @Nullable MonitorMode monitors;
 
   /** The comma-separated topics of the solution's trace messages to print. */
   @Option(names = "-trace", paramLabel = "TOPIC,...")
@@ -121,7 +121,7 @@ public final class Flags {
 
   /** Which runs get a timeline, the HTML visualization of their events. */
   @Option(names = "-vis", paramLabel = "always|never")
-  Timelines timelines = Timelines.FAILED;
+  TimelinePolicy timelines = TimelinePolicy.FAILED;
 
   /** One file for the timeline, instead of one per test. */
   @Option(names = "-vis-file", paramLabel = "FILE")
@@ -163,7 +163,7 @@ public final class Flags {
   }
 
   private static CommandLine parser(Flags flags) {
-    return FlagRules.registerWith(new CommandLine(flags))
+    return FlagRules.registerConverters(new CommandLine(flags))
         .setPosixClusteredShortOptionsAllowed(false)
         .setOverwrittenOptionsAllowed(true);
   }
@@ -175,7 +175,7 @@ public final class Flags {
   }
 
   /** The names of the variables that set flags. */
-  public static Set<String> variables() {
+  public static Set<String> variableNames() {
     return Stream.of(Variable.values())
         .filter(variable -> variable.flag != null || variable == Variable.RUN)
         .map(Variable::name)
@@ -259,7 +259,7 @@ public final class Flags {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     sim = true;
-    if (!isSeedGiven && seeds == null && run.seeds().isEmpty()) {
+    if (!isSeedGiven && seeds == null && runFilter.seeds().isEmpty()) {
       seed = 1;
       simulation.only = simulation.only.isEmpty() ? ChoiceList.NONE : simulation.only;
     }
@@ -267,7 +267,7 @@ public final class Flags {
 
   /** Simulates the seed that -run names, as in {@code TestRejoin3B/seed=2}. */
   private void useSeedFromRunPattern(boolean isSeedGiven) {
-    SortedSet<Long> named = run.seeds();
+    SortedSet<Long> named = runFilter.seeds();
     if (named.isEmpty()) {
       return;
     }
@@ -323,26 +323,26 @@ public final class Flags {
 
   List<String> workerCommand() {
     if (isSweep()) {
-      return WorkerCommand.forSweep(simulation.races(), launch.classPath());
+      return WorkerCommand.forSweep(simulation.raceDetection(), launch.classPath());
     }
     return isParallel()
-        ? WorkerCommand.parallel(setup(), launch.classPath())
-        : WorkerCommand.single(setup(), launch.classPath(), launch.workerOptions());
+        ? WorkerCommand.forParallelWorker(workerSetup(), launch.classPath())
+        : WorkerCommand.forSingleWorker(workerSetup(), launch.classPath(), launch.workerOptions());
   }
 
-  WorkerSetup setup() {
-    Monitors mode = monitors == null ? Monitors.defaultFor(testClass) : monitors;
+  WorkerSetup workerSetup() {
+    MonitorMode mode = monitors == null ? MonitorMode.defaultFor(testClass) : monitors;
     return new WorkerSetup(
         testClass,
         mode,
-        isSweep() ? mode.sweepTraces() : Traces.KEPT,
-        RunSettings.topics(trace),
+        isSweep() ? mode.sweepTraces() : TraceLevel.FULL,
+        RunSettings.parseTopics(trace),
         new FailureArtifacts(
-            isSweep() ? Timelines.NONE : timelines,
+            isSweep() ? TimelinePolicy.NONE : timelines,
             visFile == null ? null : visFile.toString(),
-            RunSettings.topics(trace).contains(FULL_MESSAGES_TOPIC)
-                ? Messages.WHOLE
-                : Messages.SHORT),
+            RunSettings.parseTopics(trace).contains(FULL_MESSAGES_TOPIC)
+                ? MessageDetail.WHOLE
+                : MessageDetail.SHORT),
         new ProcessMode(processes, launch.debugPort(), debugServer),
         sim ? simulation.setup(this) : null,
         scripts);
@@ -367,16 +367,17 @@ public final class Flags {
   }
 
   /** How many real-time tests the cores sustain at once, if the tests mostly sleep. */
-  int capacity() {
+  int realTimeCapacity() {
     int cores = Runtime.getRuntime().availableProcessors();
     return processes == Which.NONE ? TESTS_PER_CORE * cores : cores;
   }
 
   /** The most workers that may run at once. */
-  int workers() {
+  int maxWorkers() {
     int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
     if (isParallel()) {
-      return Math.min(Math.min(wanted, capacity()), WorkerCommand.maxParallelTests(processes));
+      return Math.min(
+          Math.min(wanted, realTimeCapacity()), WorkerCommand.maxParallelTests(processes));
     }
     return isSweep() ? Math.min(wanted, WorkerCommand.maxSweepWorkers()) : 1;
   }

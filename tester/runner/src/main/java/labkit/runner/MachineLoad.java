@@ -73,7 +73,7 @@ final class MachineLoad {
   }
 
   /** Adds the load since the last sample, and how late the sampling thread woke up. */
-  void add(long nanos, double load, Duration lateness) {
+  void addSample(long nanos, double load, Duration lateness) {
     double previous = samples.isEmpty() ? load : samples.getLast().load;
     samples.add(new Sample(nanos, load, lateness.compareTo(MIN_STALL) >= 0));
     samples.removeIf(sample -> nanos - sample.nanos > SAMPLE_WINDOW.toNanos());

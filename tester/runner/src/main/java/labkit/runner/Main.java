@@ -33,7 +33,7 @@ public final class Main {
      *
      * @return 0, or the exit status if the tests cannot run
      */
-    default int build() throws IOException {
+    default int compile() throws IOException {
       return 0;
     }
 
@@ -74,12 +74,12 @@ public final class Main {
             flags.packageName(),
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
     Reporter reporter =
-        flags.isSweep() ? new SweepReport(flags, console) : new TestProgress(flags, console);
+        flags.isSweep() ? new SweepReport(flags, console) : new PerRunReport(flags, console);
     TestPool pool =
-        reporter instanceof TestProgress progress && flags.isParallel()
+        reporter instanceof PerRunReport progress && flags.isParallel()
             ? new ParallelPool(flags, progress)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
-    WorkerSlot first = pool.first();
+    WorkerSlot first = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
@@ -87,19 +87,22 @@ public final class Main {
       first.startInThisProcess();
     } else {
       first.prestart();
-      int status = hooks.build();
+      int status = hooks.compile();
       if (status != 0) {
         return status;
       }
       shutdown.installHandlers();
     }
     Suite suite = Suite.of(flags, first.ensureWorker().tests());
-    if (flags.list != null) {
+    if (flags.listFilter != null) {
       reporter.printList(
-          suite.selected().stream().map(TestMethod::name).filter(flags.list::matches).toList());
+          suite.selected().stream()
+              .map(TestMethod::name)
+              .filter(flags.listFilter::matches)
+              .toList());
       return 0;
     }
-    reporter.runStarted(suite);
+    reporter.commandStarted(suite);
     flags.whyNotParallel().ifPresent(reporter::println);
     shutdown.startTimeout(flags.timeout);
     pool.runAll(suite);

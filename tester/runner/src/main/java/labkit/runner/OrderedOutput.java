@@ -15,33 +15,33 @@ import org.jspecify.annotations.Nullable;
 final class OrderedOutput {
 
   /** A run that has started, and the lines that it has printed so far. */
-  static final class Pending {
+  static final class PendingRun {
 
     final Run run;
     final long startNanos = System.nanoTime();
     private final long index;
     private final List<String> lines = new ArrayList<>();
 
-    Pending(long index, Run run) {
+    PendingRun(long index, Run run) {
       this.index = index;
       this.run = run;
     }
   }
 
-  private record Finished(Pending pending, TaskResult result, boolean isInconclusive) {}
+  private record Finished(PendingRun pending, TaskResult result, boolean isInconclusive) {}
 
-  private final TestProgress reporter;
+  private final PerRunReport reporter;
   private final NavigableMap<Long, Finished> finished = new TreeMap<>();
   private long nextIndex;
 
   /** The run whose output is printed as it arrives, if any. */
-  private @Nullable Pending liveRun;
+  private @Nullable PendingRun liveRun;
 
-  OrderedOutput(TestProgress reporter) {
+  OrderedOutput(PerRunReport reporter) {
     this.reporter = reporter;
   }
 
-  void printed(Pending pending, String line) {
+  void printed(PendingRun pending, String line) {
     if (pending == liveRun) {
       reporter.printed(line);
     } else {
@@ -50,7 +50,7 @@ final class OrderedOutput {
   }
 
   /** A run has ended. A failure is inconclusive if an overloaded machine may have caused it. */
-  void ended(Pending pending, TaskResult result, boolean isInconclusive) {
+  void ended(PendingRun pending, TaskResult result, boolean isInconclusive) {
     finished.put(pending.index, new Finished(pending, result, isInconclusive));
     for (Finished next; (next = finished.remove(nextIndex)) != null; ) {
       nextIndex++;
@@ -69,19 +69,19 @@ final class OrderedOutput {
   }
 
   /** Stops holding back the lines of this run, which must be the last one to be reported. */
-  void printLive(Pending pending) {
+  void printLive(PendingRun pending) {
     printStart(pending);
     liveRun = pending;
   }
 
   private void print(Finished done) {
     printStart(done.pending);
-    reporter.ended(done.pending.run, done.result, done.isInconclusive);
+    reporter.runEnded(done.pending.run, done.result, done.isInconclusive);
   }
 
-  private void printStart(Pending pending) {
+  private void printStart(PendingRun pending) {
     if (pending != liveRun) {
-      reporter.started(pending.run, pending.startNanos);
+      reporter.runStarted(pending.run, pending.startNanos);
       pending.lines.forEach(reporter::printed);
     }
   }

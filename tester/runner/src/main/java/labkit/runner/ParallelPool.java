@@ -7,7 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import labkit.runner.OrderedOutput.Pending;
+import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
 import labkit.runner.workers.TaskResult;
@@ -24,7 +24,7 @@ final class ParallelPool implements TestPool {
   private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private final Flags flags;
-  private final TestProgress reporter;
+  private final PerRunReport reporter;
   private final List<String> command;
   private final WorkerSlot first;
 
@@ -41,19 +41,19 @@ final class ParallelPool implements TestPool {
   private long finishedRuns;
   private long failedRuns;
 
-  ParallelPool(Flags flags, TestProgress reporter) {
+  ParallelPool(Flags flags, PerRunReport reporter) {
     this.flags = flags;
     this.reporter = reporter;
     command = flags.workerCommand();
     output = new OrderedOutput(reporter);
-    load = new MachineLoad(flags.workers(), flags.capacity());
-    times = TestTimes.read(TestTimes.MEASURED, flags.packageName());
+    load = new MachineLoad(flags.maxWorkers(), flags.realTimeCapacity());
+    times = TestTimes.read(TestTimes.MEASURED_FILE, flags.packageName());
     idle.add(new Lane());
     first = idle.getFirst().slot;
   }
 
   @Override
-  public WorkerSlot first() {
+  public WorkerSlot firstSlot() {
     return first;
   }
 
@@ -72,7 +72,8 @@ final class ParallelPool implements TestPool {
           this, sampledNanos + SAMPLE_INTERVAL.toNanos() - System.nanoTime());
       long now = System.nanoTime();
       if (now - sampledNanos >= SAMPLE_INTERVAL.toNanos()) {
-        load.add(now, meter.read(), Duration.ofNanos(now - sampledNanos).minus(SAMPLE_INTERVAL));
+        load.addSample(
+            now, meter.read(), Duration.ofNanos(now - sampledNanos).minus(SAMPLE_INTERVAL));
         sampledNanos = now;
         showProgress(runs.size(), Reporter.secondsSince(startNanos));
       }
@@ -90,7 +91,7 @@ final class ParallelPool implements TestPool {
 
   private void start(StartOrder.Entry entry, long total) {
     Lane lane = idle.isEmpty() ? new Lane() : idle.removeLast();
-    Pending pending = new Pending(entry.index(), entry.run());
+    PendingRun pending = new PendingRun(entry.index(), entry.run());
     lane.pending = pending;
     lane.runsAlone = entry.runsAlone();
     busy.add(lane);
@@ -101,19 +102,21 @@ final class ParallelPool implements TestPool {
   }
 
   // Any exception must fail the command, or it would look as if every test had run.
-  private void work(Lane lane, Pending pending) {
+  private void work(Lane lane, PendingRun pending) {
     TaskResult result;
     try {
       result = lane.slot.run(pending.run);
     } catch (Worker.NotStartedException e) {
-      result = TaskResult.ended(0, Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
+      result =
+          TaskResult.workerExited(
+              0, Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
     } catch (Throwable e) {
-      result = TaskResult.ended(0, FailureText.of(e));
+      result = TaskResult.workerExited(0, FailureText.of(e));
     }
     ended(lane, pending, result);
   }
 
-  private synchronized void ended(Lane lane, Pending pending, TaskResult result) {
+  private synchronized void ended(Lane lane, PendingRun pending, TaskResult result) {
     if (!busy.remove(lane)) {
       return; // it was abandoned
     }
@@ -127,7 +130,7 @@ final class ParallelPool implements TestPool {
     notifyAll();
     try {
       boolean isInconclusive =
-          result.details().mayBeTiming() && load.wasOverloadedSince(pending.startNanos);
+          result.details().mayBeCausedByLoad() && load.wasOverloadedSince(pending.startNanos);
       output.ended(pending, result, isInconclusive);
       if (reporter.shouldStopAfter(result) || (flags.failfast && result.isFailure())) {
         abandonAllBut(null);
@@ -188,8 +191,8 @@ final class ParallelPool implements TestPool {
   /** A worker and the test that it is running. Guarded by the pool. */
   private final class Lane implements Worker.Listener {
 
-    final WorkerSlot slot = new WorkerSlot(flags, command, flags.setup(), this);
-    @Nullable Pending pending;
+    final WorkerSlot slot = new WorkerSlot(flags, command, flags.workerSetup(), this);
+    @Nullable PendingRun pending;
     boolean runsAlone;
 
     @Override

@@ -7,10 +7,10 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 
 /**
- * Prints a command's results. A <i>run</i> is one test with one seed. {@link TestProgress} reports
+ * Prints a command's results. A <i>run</i> is one test with one seed. {@link PerRunReport} reports
  * every run, and {@link SweepReport} summarizes each test's seeds. Thread-safe.
  */
-abstract sealed class Reporter implements Worker.Listener permits TestProgress, SweepReport {
+abstract sealed class Reporter implements Worker.Listener permits PerRunReport, SweepReport {
 
   final Flags flags;
   final Console console;
@@ -19,8 +19,8 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
 
   // Guarded by this.
   long startNanos = System.nanoTime();
-  boolean failed;
-  boolean hasPassed;
+  boolean hasFailed;
+  boolean hasPassedRun;
 
   /**
    * Whether a test ran and found that it does not apply to this solution, as opposed to being
@@ -36,26 +36,26 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   }
 
   /** Called before the first test. An empty selection fails the command. */
-  synchronized void runStarted(Suite suite) {
+  synchronized void commandStarted(Suite suite) {
     startNanos = System.nanoTime();
-    console.started();
+    console.commandStarted();
     suite.notes().forEach(this::println);
     if (suite.selected().isEmpty()) {
-      failed = true;
+      hasFailed = true;
       println(suite.noTestsMessage(flags));
     }
   }
 
   /** Prints the names of these tests instead of running them, as {@code go test -list} does. */
   final synchronized void printList(List<String> tests) {
-    console.started();
+    console.commandStarted();
     tests.forEach(console::println);
-    console.listed(secondsSince(startNanos));
+    console.listEnded(secondsSince(startNanos));
   }
 
-  abstract void started(Run run);
+  abstract void runStarted(Run run);
 
-  abstract void ended(Run run, TaskResult result);
+  abstract void runEnded(Run run, TaskResult result);
 
   /** Whether the command should stop after this result, which has already been reported. */
   abstract boolean shouldStopAfter(TaskResult result);
@@ -67,24 +67,24 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   abstract void aborted(Failure reason);
 
   /** Prints the overall result. */
-  abstract void runEnded();
+  abstract void commandEnded();
 
   @Override
   public synchronized void failedOutsideTests(Failure failure) {
-    failed = true;
+    hasFailed = true;
     failure.lines().forEach(this::println);
   }
 
   /** Whether anything failed. After {@link #runEnded}, tests that never ran count too. */
-  synchronized boolean failed() {
-    return failed;
+  synchronized boolean hasFailed() {
+    return hasFailed;
   }
 
   /** Prints FAIL, PASS, or SKIP if no test applied to this solution. */
   final synchronized void printResult(double seconds) {
     progressLine.clear();
-    console.ended(
-        failed ? Console.Result.FAIL : hasPassed ? Console.Result.PASS : Console.Result.SKIP,
+    console.commandEnded(
+        hasFailed ? Console.Result.FAIL : hasPassedRun ? Console.Result.PASS : Console.Result.SKIP,
         seconds);
   }
 

@@ -23,8 +23,8 @@ record RunList(List<SeededTest> tests, int repetitions) {
     for (TestMethod test : suite.selected()) {
       if (flags.seeds == null) {
         tests.add(new SeededTest(test.name(), new SeedRange(flags.seed, flags.seed)));
-      } else if (test.disabled() == null) {
-        Suite.seeds(flags, flags.seeds, test.name())
+      } else if (test.disabledReason() == null) {
+        Suite.selectedSeeds(flags, flags.seeds, test.name())
             .forEach(seeds -> tests.add(new SeededTest(test.name(), seeds)));
       }
     }

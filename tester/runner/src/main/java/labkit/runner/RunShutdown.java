@@ -70,7 +70,7 @@ final class RunShutdown implements ExitDetector.Listener {
   int finishNormally() {
     claimShutdown();
     Stop stopped = stop.get();
-    if (stopped != null && !reporter.failed()) { // the stop came after the last test
+    if (stopped != null && !reporter.hasFailed()) { // the stop came after the last test
       reporter.aborted(stopped.reason);
     }
     return finish(stopped == null ? 0 : stopped.status);
@@ -85,11 +85,11 @@ final class RunShutdown implements ExitDetector.Listener {
   }
 
   private int finish(int status) {
-    reporter.runEnded();
+    reporter.commandEnded();
     if (status <= EXIT_TIMEOUT) { // higher statuses mean a signal
       beforeExit.run();
     }
-    return status != 0 ? status : reporter.failed() ? EXIT_FAILED : 0;
+    return status != 0 ? status : reporter.hasFailed() ? EXIT_FAILED : 0;
   }
 
   /** Gives the running test a moment to report, which lets the main thread finish normally. */
@@ -110,7 +110,7 @@ final class RunShutdown implements ExitDetector.Listener {
     if (isEnding.compareAndSet(false, true)) {
       reporter.console.silenceOtherThreads();
       reporter.aborted(stopped.reason);
-      reporter.runEnded();
+      reporter.commandEnded();
     }
     Runtime.getRuntime().halt(stopped.status);
   }

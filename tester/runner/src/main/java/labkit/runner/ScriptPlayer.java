@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.report.RunPage;
+import labkit.report.PlaygroundPage;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.ScriptSupport;
@@ -38,14 +38,14 @@ public final class ScriptPlayer implements AutoCloseable {
   /**
    * The result of a script.
    *
-   * @param problem why the script failed or could not run; empty if it passed
+   * @param failureLines why the script failed or could not run; empty if it passed
    * @param printed the solution's output
-   * @param data the timeline's JSON, for {@link RunPage}; empty if there is none
+   * @param timelineJson the timeline's JSON, for {@link PlaygroundPage}; empty if there is none
    */
-  public record Result(List<String> problem, List<String> printed, String data) {
+  public record Result(List<String> failureLines, List<String> printed, String timelineJson) {
 
     public Result {
-      problem = List.copyOf(problem);
+      failureLines = List.copyOf(failureLines);
       printed = List.copyOf(printed);
     }
 
@@ -71,10 +71,14 @@ public final class ScriptPlayer implements AutoCloseable {
     timelineFile =
         folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     timelineFile.toFile().deleteOnExit();
-    List<String> command = WorkerCommand.single(flags.setup(), flags.launch.classPath(), List.of());
+    List<String> command =
+        WorkerCommand.forSingleWorker(flags.workerSetup(), flags.launch.classPath(), List.of());
     slot =
         new WorkerSlot(
-            flags, command, flags.setup().forPlayground(timelineFile, HANG_TIMEOUT), new Output());
+            flags,
+            command,
+            flags.workerSetup().forPlayground(timelineFile, HANG_TIMEOUT),
+            new Output());
     slot.prestart();
   }
 
@@ -85,7 +89,7 @@ public final class ScriptPlayer implements AutoCloseable {
   }
 
   /** The script syntax that this lab supports. */
-  public List<Syntax> forms() {
+  public List<Syntax> syntax() {
     return grammar.all();
   }
 
@@ -97,7 +101,7 @@ public final class ScriptPlayer implements AutoCloseable {
     // The test class is trusted, and is not initialized, so no solution code runs here.
     try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
       Class<?> test = Class.forName(flags.testClass, false, loader);
-      return ScriptSupport.formsOf(test);
+      return ScriptSupport.grammarOf(test);
     } catch (ClassNotFoundException e) {
       throw new IOException(flags.testClass + " was not compiled", e);
     }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.workers.ChoiceList;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.simulator.Fault;
 import picocli.CommandLine.Option;
@@ -85,23 +85,23 @@ final class SimulationFlags {
   SimulationSetup setup(Flags flags) {
     Runs runs = twice ? Runs.TWICE : Runs.ONCE;
     return new SimulationSetup(
-        Set.copyOf(faults), races(), runs, patience.toMillis(), only, minimization(flags));
+        Set.copyOf(faults), raceDetection(), runs, patience.toMillis(), only, minimization(flags));
   }
 
-  private Search minimization(Flags flags) {
+  private Minimization minimization(Flags flags) {
     if (why && !flags.scripts.isEmpty()) {
-      return Search.ASKED;
+      return Minimization.THOROUGH;
     }
     if (flags.isSweep() || twice || !only.isEmpty()) {
-      return Search.NONE;
+      return Minimization.NONE;
     }
-    return why ? Search.ASKED : Search.IF_CHEAP;
+    return why ? Minimization.THOROUGH : Minimization.IF_CHEAP;
   }
 
-  Races races() {
+  RaceDetection raceDetection() {
     if (!race) {
-      return Races.IGNORED;
+      return RaceDetection.OFF;
     }
-    return stale ? Races.SHOWN : Races.LOOKED_FOR;
+    return stale ? RaceDetection.WITH_STALE_READS : RaceDetection.ON;
   }
 }

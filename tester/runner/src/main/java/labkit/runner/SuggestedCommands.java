@@ -64,7 +64,7 @@ final class SuggestedCommands {
 
   /** The command that reruns a seed, with the current restriction on injected faults (ONLY). */
   String replay(String test, long seed) {
-    return replay(test).with(seed, flags.simulation.only);
+    return replay(test).forSeed(seed, flags.simulation.only);
   }
 
   /** The command that simulates many seeds, to hunt for one that reproduces a real-time failure. */
@@ -72,7 +72,7 @@ final class SuggestedCommands {
     String run = "-failfast " + runFlags(test); // one failing seed is enough
     return new ReplayLine(
             flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
-        .with(List.of("SEEDS=" + HUNT_SEEDS));
+        .withVariables(List.of("SEEDS=" + HUNT_SEEDS));
   }
 
   private String runFlags(String test) {

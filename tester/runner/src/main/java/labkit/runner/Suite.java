@@ -69,7 +69,7 @@ record Suite(
   static Suite of(Flags flags, List<TestMethod> all, Set<String> providedPackages) {
     List<TestMethod> matching =
         all.stream().filter(test -> isSelected(flags, test.name())).toList();
-    if (!flags.run.toString().isEmpty()) {
+    if (!flags.runFilter.toString().isEmpty()) {
       return new Suite(flags.testClass, all, matching, List.of());
     }
     Set<String> omitted = new TreeSet<>(providedPackages);
@@ -97,21 +97,21 @@ record Suite(
   }
 
   private static boolean isSelected(Flags flags, String name) {
-    return flags.run.matches(name)
-        && !flags.skip.matchesAllSeeds(name)
-        && (flags.seeds == null || !seeds(flags, flags.seeds, name).isEmpty());
+    return flags.runFilter.matches(name)
+        && !flags.skipFilter.matchesAllSeeds(name)
+        && (flags.seeds == null || !selectedSeeds(flags, flags.seeds, name).isEmpty());
   }
 
   /** The seeds in {@code all} that {@code -run} and {@code -skip} select for a test. */
-  static List<SeedRange> seeds(Flags flags, SeedRange all, String test) {
+  static List<SeedRange> selectedSeeds(Flags flags, SeedRange all, String test) {
     List<SeedRange> selected =
-        flags.run.matchesAllSeeds(test)
+        flags.runFilter.matchesAllSeeds(test)
             ? List.of(all)
-            : flags.run.seeds(test).stream()
+            : flags.runFilter.seeds(test).stream()
                 .filter(all::contains)
                 .map(seed -> new SeedRange(seed, seed))
                 .toList();
-    for (long skipped : flags.skip.seeds(test)) {
+    for (long skipped : flags.skipFilter.seeds(test)) {
       selected = selected.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
     }
     return selected;
@@ -119,11 +119,11 @@ record Suite(
 
   /** The message when no test matches, with a guess at what the user meant. */
   String noTestsMessage(Flags flags) {
-    if (all.stream().map(TestMethod::name).anyMatch(flags.run::matches)) {
+    if (all.stream().map(TestMethod::name).anyMatch(flags.runFilter::matches)) {
       return NO_TESTS; // -run matched, but -skip or the seeds excluded everything
     }
     // Reduces the pattern to a plain name, without its seed or regex syntax.
-    String wanted = flags.run.toString().replaceAll("/.*|\\W", "");
+    String wanted = flags.runFilter.toString().replaceAll("/.*|\\W", "");
     Optional<String> similar =
         all.stream()
             .map(TestMethod::name)
@@ -132,17 +132,17 @@ record Suite(
             .map(name -> "; did you mean " + name + "?");
     return NO_TESTS
         + caseHint(flags)
-            .or(() -> labWithTest(flags.run).map(lab -> labHint(lab, flags)))
+            .or(() -> labWithTest(flags.runFilter).map(lab -> labHint(lab, flags)))
             .or(() -> similar)
             .orElse("");
   }
 
   /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */
   private Optional<String> caseHint(Flags flags) {
-    Pattern anyCase = Pattern.compile(flags.run.toString(), Pattern.CASE_INSENSITIVE);
+    Pattern anyCase = Pattern.compile(flags.runFilter.toString(), Pattern.CASE_INSENSITIVE);
     return all.stream()
         .map(TestMethod::name)
-        .filter(name -> anyCase.matcher(name).find() && !flags.run.matches(name))
+        .filter(name -> anyCase.matcher(name).find() && !flags.runFilter.matches(name))
         .findFirst()
         .map("; test names are case-sensitive, as in %s"::formatted);
   }

@@ -36,12 +36,12 @@ final class SweepReport extends Reporter {
   }
 
   @Override
-  synchronized void runStarted(Suite suite) {
-    super.runStarted(suite);
+  synchronized void commandStarted(Suite suite) {
+    super.commandStarted(suite);
     SeedRange seeds = Objects.requireNonNull(flags.seeds);
     for (TestMethod test : suite.selected()) {
       long count =
-          Suite.seeds(flags, seeds, test.name()).stream().mapToLong(SeedRange::count).sum();
+          Suite.selectedSeeds(flags, seeds, test.name()).stream().mapToLong(SeedRange::count).sum();
       pending.put(test.name(), new TestTally(test, count));
       nameWidth = Math.max(nameWidth, test.name().length());
     }
@@ -49,30 +49,30 @@ final class SweepReport extends Reporter {
   }
 
   @Override
-  synchronized void started(Run run) {
+  synchronized void runStarted(Run run) {
     if (isFinished) {
       return;
     }
     runStartNanos.put(run, System.nanoTime());
     TestTally tally = tally(run);
     if (!tally.isStarted()) {
-      tally.started();
+      tally.markStarted();
       console.concurrentTestStarted(run.test());
     }
     showProgress();
   }
 
   @Override
-  synchronized void ended(Run run, TaskResult result) {
+  synchronized void runEnded(Run run, TaskResult result) {
     if (isFinished) {
       return;
     }
-    tally(run).ended(run.seed(), result);
+    tally(run).addResult(run.seed(), result);
     long start = Objects.requireNonNull(runStartNanos.remove(run), "it had not started");
-    hasPassed |= result.kind() == TaskResult.Kind.PASSED;
+    hasPassedRun |= result.kind() == TaskResult.Kind.PASSED;
     hasInapplicableRun |= result.kind() == TaskResult.Kind.SKIPPED; // disabled tests get no runs
     if (result.isFailure()) {
-      failed = true;
+      hasFailed = true;
       console.seedFailed(
           run.test(), run.seed(), secondsSince(start), result.requireFailure().lines());
     }
@@ -99,16 +99,16 @@ final class SweepReport extends Reporter {
     }
     List<String> warnings = new ArrayList<>(tally.skipLines());
     warnings.addAll(tally.warningLines());
-    if (flags.verbose || tally.failed > 0 || !warnings.isEmpty()) {
+    if (flags.verbose || tally.failedSeeds > 0 || !warnings.isEmpty()) {
       console.println(tally.summaryLine(nameWidth));
     }
     warnings.forEach(console::println);
     failureLines(tally).forEach(console::println);
-    console.testEnded(tally.action(), tally.seconds());
+    console.testEnded(tally.jsonAction(), tally.seconds());
   }
 
   private List<String> failureLines(TestTally tally) {
-    failedTests += tally.failed > 0 ? 1 : 0;
+    failedTests += tally.failedSeeds > 0 ? 1 : 0;
     if (flags.json || failedTests <= MAX_FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
       return tally.failureLines(commands);
     }
@@ -119,7 +119,7 @@ final class SweepReport extends Reporter {
   private void showProgress() {
     Map.Entry<String, TestTally> first = pending.firstEntry();
     if (first != null) {
-      progressLine.show(first.getValue().progress());
+      progressLine.show(first.getValue().progressText());
     }
   }
 
@@ -136,7 +136,7 @@ final class SweepReport extends Reporter {
   @Override
   synchronized void aborted(Failure reason) {
     isFinished = true;
-    failed = true;
+    hasFailed = true;
     reportPending();
     reason.lines().forEach(this::println);
     if (reason.kind() != Failure.Kind.STOPPED) {
@@ -145,12 +145,13 @@ final class SweepReport extends Reporter {
   }
 
   private void reportPending() {
-    List<TestTally> started = pending.values().stream().filter(tally -> tally.done() > 0).toList();
+    List<TestTally> started =
+        pending.values().stream().filter(tally -> tally.finishedSeeds() > 0).toList();
     started.forEach(this::report);
     for (TestTally tally : pending.values()) {
-      if (tally.done() == 0 && tally.isStarted()) {
+      if (tally.finishedSeeds() == 0 && tally.isStarted()) {
         console.testResumed(tally.test.name());
-        console.testEnded(tally.action(), tally.seconds());
+        console.testEnded(tally.jsonAction(), tally.seconds());
       }
     }
     if (pending.size() > started.size()) {
@@ -160,11 +161,11 @@ final class SweepReport extends Reporter {
   }
 
   @Override
-  synchronized void runEnded() {
+  synchronized void commandEnded() {
     isFinished = true;
-    failed |=
+    hasFailed |=
         !pending.isEmpty()
-            || !(hasPassed || hasInapplicableRun); // a test that never ran did not pass
+            || !(hasPassedRun || hasInapplicableRun); // a test that never ran did not pass
     reportPending();
     progressLine.clear();
     if (abbreviatedTests > 0) {

@@ -49,13 +49,13 @@ final class TestTally {
 
   private long passed;
   private long skipped;
-  long failed;
+  long failedSeeds;
   private long startNanos;
 
   /** A disabled test runs no seeds, so its tally is complete at once. */
   TestTally(TestMethod test, long seeds) {
     this.test = test;
-    this.seeds = test.disabled() == null ? seeds : 0;
+    this.seeds = test.disabledReason() == null ? seeds : 0;
   }
 
   /** The seeds with similar messages: their count, the lowest few, and the lowest seed's lines. */
@@ -99,7 +99,7 @@ final class TestTally {
     }
   }
 
-  void started() {
+  void markStarted() {
     startNanos = System.nanoTime();
   }
 
@@ -107,7 +107,7 @@ final class TestTally {
     return startNanos != 0;
   }
 
-  void ended(long seed, TaskResult result) {
+  void addResult(long seed, TaskResult result) {
     switch (result.kind()) {
       case PASSED -> {
         passed++;
@@ -115,10 +115,10 @@ final class TestTally {
       }
       case SKIPPED -> {
         skipped++;
-        add(Stream.ofNullable(result.skipped()), seed, skipReasons);
+        add(Stream.ofNullable(result.skipReason()), seed, skipReasons);
       }
-      case FAILED, ENDED -> {
-        failed++;
+      case FAILED, WORKER_EXITED -> {
+        failedSeeds++;
         Failure failure = result.requireFailure();
         Group.add(failures, failure.groupingKey(), seed, failure.headlines());
         add(
@@ -136,12 +136,12 @@ final class TestTally {
     byKind.forEach((kind, line) -> Group.add(groups, kind, seed, List.of(line)));
   }
 
-  long done() {
-    return passed + skipped + failed;
+  long finishedSeeds() {
+    return passed + skipped + failedSeeds;
   }
 
   boolean isComplete() {
-    return done() == seeds;
+    return finishedSeeds() == seeds;
   }
 
   double seconds() {
@@ -149,8 +149,8 @@ final class TestTally {
   }
 
   /** The test2json action. A test that did not finish all its seeds has failed. */
-  String action() {
-    if (failed > 0 || !isComplete()) {
+  String jsonAction() {
+    if (failedSeeds > 0 || !isComplete()) {
       return "fail";
     }
     return passed == 0 ? "skip" : "pass";
@@ -158,8 +158,8 @@ final class TestTally {
 
   String summaryLine(int width) {
     String name = StringUtils.rightPad(test.name(), width);
-    if (test.disabled() != null) {
-      return name + "  skipped: " + test.disabled();
+    if (test.disabledReason() != null) {
+      return name + "  skipped: " + test.disabledReason();
     }
     String all = pluralize(seeds, "seed");
     return name
@@ -169,14 +169,14 @@ final class TestTally {
         + StringUtils.leftPad(Long.toString(passed), Long.toString(seeds).length())
         + " passed"
         + (skipped > 0 ? "  " + skipped + " skipped" : "")
-        + (failed > 0 ? "  " + failed + " FAILED" : "")
-        + (isComplete() ? "" : "  " + (seeds - done()) + " not run")
+        + (failedSeeds > 0 ? "  " + failedSeeds + " FAILED" : "")
+        + (isComplete() ? "" : "  " + (seeds - finishedSeeds()) + " not run")
         + String.format(Locale.ROOT, "  %.1f s", seconds());
   }
 
-  String progress() {
-    String failures = failed > 0 ? ", " + failed + " failed" : "";
-    return test.name() + "  " + done() + "/" + pluralize(seeds, "seed") + failures;
+  String progressText() {
+    String failures = failedSeeds > 0 ? ", " + failedSeeds + " failed" : "";
+    return test.name() + "  " + finishedSeeds() + "/" + pluralize(seeds, "seed") + failures;
   }
 
   boolean hasSeveralFailureKinds() {
@@ -201,11 +201,11 @@ final class TestTally {
       lines.add("      replay: " + commands.replay(test.name(), group.first()));
     }
     if (failures.size() > shown.size()) {
-      long others = failed - shown.stream().mapToLong(group -> group.count).sum();
+      long others = failedSeeds - shown.stream().mapToLong(group -> group.count).sum();
       lines.add("    and other failures in " + pluralize(others, "seed"));
     }
     failureNotes.values().stream()
-        .filter(group -> group.count == failed)
+        .filter(group -> group.count == failedSeeds)
         .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE_PREFIX))
         .sorted()
         .limit(MAX_WARNINGS_SHOWN)

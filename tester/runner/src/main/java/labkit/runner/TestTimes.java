@@ -18,7 +18,7 @@ import org.apache.commons.lang3.math.NumberUtils;
  */
 final class TestTimes {
 
-  static final Path MEASURED = ProjectLayout.CURRENT.target().resolve("test-times.properties");
+  static final Path MEASURED_FILE = ProjectLayout.CURRENT.target().resolve("test-times.properties");
 
   private final Path file;
   private final String prefix;

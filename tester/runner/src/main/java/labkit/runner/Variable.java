@@ -13,12 +13,12 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
-  SOLUTION(null, Trait.PATHS, Trait.REPLAYED),
-  RAFT(null, Trait.PATHS, Trait.REPLAYED),
-  LIBS(null, Trait.PATHS, Trait.REPLAYED, Trait.COMMON),
-  SCRIPT("-script", Trait.PATHS, Trait.REPLAYED, Trait.TYPED_ONLY),
+  SOLUTION(null, Trait.PATHS, Trait.IN_REPLAY_COMMAND),
+  RAFT(null, Trait.PATHS, Trait.IN_REPLAY_COMMAND),
+  LIBS(null, Trait.PATHS, Trait.IN_REPLAY_COMMAND, Trait.SILENT_IF_INVALID),
+  SCRIPT("-script", Trait.PATHS, Trait.IN_REPLAY_COMMAND, Trait.COMMAND_LINE_ONLY),
   /** A folder of input files to run the solution on, instead of the tests. */
-  FOLDER(null, Trait.REPLAYED, Trait.TYPED_ONLY),
+  FOLDER(null, Trait.IN_REPLAY_COMMAND, Trait.COMMAND_LINE_ONLY),
   /** Flags for the test runner. */
   RUN(null),
   SIM("-sim"),
@@ -26,18 +26,18 @@ public enum Variable {
   SEEDS("-seeds"),
   /** The seeds for the {@code test} target. */
   SOME_SEEDS(null),
-  J("-j", Trait.COMMON),
+  J("-j", Trait.SILENT_IF_INVALID),
   RACE("-race"),
   FAULTS("-faults"),
   /** Restricts the faults and delays that the simulator injects. */
   ONLY("-only"),
-  PROCESS("-process", Trait.COMMON),
+  PROCESS("-process", Trait.SILENT_IF_INVALID),
   TRACE("-trace"),
   VIS_ENABLE("-vis"),
   VIS_FILE("-vis-file", Trait.PATHS),
-  DEBUG(null, Trait.TYPED_ONLY),
+  DEBUG(null, Trait.COMMAND_LINE_ONLY),
   DEBUG_SERVER("-debug-server"),
-  WATCH(null, Trait.TYPED_ONLY),
+  WATCH(null, Trait.COMMAND_LINE_ONLY),
   HISTORY(null, Trait.PATHS),
   /** If set to an empty value, no JVM startup caches are recorded. */
   AOT(null),
@@ -53,11 +53,11 @@ public enum Variable {
      * Selects what is tested, so the command that reruns a failure repeats it, in this enum's
      * order.
      */
-    REPLAYED,
+    IN_REPLAY_COMMAND,
     /** Other programs use the same name, so an invalid value in the environment gets no note. */
-    COMMON,
+    SILENT_IF_INVALID,
     /** Ignored in the environment, because other programs set it to values that look valid. */
-    TYPED_ONLY
+    COMMAND_LINE_ONLY
   }
 
   private static final Set<String> OFF = Set.of("0", "false", "no", "off");

@@ -35,7 +35,7 @@ public final class WatchRound {
   private volatile boolean isStopped;
 
   /** Formats the running test's report into a buffer. */
-  private @Nullable TestProgress report;
+  private @Nullable PerRunReport report;
 
   private String runningTest = "";
   private long startNanos;
@@ -56,12 +56,13 @@ public final class WatchRound {
     }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
-    slot = newSlot(flags.setup());
+    slot = newSlot(flags.workerSetup());
     slot.prestart();
   }
 
   private WorkerSlot newSlot(WorkerSetup setup) {
-    List<String> command = WorkerCommand.single(setup, flags.launch.classPath(), List.of());
+    List<String> command =
+        WorkerCommand.forSingleWorker(setup, flags.launch.classPath(), List.of());
     return new WorkerSlot(flags, command, setup, new Output());
   }
 
@@ -100,7 +101,7 @@ public final class WatchRound {
   private Set<Run> runs(Suite suite) {
     List<String> tests =
         suite.selected().stream()
-            .filter(test -> test.disabled() == null)
+            .filter(test -> test.disabledReason() == null)
             .map(TestMethod::name)
             .toList();
     Set<Run> runs = new LinkedHashSet<>();
@@ -116,29 +117,29 @@ public final class WatchRound {
 
   private void run(Run run) throws Worker.NotStartedException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    report = new TestProgress(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
-    report.started(run);
+    report = new PerRunReport(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
+    report.runStarted(run);
     runningTest = run.test();
     startNanos = System.nanoTime();
     TaskResult result = slot.run(run);
     if (isStopped) {
       return;
     }
-    report.ended(run, result);
+    report.runEnded(run, result);
     if (!result.isFailure()) {
       passed.add(run.test());
       return;
     }
     if (failed.isEmpty()) { // explaining a failure takes time, so do it only for the first
       slot.close();
-      slot = newSlot(flags.setup().resultsOnly());
+      slot = newSlot(flags.workerSetup().resultsOnly());
     }
     failed.put(run.test(), run.seed());
     screen.showFailure(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
   }
 
   /** The failing seed of each failed test, including earlier failures that were not rerun. */
-  public Map<String, Long> failed() {
+  public Map<String, Long> failedSeeds() {
     Map<String, Long> all = new LinkedHashMap<>(failed);
     failedBefore.forEach((test, seed) -> {
       if (!passed.contains(test)) {
@@ -167,7 +168,7 @@ public final class WatchRound {
     @Override
     public void stillRunning(String activity) {
       screen.showActivity(
-          TestProgress.progressText(runningTest, activity, Reporter.secondsSince(startNanos)));
+          PerRunReport.progressText(runningTest, activity, Reporter.secondsSince(startNanos)));
     }
 
     @Override

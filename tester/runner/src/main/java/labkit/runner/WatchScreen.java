@@ -79,7 +79,7 @@ public final class WatchScreen {
     lines.subList(0, Math.max(1, maxLines - 2)).forEach(line -> print(line + "\n"));
     print("    ...\n");
     lines.stream()
-        .filter(line -> line.startsWith(TestProgress.REPLAY))
+        .filter(line -> line.startsWith(PerRunReport.REPLAY_PREFIX))
         .forEach(line -> print(line + "\n"));
   }
 

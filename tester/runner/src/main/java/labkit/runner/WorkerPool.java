@@ -32,11 +32,11 @@ final class WorkerPool implements TestPool {
     this.flags = flags;
     this.command = command;
     this.reporter = reporter;
-    first = new WorkerSlot(flags, command, flags.setup(), reporter);
+    first = new WorkerSlot(flags, command, flags.workerSetup(), reporter);
   }
 
   @Override
-  public WorkerSlot first() {
+  public WorkerSlot firstSlot() {
     return first;
   }
 
@@ -48,18 +48,18 @@ final class WorkerPool implements TestPool {
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.workers()) : Jit.QUICK;
+    Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.maxWorkers()) : Jit.QUICK;
     boolean isFirstReused = jit == Jit.QUICK; // the first worker was started with QUICK
     if (!isFirstReused) {
       first.close();
     }
     List<String> tunedCommand = WorkerCommand.withJit(jit, command);
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
+    for (int i = 0; i < Math.clamp(runs.size(), 1, flags.maxWorkers()); i++) {
       WorkerSlot slot =
           i == 0 && isFirstReused
               ? first
-              : new WorkerSlot(flags, tunedCommand, flags.setup(), reporter);
+              : new WorkerSlot(flags, tunedCommand, flags.workerSetup(), reporter);
       if (flags.isSweep()) { // any other command's worker ends with this process
         closeOnStop(slot);
       }
@@ -94,10 +94,13 @@ final class WorkerPool implements TestPool {
 
   private WorkerSlot slotForComparison() {
     List<String> sweepCommand =
-        WorkerCommand.forSweep(flags.simulation.races(), flags.launch.classPath());
+        WorkerCommand.forSweep(flags.simulation.raceDetection(), flags.launch.classPath());
     WorkerSlot slot =
         new WorkerSlot(
-            flags, sweepCommand, flags.setup().forComparison(), new Worker.Listener() {});
+            flags,
+            sweepCommand,
+            flags.workerSetup().forDeterminismCheck(),
+            new Worker.Listener() {});
     closeOnStop(slot);
     return slot;
   }
@@ -125,14 +128,14 @@ final class WorkerPool implements TestPool {
       return null;
     }
     Run run = runs.get(startedRuns++);
-    reporter.started(run);
+    reporter.runStarted(run);
     return run;
   }
 
   /** Ignores runs that finish after a stop. */
   private synchronized void ended(Run run, TaskResult result) {
     if (!isStopped) {
-      reporter.ended(run, result);
+      reporter.runEnded(run, result);
       if (reporter.shouldStopAfter(result)) {
         stop();
       }

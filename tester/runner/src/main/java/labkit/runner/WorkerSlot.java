@@ -87,7 +87,7 @@ final class WorkerSlot implements AutoCloseable {
     Task task = new Task(++taskCount, run.test(), run.seed(), commands.replay(run.test()), script);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
-    return result.orElseGet(() -> TaskResult.ended(task.number(), current.causeOfDeath()));
+    return result.orElseGet(() -> TaskResult.workerExited(task.number(), current.causeOfDeath()));
   }
 
   /** Whether the worker died in its last run, and an earlier run in this slot may be to blame. */

@@ -35,7 +35,7 @@ final class XmlReport {
   private static final TaskResult NOT_RUN =
       TaskResult.of(0, TaskResult.Kind.SKIPPED, "not run", null, 0);
   private static final TaskResult ABORTED =
-      TaskResult.ended(
+      TaskResult.workerExited(
           0, Failure.of(Failure.Kind.STOPPED, "cut short: the run ended before this test did"));
 
   private final Path firstFile;
@@ -86,14 +86,14 @@ final class XmlReport {
     }
   }
 
-  void started(Run run) {
+  void testStarted(Run run) {
     if (run.seed() != seed) {
       beginRepetition(run.seed());
     }
-    ended(run.test(), ABORTED); // stands until the test ends
+    setResult(run.test(), ABORTED); // stands until the test ends
   }
 
-  void ended(String test, TaskResult result) {
+  void setResult(String test, TaskResult result) {
     results.put(test, result);
     write();
   }
@@ -149,7 +149,7 @@ final class XmlReport {
                   failure.kind().name().toLowerCase(Locale.ROOT),
                   escaped(String.join("\n", failure.lines())));
     } else if (!element.isEmpty()) {
-      String reason = escaped(StringUtils.defaultString(result.skipped()));
+      String reason = escaped(StringUtils.defaultString(result.skipReason()));
       problem = "<%s message=\"%s\">%2$s</%1$s>".formatted(element, reason);
     }
     return "<testcase name=\"%s()\" classname=\"%s\" time=\"%s\">%s</testcase>"
@@ -162,7 +162,7 @@ final class XmlReport {
       case PASSED -> "";
       case SKIPPED -> "skipped";
       case FAILED -> result.requireFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
-      case ENDED -> "error";
+      case WORKER_EXITED -> "error";
     };
   }
 

@@ -134,7 +134,7 @@ class PlaygroundServerTest {
 
   @Test
   void reportsCompileErrors() throws IOException {
-    solution.publish(List.of("Raft.java:1: error: <b>"));
+    solution.publishVersion(List.of("Raft.java:1: error: <b>"));
     assertThat(post("run", "wait 1"))
         .contains("\"version\":1", "\"problem\":[\"Raft.java:1: error: <b>\"]", "\"data\":null");
     assertThat(request("solution?0")).endsWith("1");

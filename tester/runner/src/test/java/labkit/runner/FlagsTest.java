@@ -24,8 +24,8 @@ import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup.Monitors;
-import labkit.runner.workers.WorkerSetup.Races;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Fault;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
@@ -43,7 +43,7 @@ class FlagsTest {
     assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forRuns))
         .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
 
-    assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(Races.IGNORED, "a.jar")))
+    assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
   }
 
@@ -89,15 +89,15 @@ class FlagsTest {
 
   @Test
   void tortureTestsDefaultToAttackMode() {
-    assertThat(monitors("raft.RaftTest")).isEqualTo(Monitors.EXPLAIN);
-    assertThat(monitors("raft.RaftTest", "-monitors=strict")).isEqualTo(Monitors.STRICT);
-    assertThat(monitors("raft.TortureTest")).isEqualTo(Monitors.ATTACK);
-    assertThat(monitors("raft.TortureTest", "-monitors=strict")).isEqualTo(Monitors.STRICT);
-    assertThat(monitors("raft.TortureTest", "-monitors=explain")).isEqualTo(Monitors.EXPLAIN);
+    assertThat(monitors("raft.RaftTest")).isEqualTo(MonitorMode.EXPLAIN);
+    assertThat(monitors("raft.RaftTest", "-monitors=strict")).isEqualTo(MonitorMode.STRICT);
+    assertThat(monitors("raft.TortureTest")).isEqualTo(MonitorMode.ATTACK);
+    assertThat(monitors("raft.TortureTest", "-monitors=strict")).isEqualTo(MonitorMode.STRICT);
+    assertThat(monitors("raft.TortureTest", "-monitors=explain")).isEqualTo(MonitorMode.EXPLAIN);
   }
 
-  private static Monitors monitors(String... typed) {
-    return Flags.parse(typed).setup().monitors();
+  private static MonitorMode monitors(String... typed) {
+    return Flags.parse(typed).workerSetup().monitorMode();
   }
 
   @Test
@@ -144,17 +144,17 @@ class FlagsTest {
 
   @Test
   void startsNoMoreWorkersThanTheMemoryHolds() {
-    assertThat(WorkerCommand.forSweep(Races.IGNORED, "a.jar")).contains("-Xmx1024m");
-    assertThat(parse("-seeds=1-9 -j=1000000").workers()).isBetween(1, 100_000);
+    assertThat(WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")).contains("-Xmx1024m");
+    assertThat(parse("-seeds=1-9 -j=1000000").maxWorkers()).isBetween(1, 100_000);
   }
 
   @Test
   void realTimeTestsRunInParallelOnlyOnRequest() {
-    assertThat(parse("-v").workers()).isEqualTo(1);
+    assertThat(parse("-v").maxWorkers()).isEqualTo(1);
     assertThat(parse("-parallel 1").isParallel()).isFalse();
     assertThat(parse("-parallel 4 -sim").isParallel()).isFalse();
     assertThat(parse("-parallel 4").isParallel()).isTrue();
-    assertThat(parse("-j 1000000").workers()).isBetween(1, parse("-v").capacity());
+    assertThat(parse("-j 1000000").maxWorkers()).isBetween(1, parse("-v").realTimeCapacity());
   }
 
   @Test

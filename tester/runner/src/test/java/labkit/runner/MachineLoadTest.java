@@ -56,14 +56,14 @@ class MachineLoadTest {
   @Test
   void countsStallAsOverloadAtAnyLoad() {
     sample(10, 0.1);
-    load.add(++nanos, 0.1, Duration.ofMillis(400));
+    load.addSample(++nanos, 0.1, Duration.ofMillis(400));
     assertThat(load.wasOverloadedSince(0)).isTrue();
   }
 
   private void sample(int times, double share) {
     for (int i = 0; i < times; i++) {
       nanos += Duration.ofMillis(200).toNanos();
-      load.add(nanos, share, Duration.ZERO);
+      load.addSample(nanos, share, Duration.ZERO);
     }
   }
 

@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.runner.OrderedOutput.Pending;
+import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
@@ -21,9 +21,9 @@ class OrderedOutputTest {
   private static final TaskResult PASSED = TaskResult.of(0, TaskResult.Kind.PASSED, null, null, 0);
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final Pending a = new Pending(0, new Run("TestA", 1));
-  private final Pending b = new Pending(1, new Run("TestB", 1));
-  private TestProgress reporter = reporter("-v");
+  private final PendingRun a = new PendingRun(0, new Run("TestA", 1));
+  private final PendingRun b = new PendingRun(1, new Run("TestB", 1));
+  private PerRunReport reporter = reporter("-v");
   private OrderedOutput output = new OrderedOutput(reporter);
 
   @Test
@@ -52,7 +52,7 @@ class OrderedOutputTest {
     assertThat(String.join("\n", lines()))
         .containsSubsequence("Fatal: no leader", "note: ", "overloaded", "replay: ", "--- FAIL")
         .doesNotContain("suspicious");
-    assertThat(reporter.failed()).isTrue();
+    assertThat(reporter.hasFailed()).isTrue();
   }
 
   @Test
@@ -62,9 +62,9 @@ class OrderedOutputTest {
     output = new OrderedOutput(reporter);
     List<TestMethod> tests =
         List.of(new TestMethod("", "TestA", null), new TestMethod("", "TestB", null));
-    reporter.runStarted(Suite.of(reporter.flags, tests));
+    reporter.commandStarted(Suite.of(reporter.flags, tests));
     output.ended(b, PASSED, false);
-    output.ended(new Pending(2, new Run("TestA", 2)), PASSED, false);
+    output.ended(new PendingRun(2, new Run("TestA", 2)), PASSED, false);
 
     output.printFinished();
     output.printLive(a);
@@ -77,8 +77,8 @@ class OrderedOutputTest {
         .contains("tests=\"2\" skipped=\"1\" failures=\"0\" errors=\"0\"");
   }
 
-  private TestProgress reporter(String flag) {
-    return new TestProgress(
+  private PerRunReport reporter(String flag) {
+    return new PerRunReport(
         Flags.parse("some.Tests", "-seed=1", flag), new Console(out, "some", Console.Format.TEXT));
   }
 

@@ -51,7 +51,7 @@ class SweepReportTest {
         .contains("0 passed  2 skipped")
         .contains("2 seeds, starting with seed 1: S0 stepped down\nSKIP\n")
         .doesNotContain("PASS", "FAIL");
-    assertThat(report.failed()).isFalse();
+    assertThat(report.hasFailed()).isFalse();
   }
 
   @Test
@@ -86,10 +86,10 @@ class SweepReportTest {
   void emitsJsonStartAndEndForTestsAndFailingSeeds() {
     report = new SweepReport(flags, new Console(out, "some", Console.Format.JSON));
     begin("TestX", "TestY");
-    report.started(new Run("TestX", 1));
+    report.runStarted(new Run("TestX", 1));
     run("TestX", 2, failed("no leader"));
-    report.started(new Run("TestY", 1));
-    report.ended(new Run("TestX", 1), PASSED);
+    report.runStarted(new Run("TestY", 1));
+    report.runEnded(new Run("TestX", 1), PASSED);
 
     List<JsonObject> events =
         end()
@@ -139,16 +139,16 @@ class SweepReportTest {
   }
 
   private void begin(List<TestMethod> tests) {
-    report.runStarted(new Suite("some.Tests", tests, tests, List.of()));
+    report.commandStarted(new Suite("some.Tests", tests, tests, List.of()));
   }
 
   private void run(String test, long seed, TaskResult result) {
-    report.started(new Run(test, seed));
-    report.ended(new Run(test, seed), result);
+    report.runStarted(new Run(test, seed));
+    report.runEnded(new Run(test, seed), result);
   }
 
   private String end() {
-    report.runEnded();
+    report.commandEnded();
     return out.toString(StandardCharsets.UTF_8);
   }
 

@@ -63,7 +63,8 @@ class TestTallyTest {
   void aSuspicionIsNotCalledWrong() {
     Violation suspicion =
         new Violation(1, 1, Certainty.SUSPECTED, "SilentLeader", "S0 is silent", "", List.of(0));
-    assertThat(Failure.of(Failure.Kind.FATAL, "none").explainedBy(List.of(suspicion)).firstWrong())
+    assertThat(
+            Failure.of(Failure.Kind.FATAL, "none").explainedBy(List.of(suspicion)).firstViolation())
         .isEqualTo("suspicious: S0 is silent");
   }
 
@@ -90,15 +91,15 @@ class TestTallyTest {
 
   @Test
   void countsSeedsThatDidNotRun() {
-    tally.started();
-    tally.ended(1, TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5));
-    tally.ended(2, TaskResult.of(2, TaskResult.Kind.SKIPPED, "no", null, 5));
+    tally.markStarted();
+    tally.addResult(1, TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5));
+    tally.addResult(2, TaskResult.of(2, TaskResult.Kind.SKIPPED, "no", null, 5));
     fail(3, "none");
 
     assertThat(tally.summaryLine(8))
         .startsWith("TestX     1000 seeds     1 passed  1 skipped  1 FAILED  997 not run  ");
     assertThat(tally.isComplete()).isFalse();
-    assertThat(tally.action()).isEqualTo("fail");
+    assertThat(tally.jsonAction()).isEqualTo("fail");
   }
 
   @Tag("golden")
@@ -139,7 +140,7 @@ class TestTallyTest {
   }
 
   private void ended(long seed, @Nullable Failure failure, String... warnings) {
-    tally.ended(
+    tally.addResult(
         seed,
         new TaskResult(
             seed,
@@ -167,10 +168,10 @@ class TestTallyTest {
     assertThat(failure.lines())
         .containsExactly(
             "Fatal: " + reason, "    first wrong: 1.500000 s " + firstWrong + ": S1, S3");
-    tally.ended(seed, TaskResult.ended(seed, failure));
+    tally.addResult(seed, TaskResult.workerExited(seed, failure));
   }
 
   private void fail(long seed, String reason) {
-    tally.ended(seed, TaskResult.ended(seed, Failure.of(Failure.Kind.FATAL, reason)));
+    tally.addResult(seed, TaskResult.workerExited(seed, Failure.of(Failure.Kind.FATAL, reason)));
   }
 }

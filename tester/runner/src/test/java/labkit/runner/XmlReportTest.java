@@ -31,7 +31,7 @@ class XmlReportTest {
 
   @Test
   void namesTestsAndSuitesAsJUnitDoes() throws Exception {
-    begin("TestBasic4A").ended("TestBasic4A", result(TaskResult.Kind.PASSED, null, null));
+    begin("TestBasic4A").setResult("TestBasic4A", result(TaskResult.Kind.PASSED, null, null));
 
     Element suite = report().getDocumentElement();
     assertThat(suite.getAttribute("name")).isEqualTo("JUnit Jupiter");
@@ -54,11 +54,11 @@ class XmlReportTest {
   @Test
   void distinguishesAssertionsFromExceptions() throws Exception {
     XmlReport report = begin("TestA", "TestB", "TestC", "TestD", "TestE", "TestF");
-    report.ended("TestA", failed(TaskResult.Kind.FAILED, Failure.Kind.ASSERTION));
-    report.ended("TestB", failed(TaskResult.Kind.FAILED, Failure.Kind.PANIC));
-    report.ended("TestC", failed(TaskResult.Kind.ENDED, Failure.Kind.PANIC));
-    report.ended("TestD", result(TaskResult.Kind.SKIPPED, "not yet", null));
-    report.started(new RunList.Run("TestE", 42));
+    report.setResult("TestA", failed(TaskResult.Kind.FAILED, Failure.Kind.ASSERTION));
+    report.setResult("TestB", failed(TaskResult.Kind.FAILED, Failure.Kind.PANIC));
+    report.setResult("TestC", failed(TaskResult.Kind.WORKER_EXITED, Failure.Kind.PANIC));
+    report.setResult("TestD", result(TaskResult.Kind.SKIPPED, "not yet", null));
+    report.testStarted(new RunList.Run("TestE", 42));
 
     assertThat(problem(0)).isEqualTo("failure assertion: wrong");
     assertThat(problem(1)).isEqualTo("error panic: panic: wrong");

@@ -6,24 +6,24 @@ import java.util.Locale;
  * A fault, delay or reordering that happened in a run: a choice that took its seeded
  * (<em>adverse</em>) value instead of its default; see {@link Choices}.
  *
- * @param number its index among the run's adverse draws, counting those that {@link AllowedChoices}
- *     suppressed
+ * @param drawIndex its index among the run's adverse draws, counting those that {@link
+ *     AllowedChoices} suppressed
  * @param id identifies the choice across runs and seeds
  * @param value the chosen value, in the unit of its kind
  * @param nanos virtual time since the start of the run
- * @param who the name of the thread or host that chose; empty unless details are recorded
+ * @param chooserName the name of the thread or host that chose; empty unless details are recorded
  * @param place the thread's source location, or empty
- * @param about the RPC concerned, or empty
+ * @param rpc the RPC concerned, or empty
  */
 public record AdverseChoice(
-    long number,
+    long drawIndex,
     long id,
     ChoiceKind kind,
     long value,
     long nanos,
-    String who,
+    String chooserName,
     String place,
-    String about) {
+    String rpc) {
 
   private static final double NANOS_PER_S = 1e9;
 
@@ -33,9 +33,9 @@ public record AdverseChoice(
         Locale.ROOT,
         "%.6f s: %s%s%s, %s",
         nanos / NANOS_PER_S,
-        who,
+        chooserName,
         place.isEmpty() ? "" : " at " + place,
-        about.isEmpty() ? "" : " (" + about + ")",
+        rpc.isEmpty() ? "" : " (" + rpc + ")",
         kind.describe(value));
   }
 }

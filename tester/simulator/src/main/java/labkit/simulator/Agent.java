@@ -22,7 +22,7 @@ import labkit.simulator.rewriting.CodeUnderTest;
 import labkit.simulator.rewriting.ConcurrencyRewriter;
 import labkit.simulator.rewriting.JdkRewriter;
 import labkit.simulator.rewriting.RaceInstrumentation;
-import labkit.simulator.rewriting.RewrittenClasses;
+import labkit.simulator.rewriting.RewrittenClassCache;
 import org.jspecify.annotations.Nullable;
 
 /** The simulator's Java agent, which rewrites classes as they load. */
@@ -41,7 +41,7 @@ public final class Agent {
   /** JDK and kit classes that an earlier process has already rewritten. */
   private static final Map<String, byte[]> CACHED_CLASSES =
       INSTRUMENTATION == RaceInstrumentation.NONE && !Standalone.isOn()
-          ? RewrittenClasses.read()
+          ? RewrittenClassCache.read()
           : Map.of();
 
   private static volatile boolean isPresent;
@@ -111,7 +111,7 @@ public final class Agent {
     }
   }
 
-  static Optional<String> whyNoRaces() {
+  static Optional<String> raceDetectionOffReason() {
     return RACE_DETECTION_OFF_REASON;
   }
 

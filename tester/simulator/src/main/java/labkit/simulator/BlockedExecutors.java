@@ -44,8 +44,8 @@ final class BlockedExecutors {
   private static boolean isBlockedInTask(SimulatedThread thread, long nowNanos) {
     return !thread.visibleThread().isVirtual()
         && thread.isWaitingForResult()
-        && nowNanos - thread.stoppedNanos() > MIN_BLOCKED_NANOS
-        && UserCode.innermostIn(thread.stackTrace()).isPresent();
+        && nowNanos - thread.lastRanNanos() > MIN_BLOCKED_NANOS
+        && UserCode.innermostLine(thread.stackTrace()).isPresent();
   }
 
   private static long countDueTasks(ThreadPoolExecutor executor) {
@@ -61,7 +61,7 @@ final class BlockedExecutors {
     if (tasks == 0) {
       return Stream.empty();
     }
-    List<String> frames = UserCode.innermostIn(first.stackTrace(), MAX_FRAMES_SHOWN);
+    List<String> frames = UserCode.innermostLinePerFile(first.stackTrace(), MAX_FRAMES_SHOWN);
     String callers = String.join(", ", frames.subList(1, frames.size()));
     String location = frames.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
     String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";

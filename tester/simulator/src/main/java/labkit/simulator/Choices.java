@@ -26,16 +26,16 @@ public final class Choices {
 
   private final long seed;
   private final AllowedChoices allowed;
-  private final ChoiceRecorder recorder;
+  private final ChoiceRecordingLevel recordingLevel;
   private final Timers timers;
   private final Map<String, Integer> hostCounts = new HashMap<>();
   private final List<AdverseChoice> recorded = new ArrayList<>();
   private long adverseDrawCount;
 
-  Choices(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Timers timers) {
+  Choices(long seed, AllowedChoices allowed, ChoiceRecordingLevel recordingLevel, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
     this.allowed = allowed;
-    this.recorder = recorder;
+    this.recordingLevel = recordingLevel;
     this.timers = timers;
   }
 
@@ -45,7 +45,7 @@ public final class Choices {
     return HashRandom.mix(HashRandom.mix(HOST_SALT, name.hashCode()), instance);
   }
 
-  long randomFor(long id) {
+  long hashFor(long id) {
     return HashRandom.mix(seed, id);
   }
 
@@ -53,8 +53,8 @@ public final class Choices {
   boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
     long number = adverseDrawCount++;
     boolean isAllowed = allowed.allows(number, id, kind);
-    if (isAllowed && recorder != ChoiceRecorder.NONE) {
-      boolean hasDetails = recorder == ChoiceRecorder.DETAILS;
+    if (isAllowed && recordingLevel != ChoiceRecordingLevel.NONE) {
+      boolean hasDetails = recordingLevel == ChoiceRecordingLevel.DETAILS;
       recorded.add(
           new AdverseChoice(
               number,
@@ -75,7 +75,7 @@ public final class Choices {
    */
   int choose(Chooser chooser, ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     long id = chooser.nextChoiceId(kind);
-    int drawn = draw.applyAsInt(new Random(randomFor(id)));
+    int drawn = draw.applyAsInt(new Random(hashFor(id)));
     return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
@@ -83,13 +83,13 @@ public final class Choices {
   long chooseDuration(Chooser chooser, ChoiceKind kind, long min, long max) {
     long id = chooser.nextChoiceId(kind);
     long defaultValue = min + (max - min) / 2;
-    long drawn = min + (long) (HashRandom.unit(randomFor(id)) * (max - min + 1));
+    long drawn = min + (long) (HashRandom.toUnitInterval(hashFor(id)) * (max - min + 1));
     return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
   /** The next random number for solution or test code. */
   long nextRandom(Chooser thread) {
-    return randomFor(thread.nextRandomId());
+    return hashFor(thread.nextRandomId());
   }
 
   /** A generator with an independent sequence for each thread. */

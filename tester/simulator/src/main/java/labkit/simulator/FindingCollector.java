@@ -11,8 +11,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.UserCode;
-import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.Plurals;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
@@ -81,7 +81,7 @@ final class FindingCollector {
   void onUnpark(SimulatedThread waker, SimulatedThread woken) {
     if (waker != woken
         && woken.host == waker.host
-        && waker.calls.lastRpcEndNanos() >= woken.stoppedNanos()
+        && waker.kitCalls.lastRpcEndNanos() >= woken.lastRanNanos()
         && woken.isWaitingForResult()
         && holdsUserLock(woken)) {
       recordLockHeldAcross(
@@ -140,7 +140,7 @@ final class FindingCollector {
   private Optional<Event.Warned> findDeadlock() {
     return SimulatedWaits.of(scheduler.threads).cycles().stream()
         .findFirst()
-        .map(WaitGraph::deadlock);
+        .map(WaitGraph::describeDeadlock);
   }
 
   /** Explains a lack of progress: a deadlock, a busy loop, or a blocked lock holder. */
@@ -159,7 +159,7 @@ final class FindingCollector {
 
   private List<Event.Warned> blockedHolders() {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
-    return waits.byHolder().entrySet().stream()
+    return waits.waitsByHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
         .limit(MAX_REPORTED_HOLDERS)
         .map(holder -> describeBlocker(holder.getKey(), holder.getValue()))
@@ -202,10 +202,10 @@ final class FindingCollector {
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
         sender.asServerThread(),
-        sender.atLocation() + " waits for ",
+        sender.locationSuffix() + " waits for ",
         receiver.asServerThread(),
         " to receive a message, but the receiver is blocked%s%s"
-            .formatted(call, receiver.atLocation()));
+            .formatted(call, receiver.locationSuffix()));
   }
 
   private static Event.Warned describeBlockedHolder(
@@ -215,9 +215,9 @@ final class FindingCollector {
         holder.asServerThread(),
         "%s holds a lock that is blocking %s: %s"
             .formatted(
-                holder.thread().isAlive() ? holder.atLocation() : " has exited but still",
-                Counted.of(waiting.size(), "thread", "threads"),
-                WaitGraph.names(waiting)));
+                holder.thread().isAlive() ? holder.locationSuffix() : " has exited but still",
+                Plurals.of(waiting.size(), "thread", "threads"),
+                WaitGraph.describeWaiters(waiting)));
   }
 
   static Event.Warned finding(Event.Warning kind, Object... parts) {

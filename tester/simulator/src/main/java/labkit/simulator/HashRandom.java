@@ -17,18 +17,18 @@ final class HashRandom {
   }
 
   /** Maps a hash to a uniform number in [0, 1), using as many top bits as a double holds. */
-  static double unit(long hash) {
+  static double toUnitInterval(long hash) {
     return (hash >>> 11) * TWO_TO_THE_MINUS_53;
   }
 
   /** Uniform in [0, bound). */
   static int below(long hash, int bound) {
-    return (int) (unit(hash) * bound);
+    return (int) (toUnitInterval(hash) * bound);
   }
 
   /** Exponentially distributed with mean 1. */
   static double exponential(long hash) {
-    return -StrictMath.log(1 - unit(hash));
+    return -StrictMath.log(1 - toUnitInterval(hash));
   }
 
   /** Maps [0, 1) to a range on a logarithmic scale. */

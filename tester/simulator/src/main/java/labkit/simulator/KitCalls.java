@@ -78,7 +78,7 @@ final class KitCalls {
 
   private void waitForLatency() {
     long typical = scheduler.messageNanos;
-    long min = typical / OperationCosts.MESSAGE_SPREAD;
+    long min = typical / OperationCosts.TYPICAL_TO_MIN_LATENCY_RATIO;
     long max = 2 * typical - min; // puts the typical latency in the middle
     isInNetwork = true;
     thread.pause(scheduler.choices.chooseDuration(thread, ChoiceKind.MESSAGE_TIME, min, max));
@@ -132,7 +132,7 @@ final class KitCalls {
   }
 
   /** The channel that the thread consumes, if it is busy elsewhere instead of receiving. */
-  @Nullable Object unattendedChannel() {
+  @Nullable Object channelIfBusyElsewhere() {
     return lastReceiveChannel != null && !KitMethod.RECEIVE.isOnStack(thread.stackTrace())
         ? lastReceiveChannel
         : null;

@@ -11,7 +11,7 @@ public final class NotSimulatedException extends UnsupportedOperationException {
     super(
         "not supported in simulation: "
             + operation
-            + UserCode.innermostIn(new Throwable().getStackTrace())
+            + UserCode.innermostLine(new Throwable().getStackTrace())
                 .map(place -> " at " + place)
                 .orElse("")
             + "; remove it, or run the test in real time");

@@ -7,12 +7,12 @@ final class OperationCosts {
   static final int SWITCH_NANOS = 1_000;
 
   /** One loop iteration, charged at the loop's backward jump. */
-  static final int BACK_EDGE_NANOS = 5;
+  static final int LOOP_ITERATION_NANOS = 5;
 
   static final int CLOCK_READ_NANOS = 25;
 
   /** The ratio of typical to minimum message latency. */
-  static final int MESSAGE_SPREAD = 3;
+  static final int TYPICAL_TO_MIN_LATENCY_RATIO = 3;
 
   /** A small write to a fast disk. */
   static final int MIN_PERSIST_NANOS = 20_000;

@@ -77,7 +77,7 @@ final class PollingDetector {
       pollingIterations += isYieldForced ? iterations : ITERATIONS_TO_COUNT_AS_POLLING;
       isPolling = pollingIterations >= ITERATIONS_TO_COUNT_AS_POLLING || isInBusyLoop();
     } else {
-      computingNanos += (long) iterations * OperationCosts.BACK_EDGE_NANOS;
+      computingNanos += (long) iterations * OperationCosts.LOOP_ITERATION_NANOS;
       isPolling = isInBusyLoop();
     }
     isYieldForced = false;

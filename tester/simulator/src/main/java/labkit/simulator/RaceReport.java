@@ -50,7 +50,7 @@ public record RaceReport(
     int width = Math.max(location(culprit).length(), location(other).length());
     lines.addAll(accessLines(culprit, width));
     lines.addAll(accessLines(other, width));
-    boolean isCollection = !race.owner().isEmpty() && race.index() < 0;
+    boolean isCollection = !race.containerType().isEmpty() && race.index() < 0;
     String harm =
         isCollection
             ? "see the object in the middle of an update"
@@ -60,10 +60,13 @@ public record RaceReport(
     lines.add("  " + diagnosis.fix);
     race.first().stack().ifPresent(first -> lines.add(timingLine(race, first.nanos())));
 
-    String variable = race.variable().isEmpty() ? "an " + race.owner() : race.variable();
-    DataRace.Pair pair = race.pair();
+    String variable = race.variable().isEmpty() ? "an " + race.containerType() : race.variable();
+    DataRace.Key pair = race.key();
     String places =
-        pair.one() + (pair.one().equals(pair.other()) ? " twice" : " and " + pair.other());
+        pair.firstPlace()
+            + (pair.firstPlace().equals(pair.secondPlace())
+                ? " twice"
+                : " and " + pair.secondPlace());
     List<ThreadSentence> details = List.of(describeAccess(culprit), describeAccess(other));
     return new RaceReport(
         variable,
@@ -75,10 +78,10 @@ public record RaceReport(
 
   /** For example, {@code Log.entries (an ArrayList)}. */
   private static String fullName(DataRace race) {
-    if (race.owner().isEmpty()) {
+    if (race.containerType().isEmpty()) {
       return race.variable();
     }
-    String type = ObjectNames.withArticle(race.owner());
+    String type = ObjectNames.withArticle(race.containerType());
     String container = race.variable().isEmpty() ? type : race.variable() + " (" + type + ")";
     return race.index() < 0 ? container : "element " + race.index() + " of " + container;
   }
@@ -103,7 +106,7 @@ public record RaceReport(
           "Hold %s at %s as well.".formatted(lock, placeToLock(culprit, lock)));
     }
     String alternative =
-        race.owner().isEmpty()
+        race.containerType().isEmpty()
             ? ", or make the field volatile if no invariant ties it to other fields"
             : "";
     return new Diagnosis(

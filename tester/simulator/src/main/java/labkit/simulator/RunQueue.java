@@ -34,7 +34,8 @@ final class RunQueue {
     double rank;
 
     /** Whether the rank is already set for the next time that the thread joins the queue. */
-    boolean isRankDrawn;
+    boolean isRankPreset;
+
     boolean wasPreempted;
     double weight = 1;
 
@@ -104,7 +105,7 @@ final class RunQueue {
 
   private double drawPriority(SimulatedThread thread, double defaultValue) {
     long id = thread.nextChoiceId(ChoiceKind.PRIORITY);
-    double drawn = HashRandom.unit(choices.randomFor(id));
+    double drawn = HashRandom.toUnitInterval(choices.hashFor(id));
     return choices.tryAdverse(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : defaultValue;
   }
 
@@ -129,7 +130,7 @@ final class RunQueue {
 
   private int uniformPosition(SimulatedThread thread, long id) {
     int first = minPosition(thread);
-    return first + HashRandom.below(choices.randomFor(id), threads.size() + 1 - first);
+    return first + HashRandom.below(choices.hashFor(id), threads.size() + 1 - first);
   }
 
   /** A preempted thread must not run next, unless it is the only runnable thread. */
@@ -149,7 +150,7 @@ final class RunQueue {
     for (int position = first; position < threads.size(); position++) {
       remainingWeight += threads.get(position).weight;
     }
-    double draw = HashRandom.unit(choices.randomFor(id));
+    double draw = HashRandom.toUnitInterval(choices.hashFor(id));
     for (int position = first; position < threads.size(); position++) {
       double share = thread.weight / (thread.weight + remainingWeight);
       if (draw < share) {
@@ -162,12 +163,12 @@ final class RunQueue {
   }
 
   private void addByRank(SimulatedThread thread, long id) {
-    if (thread.isRankDrawn) { // set when it was preempted or demoted
-      thread.isRankDrawn = false;
+    if (thread.isRankPreset) { // set when it was preempted or demoted
+      thread.isRankPreset = false;
       threads.add(rankPosition(thread), thread);
       return;
     }
-    thread.rank = HashRandom.unit(choices.randomFor(id));
+    thread.rank = HashRandom.toUnitInterval(choices.hashFor(id));
     int position = rankPosition(thread);
     if (position < threads.size() && !choices.tryAdverse(thread, id, ChoiceKind.ORDER, position)) {
       thread.rank = threads.getLast().rank;
@@ -188,7 +189,7 @@ final class RunQueue {
   /** Sends a thread that yielded without blocking to the back, so that it cannot starve others. */
   void demote(SimulatedThread thread) {
     thread.rank = ++maxRank;
-    thread.isRankDrawn = true;
+    thread.isRankPreset = true;
   }
 
   // ---- Preemption
@@ -198,34 +199,35 @@ final class RunQueue {
    *
    * @return how long it stalls, zero if it just rejoins the queue, or {@link #NOT_PREEMPTED}
    */
-  long preemptionNanos(SimulatedThread thread) {
+  long decidePreemption(SimulatedThread thread) {
     if (--thread.stepsLeft > 0) {
       return NOT_PREEMPTED;
     }
     long id = thread.sliceId;
     // Mixing this hash with 1, 2 and 3 below yields three independent random numbers.
-    long hash = choices.randomFor(id);
+    long hash = choices.hashFor(id);
     double stallProbability = thread.meanSliceSteps / parameters.stepsPerStall();
     drawTimeSlice(thread);
-    if (HashRandom.unit(HashRandom.mix(hash, 1)) < stallProbability) {
-      long nanos = parameters.stallNanos(HashRandom.unit(HashRandom.mix(hash, 2)));
+    if (HashRandom.toUnitInterval(HashRandom.mix(hash, 1)) < stallProbability) {
+      long nanos = parameters.stallNanos(HashRandom.toUnitInterval(HashRandom.mix(hash, 2)));
       return choices.tryAdverse(thread, id, ChoiceKind.ABSENCE, nanos) ? nanos : NOT_PREEMPTED;
     }
     return switch (parameters.policy()) {
       case UNIFORM, WEIGHTS -> preemptIfOthersWait(thread, id);
       case THREAD_PRIORITIES ->
-          preemptByPriority(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
-      case EVENT_PRIORITIES -> preemptByEvent(thread, id, HashRandom.unit(HashRandom.mix(hash, 3)));
+          preemptByPriority(thread, id, HashRandom.toUnitInterval(HashRandom.mix(hash, 3)));
+      case EVENT_PRIORITIES ->
+          preemptByEvent(thread, id, HashRandom.toUnitInterval(HashRandom.mix(hash, 3)));
     };
   }
 
   private void drawTimeSlice(SimulatedThread thread) {
     thread.sliceId = thread.nextChoiceId(ChoiceKind.YIELD);
     thread.meanSliceSteps =
-        Math.min(parameters.stepsPerTurn(), thread.meanSliceSteps * parameters.sliceGrowth());
+        Math.min(parameters.stepsPerTimeSlice(), thread.meanSliceSteps * parameters.sliceGrowth());
     // The mean is reduced by 0.5 because the next statement rounds up.
     double steps =
-        HashRandom.exponential(choices.randomFor(thread.sliceId)) * (thread.meanSliceSteps - 0.5);
+        HashRandom.exponential(choices.hashFor(thread.sliceId)) * (thread.meanSliceSteps - 0.5);
     thread.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
   }
 
@@ -262,7 +264,7 @@ final class RunQueue {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;
-    thread.isRankDrawn = true;
+    thread.isRankPreset = true;
     return 0;
   }
 }

@@ -13,7 +13,7 @@ import java.util.Locale;
  *
  * @param policy how the next runnable thread is picked
  * @param messageNanos the typical message latency
- * @param stepsPerTurn the mean number of steps between preemptions
+ * @param stepsPerTimeSlice the mean number of steps between preemptions
  * @param stepsPerStall the mean number of steps between stalls, in which a preempted thread does
  *     not run for a while; infinite if there are none
  * @param longestStallNanos the cap on a stall; shorter stalls are more likely
@@ -22,7 +22,7 @@ import java.util.Locale;
 public record ScheduleParameters(
     SchedulingPolicy policy,
     long messageNanos,
-    double stepsPerTurn,
+    double stepsPerTimeSlice,
     double stepsPerStall,
     long longestStallNanos,
     int faults) {
@@ -91,6 +91,7 @@ public record ScheduleParameters(
 
   /** The range from which a seed draws its longest stall, in message latencies. */
   private static final double MIN_STALL_CAP_LATENCIES = 10;
+
   private static final double MAX_STALL_CAP_LATENCIES = 100;
 
   /** A fifth of a heartbeat interval. */
@@ -116,7 +117,7 @@ public record ScheduleParameters(
     }
 
     double sample(long seed) {
-      return HashRandom.unit(seed * increment);
+      return HashRandom.toUnitInterval(seed * increment);
     }
   }
 
@@ -194,7 +195,7 @@ public record ScheduleParameters(
         "latency %.1f ms, %s, preemption every %.0f steps, policy %s",
         messageNanos / 1e6,
         stalls,
-        stepsPerTurn,
+        stepsPerTimeSlice,
         policy.label);
   }
 }

@@ -49,7 +49,7 @@ final class Scheduler {
     parameters = ScheduleParameters.of(seed, options.faultProfile());
     messageNanos = parameters.messageNanos();
     faults = Fault.of(options.faults(), parameters);
-    choices = new Choices(seed, options.allowed(), options.recorder(), timers);
+    choices = new Choices(seed, options.allowed(), options.recordingLevel(), timers);
     queue = new RunQueue(choices, parameters, timers);
     jvmMonitors = new JvmMonitors(threads, queue::add);
     JdkInternals.seedRandomness(new Random(seed));
@@ -60,7 +60,7 @@ final class Scheduler {
   /** Runs all threads until the given one ends. Returns false if they deadlock before then. */
   boolean run(Thread mainThread) {
     while (mainThread.getState() != Thread.State.TERMINATED) {
-      Simulation.HALT.haltIfRequested();
+      Simulation.HALT_GATE.haltIfRequested();
       timers.runDue();
       if (!queue.isEmpty()) {
         resumeNext();

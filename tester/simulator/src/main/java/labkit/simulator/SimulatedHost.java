@@ -49,7 +49,7 @@ public final class SimulatedHost extends Chooser {
   private boolean crashed;
   private boolean isPausedByFault;
 
-  /** The number of {@link #stop} calls in effect. */
+  /** The number of {@link #suspend} calls in effect. */
   private int suspendCount;
 
   /** Runnable threads that are waiting for the host to resume. */
@@ -87,12 +87,12 @@ public final class SimulatedHost extends Chooser {
       SimulatedThread.yieldNow(); // the scheduler never resumes a crashed host's threads
       throw new IllegalStateException("a thread is still running on a crashed host");
     }
-    RaceDetector.acquirePublished(constructionSync);
+    RaceDetector.acquireConstruction(constructionSync);
   }
 
   /** Records that the server's construction happens-before all later work on this host. */
-  public void publish() {
-    constructionSync = RaceDetector.publish();
+  public void publishConstruction() {
+    constructionSync = RaceDetector.publishConstruction();
   }
 
   @Nullable SyncObject constructionSync() {
@@ -140,25 +140,25 @@ public final class SimulatedHost extends Chooser {
   }
 
   /**
-   * Calls {@link #stop} on the calling thread's host, if it has one.
+   * Calls {@link #suspend} on the calling thread's host, if it has one.
    *
    * @return an action that resumes the host; run it once
    */
-  public static Runnable stopCurrentHost() {
+  public static Runnable suspendCurrentHost() {
     SimulatedHost host = Simulation.scheduler().running().host;
     if (host == null) {
       return () -> {};
     }
-    host.stop();
+    host.suspend();
     return host::resume;
   }
 
   /** Suspends each of the host's threads when it next yields or blocks, until {@link #resume}. */
-  public void stop() {
+  public void suspend() {
     suspendCount++;
   }
 
-  /** Undoes one {@link #stop}. */
+  /** Undoes one {@link #suspend}. */
   public void resume() {
     suspendCount--;
     releaseDeferred();

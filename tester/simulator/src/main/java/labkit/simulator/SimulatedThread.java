@@ -37,7 +37,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   /** The simulated machine that the thread runs on; null for one of the test's own threads. */
   @Nullable SimulatedHost host;
 
-  final KitCalls calls;
+  final KitCalls kitCalls;
   final HeldLocks heldLocks = new HeldLocks(this);
 
   final PollingDetector polling = new PollingDetector();
@@ -46,7 +46,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   final @Nullable ThreadState raceState;
 
   /** When the thread last stopped running. */
-  private long stoppedNanos;
+  private long lastRanNanos;
 
   /** Created by the first {@link #join}. */
   private @Nullable CountDownLatch terminated;
@@ -59,6 +59,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   /** How long {@link #tryYield} asked to pause. {@link #execute} consumes the request. */
   private long pauseNanos = NO_PAUSE_REQUESTED;
+
   private boolean isPreempted;
 
   SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread platformThread) {
@@ -67,7 +68,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     this.thread = thread;
     this.number = number;
     this.platformThread = platformThread;
-    calls = new KitCalls(this, scheduler);
+    kitCalls = new KitCalls(this, scheduler);
     SimulatedThread parent = scheduler.runningOrNull();
     host = parent == null ? null : parent.host;
     raceState = RaceDetector.onThreadStart(parent == null ? null : parent.raceState, heldLocks);
@@ -111,7 +112,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   /** The host whose clock times the thread's current wait; null if it is waiting for a message. */
   @Nullable SimulatedHost clockHost() {
-    return calls.isInNetwork() ? null : host;
+    return kitCalls.isInNetwork() ? null : host;
   }
 
   /** Blocks the running thread until this one ends. A timeout of zero means forever. */
@@ -141,11 +142,11 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     if (terminated != null && !thread.isAlive()) {
       terminated.countDown();
     }
-    stoppedNanos = scheduler.timers.nowNanos();
+    lastRanNanos = scheduler.timers.nowNanos();
   }
 
-  long stoppedNanos() {
-    return stoppedNanos;
+  long lastRanNanos() {
+    return lastRanNanos;
   }
 
   // ---- Locks
@@ -203,7 +204,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     if (InitializerHooks.initializerDepth() > 0) {
       return false;
     }
-    long nanos = scheduler.queue.preemptionNanos(this);
+    long nanos = scheduler.queue.decidePreemption(this);
     if (nanos == RunQueue.NOT_PREEMPTED) {
       return false;
     }
@@ -237,11 +238,11 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   /** The thread's innermost source location in user code. */
   String place() {
-    return UserCode.innermostIn(stackTrace()).orElse("its entry point");
+    return UserCode.innermostLine(stackTrace()).orElse("its entry point");
   }
 
   @Override
-  public String atLocation() {
+  public String locationSuffix() {
     return " at " + place();
   }
 
@@ -253,7 +254,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   @Override
   String sourceLocation() {
     return scheduler.runningOrNull() == this
-        ? UserCode.innermostIn(stackTrace()).orElse("") // empty if the kit makes the choice
+        ? UserCode.innermostLine(stackTrace()).orElse("") // empty if the kit makes the choice
         : place();
   }
 
@@ -277,7 +278,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   @Override
   String currentRpc() {
-    return calls.currentRpc();
+    return kitCalls.currentRpc();
   }
 
   boolean isAlive() {
@@ -308,7 +309,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   @Override
   public String name() {
     // An RPC handler's thread name only repeats its host, which reports already mention.
-    return calls.servedRpc() == null ? threadName() : "handler";
+    return kitCalls.servedRpc() == null ? threadName() : "handler";
   }
 
   private String threadName() {

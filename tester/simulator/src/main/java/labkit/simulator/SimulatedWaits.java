@@ -30,11 +30,11 @@ final class SimulatedWaits {
   private SimulatedWaits(SimulatedThreads threads) {
     this.threads = threads;
     for (SimulatedThread thread : threads.alive().toList()) {
-      Object rpc = thread.calls.servedRpc();
+      Object rpc = thread.kitCalls.servedRpc();
       if (rpc != null) {
         handlersByRpc.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
       }
-      Object channel = thread.calls.unattendedChannel();
+      Object channel = thread.kitCalls.channelIfBusyElsewhere();
       if (channel != null) {
         busyReceivers.add(new BusyReceiver(thread, channel));
       }
@@ -62,11 +62,11 @@ final class SimulatedWaits {
     if (owner != null) {
       return new Wait<>(thread, Resource.LOCK, null, threads.find(owner).orElse(null));
     }
-    Object channel = thread.calls.sendingChannel();
+    Object channel = thread.kitCalls.sendingChannel();
     if (channel != null) {
       return new Wait<>(thread, Resource.RECEIVER, null, busyReceiverOf(channel));
     }
-    Object rpc = thread.calls.awaitedRpc();
+    Object rpc = thread.kitCalls.awaitedRpc();
     return rpc != null
         ? new Wait<>(thread, Resource.REPLY, null, handlerOf(rpc))
         : new Wait<>(thread, Resource.OTHER, null, null);
@@ -83,7 +83,7 @@ final class SimulatedWaits {
 
   private @Nullable SimulatedThread handlerOf(Object rpc) {
     return handlersByRpc.getOrDefault(rpc.toString(), List.of()).stream()
-        .filter(thread -> rpc.equals(thread.calls.servedRpc()))
+        .filter(thread -> rpc.equals(thread.kitCalls.servedRpc()))
         .findFirst()
         .orElse(null);
   }

@@ -79,7 +79,7 @@ public final class Simulation {
   private static @Nullable StaticState preparedStatics;
   private static volatile @Nullable Scheduler current;
 
-  static final HaltGate HALT = new HaltGate();
+  static final HaltGate HALT_GATE = new HaltGate();
 
   private Simulation() {}
 
@@ -89,8 +89,8 @@ public final class Simulation {
   }
 
   /** Why race detection is off in this JVM; empty if it is on. */
-  public static Optional<String> whyNoRaces() {
-    return Agent.whyNoRaces();
+  public static Optional<String> raceDetectionOffReason() {
+    return Agent.raceDetectionOffReason();
   }
 
   /** Whether the calling thread is simulated. */
@@ -116,7 +116,7 @@ public final class Simulation {
               + " with @build/sim.args");
     }
     ClassLoader loader = ClassLoader.getSystemClassLoader();
-    if (Standalone.hasHarness()) {
+    if (Standalone.hasLabHarness()) {
       ClassRewriter.checkKitMethods(loader);
     }
     StaticState state = new StaticState(loader, List.of(rootClasses));
@@ -135,7 +135,8 @@ public final class Simulation {
   }
 
   /** Repeats a run to collect stack traces for the races that it found. */
-  public static Outcome runAgain(long seed, SimulationOptions options, Outcome earlier, Body body) {
+  public static Outcome rerunForRaceStacks(
+      long seed, SimulationOptions options, Outcome earlier, Body body) {
     return run(seed, options, RunLog.hashing(), earlier.races, body);
   }
 
@@ -171,7 +172,7 @@ public final class Simulation {
     Thread.UncaughtExceptionHandler savedHandler = Thread.getDefaultUncaughtExceptionHandler();
     Properties savedProperties = (Properties) System.getProperties().clone();
     System.setProperty(SEED_PROPERTY, Long.toString(seed));
-    if (whyNoRaces().isEmpty()) {
+    if (raceDetectionOffReason().isEmpty()) {
       RaceDetector.beginRun(knownRaces);
     }
     Scheduler scheduler = new Scheduler(seed, options, log);
@@ -179,7 +180,7 @@ public final class Simulation {
     IdentityHashes.beginRun(seed);
     InitializerHooks.beginRun();
     Hooks.handler = new SimulationHookHandler(scheduler, state, options.preemption());
-    HALT.begin();
+    HALT_GATE.begin();
     try {
       Thread mainThread = JdkInternals.newThread("main", () -> runCapturingFailure(failure, body));
       mainThread.start();
@@ -192,7 +193,7 @@ public final class Simulation {
       current = null;
       Thread.setDefaultUncaughtExceptionHandler(savedHandler);
       System.setProperties(savedProperties);
-      HALT.end();
+      HALT_GATE.end();
     }
     return new Outcome(
         failure.get(),
@@ -218,7 +219,7 @@ public final class Simulation {
 
   /** Runs an inspection while the current simulation, if any, is halted. */
   public static <T> T whileHalted(Supplier<T> inspection) {
-    return isRunning() ? inspection.get() : HALT.whileHalted(inspection);
+    return isRunning() ? inspection.get() : HALT_GATE.whileHalted(inspection);
   }
 
   // ---- Called by the kit on a simulated thread

@@ -44,6 +44,7 @@ final class SimulationHookHandler extends HookHandler {
 
   /** Keeps the targets of weak references alive, so that garbage collection cannot affect a run. */
   private final List<@Nullable Object> retainedReferents = new ArrayList<>();
+
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread platformThreadBeingStarted;
   private long lastLibraryClockReadMs;
@@ -72,7 +73,7 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void beforeToolReadsClock() {
+  public void beforeTestLibraryReadsClock() {
     long nowMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
     libraryClockReads = nowMs == lastLibraryClockReadMs ? libraryClockReads + 1 : 0;
     if (libraryClockReads >= MAX_LIBRARY_CLOCK_READS_PER_MS) {
@@ -93,14 +94,14 @@ final class SimulationHookHandler extends HookHandler {
     if (InitializerHooks.initializerDepth() > 0) {
       return;
     }
-    scheduler.timers.advance(OperationCosts.BACK_EDGE_NANOS);
+    scheduler.timers.advance(OperationCosts.LOOP_ITERATION_NANOS);
     if (scheduler.running().polling.countIteration()) {
       SimulatedThread.yieldNow();
     }
   }
 
   @Override
-  public void maybeYield() {
+  public void maybeYieldBeforeSync() {
     SimulatedThread me = scheduler.running();
     me.polling.onSharedRead();
     me.tryPreempt();
@@ -115,7 +116,7 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void maybeYieldAfter() {
+  public void maybeYieldAfterSync() {
     scheduler.running().tryPreempt();
   }
 
@@ -232,7 +233,7 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
+  public ScheduledFuture<?> runDelayedOrNull(ScheduledFuture<?> task) {
     long nanos = task.getDelay(TimeUnit.NANOSECONDS);
     Thread.ofVirtual()
         .name("ForkJoinPool.commonPool-delayScheduler")
@@ -248,7 +249,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
-    if (me != null && me.calls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
+    if (me != null && me.kitCalls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
       threads.find(thread).ifPresent(woken -> scheduler.findings.onUnpark(me, woken));
     }
   }
@@ -293,7 +294,7 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void onKitMethod(KitMethod method, Object argument) {
-    scheduler.running().calls.onEnter(method, argument);
+    scheduler.running().kitCalls.onEnter(method, argument);
   }
 
   @Override

@@ -9,14 +9,14 @@ import labkit.simulator.ScheduleParameters.FaultProfile;
  * @param faults the faults to inject regardless of the seed
  * @param faultProfile how harsh the seed's parameters may get
  * @param allowed which of the seed's faults and delays may happen; narrowed by minimization
- * @param recorder how much to record about those that happen
+ * @param recordingLevel how much to record about those that happen
  * @param preemption where threads may be preempted when race detection is on
  */
 public record SimulationOptions(
     Set<Fault> faults,
     FaultProfile faultProfile,
     AllowedChoices allowed,
-    ChoiceRecorder recorder,
+    ChoiceRecordingLevel recordingLevel,
     Preemption preemption) {
 
   /** Where a thread may be preempted. */
@@ -36,18 +36,24 @@ public record SimulationOptions(
 
   /** The default options, plus the given faults. */
   public SimulationOptions(Set<Fault> faults) {
-    this(faults, FaultProfile.COURSE, AllowedChoices.ALL, ChoiceRecorder.NONE, Preemption.STANDARD);
+    this(
+        faults,
+        FaultProfile.COURSE,
+        AllowedChoices.ALL,
+        ChoiceRecordingLevel.NONE,
+        Preemption.STANDARD);
   }
 
   public SimulationOptions withProfile(FaultProfile newProfile) {
-    return new SimulationOptions(faults, newProfile, allowed, recorder, preemption);
+    return new SimulationOptions(faults, newProfile, allowed, recordingLevel, preemption);
   }
 
-  public SimulationOptions with(AllowedChoices replacement, ChoiceRecorder newRecorder) {
-    return new SimulationOptions(faults, faultProfile, replacement, newRecorder, preemption);
+  public SimulationOptions with(
+      AllowedChoices replacement, ChoiceRecordingLevel newRecordingLevel) {
+    return new SimulationOptions(faults, faultProfile, replacement, newRecordingLevel, preemption);
   }
 
   public SimulationOptions with(Preemption replacement) {
-    return new SimulationOptions(faults, faultProfile, allowed, recorder, replacement);
+    return new SimulationOptions(faults, faultProfile, allowed, recordingLevel, replacement);
   }
 }

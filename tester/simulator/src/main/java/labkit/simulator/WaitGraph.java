@@ -25,7 +25,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     ServerThread asServerThread();
 
     /** A phrase to append to its name, such as {@code " at Raft.java:120"}; may be empty. */
-    String atLocation();
+    String locationSuffix();
   }
 
   /** What a thread waits for. */
@@ -61,7 +61,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
     private ThreadSentence describe(ServerThread other) {
       ServerThread thread = waiter.asServerThread();
-      String waits = waiter.atLocation() + " waits for ";
+      String waits = waiter.locationSuffix() + " waits for ";
       return switch (resource) {
         case LOCK, MONITOR ->
             ThreadSentence.of(thread, waits + resource.text + " that ", other, " holds");
@@ -88,7 +88,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   }
 
   /** Describes a cycle in one sentence, with a detail for each thread. */
-  public static <T extends Node> Event.Warned deadlock(List<Wait<T>> cycle) {
+  public static <T extends Node> Event.Warned describeDeadlock(List<Wait<T>> cycle) {
     T first = cycle.getFirst().waiter;
     List<ThreadSentence> details = new ArrayList<>();
     for (int i = 0; i < cycle.size(); i++) {
@@ -100,12 +100,12 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         ThreadSentence.of(
             "deadlock: ",
             first.asServerThread(),
-            first.atLocation() + " is part of a cycle of threads that wait for each other"),
+            first.locationSuffix() + " is part of a cycle of threads that wait for each other"),
         details);
   }
 
   /** Groups the waits by the thread being waited for, leaving out waits for a reply. */
-  public Map<T, List<Wait<T>>> byHolder() {
+  public Map<T, List<Wait<T>>> waitsByHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {
       if (wait.resource != Resource.REPLY
@@ -118,11 +118,11 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
   }
 
   /** Lists the first few waiting threads with their source locations. */
-  public static <T extends Node> String names(List<Wait<T>> waits) {
+  public static <T extends Node> String describeWaiters(List<Wait<T>> waits) {
     int more = waits.size() - MAX_NAMES;
     return waits.stream()
             .limit(MAX_NAMES)
-            .map(wait -> wait.waiter.asServerThread().fullName() + wait.waiter.atLocation())
+            .map(wait -> wait.waiter.asServerThread().fullName() + wait.waiter.locationSuffix())
             .collect(Collectors.joining(", "))
         + (more > 0 ? " and " + more + " more" : "");
   }

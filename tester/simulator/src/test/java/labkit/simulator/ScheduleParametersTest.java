@@ -44,9 +44,9 @@ class ScheduleParametersTest {
     assertThat(count(twelve, messages, 0.1, 0.32)).isBetween(2L, 6L);
     assertThat(count(twelve, messages, 0.32, 0.97)).isBetween(2L, 6L);
     assertThat(count(twelve, messages, 0.97, 3.001)).isBetween(2L, 6L);
-    assertThat(count(twelve, ScheduleParameters::stepsPerTurn, 2, 9.3)).isBetween(2L, 6L);
-    assertThat(count(twelve, ScheduleParameters::stepsPerTurn, 9.3, 43)).isBetween(2L, 6L);
-    assertThat(count(twelve, ScheduleParameters::stepsPerTurn, 43, 200.1)).isBetween(1L, 6L);
+    assertThat(count(twelve, ScheduleParameters::stepsPerTimeSlice, 2, 9.3)).isBetween(2L, 6L);
+    assertThat(count(twelve, ScheduleParameters::stepsPerTimeSlice, 9.3, 43)).isBetween(2L, 6L);
+    assertThat(count(twelve, ScheduleParameters::stepsPerTimeSlice, 43, 200.1)).isBetween(1L, 6L);
     assertThat(count(twelve, ScheduleParameters::stepsPerStall, 1, 1e9)).isBetween(4L, 8L);
   }
 

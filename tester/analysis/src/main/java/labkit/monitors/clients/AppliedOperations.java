@@ -60,7 +60,7 @@ public final class AppliedOperations extends Monitor
 
   @Override
   public void onEvent(Event event) {
-    facts.request().ifPresent(request -> hasCustomRequests |= request.operation.isEmpty());
+    facts.clientRequest().ifPresent(request -> hasCustomRequests |= request.operation.isEmpty());
   }
 
   /**
@@ -98,7 +98,7 @@ public final class AppliedOperations extends Monitor
   }
 
   /** The result that the operation at {@code index} would have if an earlier entry were skipped. */
-  String resultWithout(int skippedIndex, int index) {
+  String resultIfSkipped(int skippedIndex, int index) {
     KvModelState model = new KvModelState();
     String result = "";
     for (int i = 1; i <= index && i < log.size(); i++) {
@@ -132,13 +132,13 @@ public final class AppliedOperations extends Monitor
     executedPuts.remove(put.describe());
   }
 
-  void addDoubt(int client, KvOperation operation, Evidence evidence) {
+  void recordSuspectReply(int client, KvOperation operation, Evidence evidence) {
     suspectReplies.put(
         client, new SuspectReply(facts.eventNumber(), operation.describe(), evidence));
   }
 
   /** The evidence against this operation's reply, if it was recorded after the given event. */
-  Optional<Evidence> doubtSince(long eventNumber, int client, String operation) {
+  Optional<Evidence> suspectReplySince(long eventNumber, int client, String operation) {
     return Optional.ofNullable(suspectReplies.get(client))
         .filter(suspect -> suspect.eventNumber > eventNumber && suspect.operation.equals(operation))
         .map(SuspectReply::evidence);

@@ -6,9 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.Plurals;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
@@ -66,7 +66,8 @@ public final class ClerkRules {
                   called, facts.eventNumber(), confirmedVersions.getOrDefault(called.key(), 0L)));
         }
         case Event.Sent _ ->
-            facts.request()
+            facts
+                .clientRequest()
                 .ifPresent(request -> sendCountByClient.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
@@ -93,7 +94,7 @@ public final class ClerkRules {
           }
         }
         case REFUSED -> {
-          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating()) {
+          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.mayHaveDuplicates()) {
             reportExecutedPut(call, returned.text(), sendCount);
           }
         }
@@ -112,7 +113,7 @@ public final class ClerkRules {
      */
     private void reportExecutedPut(Call call, String answer, int sendCount) {
       int client = call.called.client();
-      String observation = "%s was sent %s".formatted(describe(call), Counted.times(sendCount));
+      String observation = "%s was sent %s".formatted(describe(call), Plurals.times(sendCount));
       String advice = "";
       if (sendCount > 1) {
         advice =
@@ -141,10 +142,11 @@ public final class ClerkRules {
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         operations
-            .doubtSince(call.eventNumber, call.called.client(), call.called.text())
+            .suspectReplySince(call.eventNumber, call.called.client(), call.called.text())
             .ifPresentOrElse(
-                suspectReply -> reportViolation(suspectReply)
-                    .because("%s; %s", suspectReply.details(), observation),
+                suspectReply ->
+                    reportViolation(suspectReply)
+                        .because("%s; %s", suspectReply.details(), observation),
                 () ->
                     reportViolation(Evidence.of(kindOfWrongRead(call, returned)))
                         .because("%s", observation));
@@ -215,7 +217,8 @@ public final class ClerkRules {
       hasCounterOperations |= !kind.isEmpty();
       isBatched |=
           OPERATION_TYPES.stream()
-              .mapToInt(it -> StringUtils.countMatches(command.text(), it + "[")).sum()
+                  .mapToInt(it -> StringUtils.countMatches(command.text(), it + "["))
+                  .sum()
               > 1;
       if (index == counterValues.size()) {
         counterValues.add(counterValues.getLast() + (kind.equals("Inc") ? 1 : 0));
@@ -251,21 +254,23 @@ public final class ClerkRules {
 
     private void checkResult(Submitted call, String answer) {
       ServerFacts server = facts.server(call.server);
-      if (!hasCounterOperations || isBatched || server.crashEvent() > call.eventNumber) {
+      if (!hasCounterOperations || isBatched || server.crashEventNumber() > call.eventNumber) {
         return;
       }
       List<String> expected = possibleResults(call);
       if (!answer.startsWith(call.kind)) { // an Inc returns an IncRep
-        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
+        reportViolation(
+                evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .because("submit(%s) returned %s", call.kind, answer);
       } else if (expected.isEmpty()) {
-        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
+        reportViolation(evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
             .because(
                 "submit(%s) returned %s, but the server has applied no %s since the call",
                 call.kind, answer, call.kind);
       } else if (!expected.contains(answer)) {
         List<String> shown = expected.subList(0, Math.min(expected.size(), MAX_RESULTS_SHOWN));
-        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
+        reportViolation(
+                evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
             .because(
                 "submit(%s) returned %s, but the operations applied since the call produce %s",
                 call.kind, answer, String.join(", ", shown));

@@ -44,34 +44,36 @@ final class ControllerRules {
       switch (event) {
         case Event.Sent sent ->
             facts
-                .request()
-                .flatMap(request -> request.step)
+                .clientRequest()
+                .flatMap(request -> request.shardStep)
                 .ifPresent(step -> onStepRequested(sent.to(), step));
         case Event.Called called
-            when unstoredMove != null && called.text().equals(OperationText.RECOVERY) ->
+            when unstoredMove != null && called.text().equals(OperationText.INIT_CONTROLLER) ->
             onRecovery(unstoredMove);
         default -> {}
       }
     }
 
     private void onStepRequested(int server, ShardStep step) {
-      if (step.kind() != ShardStep.Kind.DELETE && step.num() > newestConfigNum) {
-        newestConfigNum = step.num();
-        unstoredMove = configs.isMissing(newestConfigNum)
-            ? new Move(newestConfigNum, server, facts.nanos()) : null;
+      if (step.kind() != ShardStep.Kind.DELETE && step.configNum() > newestConfigNum) {
+        newestConfigNum = step.configNum();
+        unstoredMove =
+            configs.wasNeverPut(newestConfigNum)
+                ? new Move(newestConfigNum, server, facts.nowNanos())
+                : null;
       }
     }
 
     private void onRecovery(Move move) {
       // With the solution's own RPCs, a new controller might learn of the change from the groups.
-      if (!configs.hasReached(move.configNum) && !customRequests.hasAny()) {
+      if (!configs.hasAnyKeyReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum))
             .because(
                 "that controller has stopped, and without the stored configuration no other can finish the change")
-            .at(move.server)
+            .involving(move.server)
             .since(move.nanos)
-            .lastsWhile(() -> !configs.hasReached(move.configNum));
+            .lastsWhile(() -> !configs.hasAnyKeyReached(move.configNum));
       }
     }
   }
@@ -89,27 +91,27 @@ final class ControllerRules {
     public void onEvent(Event event) {
       if (event instanceof Event.Sent sent) {
         facts
-            .request()
-            .flatMap(request -> request.step)
+            .clientRequest()
+            .flatMap(request -> request.shardStep)
             .ifPresent(step -> onStepRequested(sent.to(), step));
       }
     }
 
     private void onStepRequested(int server, ShardStep step) {
       List<Integer> assignedGroups =
-          configs.withNum(step.num()).stream()
+          configs.withNum(step.configNum()).stream()
               .map(config -> config.groupOf(step.shard()))
               .filter(group -> group != StoredConfigs.Config.UNKNOWN)
               .toList();
       if (step.kind() == ShardStep.Kind.INSTALL
           && !assignedGroups.isEmpty()
           && !assignedGroups.contains(step.group())) {
-        reportViolation(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.num()))
+        reportViolation(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.configNum()))
             .because(
                 "it asks group %d to install shard %d, but the stored configuration assigns"
                     + " that shard to group %d",
                 step.group(), step.shard(), assignedGroups.getFirst())
-            .at(server);
+            .involving(server);
       }
     }
   }

@@ -30,7 +30,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
    * @param repeated the request if it arrived more than once, or else {@link MessageJson#NONE}
    */
   private record Arrivals(long first, long last, MessageJson repeated) {
-    boolean straddle(long eventNumber) {
+    boolean spans(long eventNumber) {
       return first < eventNumber && eventNumber < last;
     }
   }
@@ -60,10 +60,10 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
    * The RPC method of a request that mentions this key, and that the group received both before and
    * after the event.
    */
-  Optional<String> repeatedSince(int group, long eventNumber, String key) {
+  Optional<String> methodRepeatedAcross(int group, long eventNumber, String key) {
     return arrived.entrySet().stream()
         .filter(request -> request.getKey().group == group)
-        .filter(request -> request.getValue().straddle(eventNumber))
+        .filter(request -> request.getValue().spans(eventNumber))
         .filter(request -> request.getValue().repeated.text().contains(key))
         .findFirst()
         .map(request -> request.getKey().method);
@@ -87,8 +87,8 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
       }
       case Event.Sent _ ->
           facts
-              .request()
-              .flatMap(request -> request.step)
+              .clientRequest()
+              .flatMap(request -> request.shardStep)
               .ifPresent(step -> lastMoveEventNumbers.put(step.group(), facts.eventNumber()));
       case Event.Delivered(long rpc, int _) when inFlight.containsKey(rpc) -> {
         Request request = inFlight.remove(rpc);

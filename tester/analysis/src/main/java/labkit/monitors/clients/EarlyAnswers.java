@@ -47,9 +47,9 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
         lastCallByClient.put(called.client(), call);
         callByOperation.put(called.operation(), call);
       }
-      case Event.Sent _ -> facts.request().ifPresent(this::onSent);
-      case Event.Arrived _ -> facts.request().ifPresent(this::onReplyArrived);
-      case Event.Lost _ -> facts.request().ifPresent(callByRequest::remove);
+      case Event.Sent _ -> facts.clientRequest().ifPresent(this::onSent);
+      case Event.Arrived _ -> facts.clientRequest().ifPresent(this::onReplyArrived);
+      case Event.Lost _ -> facts.clientRequest().ifPresent(callByRequest::remove);
       case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
           checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
@@ -83,7 +83,8 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
     int client = call.called.client();
     boolean hasLateReply = clientsWithLateReply.contains(client);
     boolean isErrMaybeWithoutRetry =
-        returned.answer() == Event.Answer.MAYBE && call.sendCount == 1
+        returned.answer() == Event.Answer.MAYBE
+            && call.sendCount == 1
             && !facts.areRequestsForwarded();
     boolean usedLateReply = hasLateReply && (!call.isAnswered || isErrMaybeWithoutRetry);
     if (!usedLateReply && (call.isAnswered || call.sendCount == 0)) {
@@ -91,10 +92,11 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
     }
     ViolationKind kind =
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
-    String circumstance = call.isAnswered ? "although it was sent only once" : "without receiving its reply";
+    String circumstance =
+        call.isAnswered ? "although it was sent only once" : "without receiving its reply";
     reportViolation(Evidence.of(kind, OperationText.isPut(call.called.text()) ? "Put" : "Get"))
         .because(
-            "%s by client %d returned %s %s", call.called.text(), client, returned.text(),
-                circumstance);
+            "%s by client %d returned %s %s",
+            call.called.text(), client, returned.text(), circumstance);
   }
 }

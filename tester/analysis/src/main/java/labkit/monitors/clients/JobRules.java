@@ -88,7 +88,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
         replyEventByRpc.put(answered.rpc(), facts.eventNumber());
         mapCalls.stream()
             .filter(map -> map.reportRpc == answered.rpc())
-            .forEach(map -> map.reportAnsweredNanos = facts.nanos());
+            .forEach(map -> map.reportAnsweredNanos = facts.nowNanos());
       }
       case Event.Arrived(long rpc, Caller worker) -> {
         Long replyEventNumber = replyEventByRpc.remove(rpc);
@@ -103,7 +103,8 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onWorkerStopped(int worker) {
-    mapCalls.stream().filter(map -> map.worker == worker)
+    mapCalls.stream()
+        .filter(map -> map.worker == worker)
         .forEach(map -> map.hasWorkerStopped = true);
   }
 
@@ -111,7 +112,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     mapCalls.stream()
         .filter(map -> map.file.equals(file) && !map.hasWorkerStopped)
         .filter(map -> map.reportAnsweredNanos < map.calledNanos + REPORT_DEADLINE_NANOS)
-        .filter(map -> map.reportAnsweredNanos < facts.nanos() - REASSIGNMENT_GRACE_NANOS)
+        .filter(map -> map.reportAnsweredNanos < facts.nowNanos() - REASSIGNMENT_GRACE_NANOS)
         .findFirst()
         .ifPresent(map ->
             reportViolation(
@@ -122,8 +123,8 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
                     map.reportMethod)
                 .because(
                     "the coordinator replied to that call at %.1f s",
-                        map.reportAnsweredNanos / 1e9));
-    mapCalls.add(new MapCall(file, worker, operation, facts.nanos()));
+                    map.reportAnsweredNanos / 1e9));
+    mapCalls.add(new MapCall(file, worker, operation, facts.nowNanos()));
   }
 
   /**
@@ -132,7 +133,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
    */
   private boolean mayBeReported(MapCall map, long eventNumber) {
     return map.reportEventNumber < eventNumber
-        || (map.hasReturned && facts.nanos() >= map.calledNanos + REPORT_DEADLINE_NANOS);
+        || (map.hasReturned && facts.nowNanos() >= map.calledNanos + REPORT_DEADLINE_NANOS);
   }
 
   private void onReduceCalled(ServerFacts worker, String callText) {
@@ -140,9 +141,8 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     mapCalls.stream()
         .filter(map ->
             mapCalls.stream()
-                .noneMatch(
-                    other ->
-                        other.file.equals(map.file) && mayBeReported(other, assignedEventNumber)))
+                .noneMatch(other ->
+                    other.file.equals(map.file) && mayBeReported(other, assignedEventNumber)))
         .findFirst()
         .ifPresent(map ->
             reportViolation(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)

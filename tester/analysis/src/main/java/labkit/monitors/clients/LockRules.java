@@ -32,7 +32,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     boolean isAcquiring;
     private boolean isStarvationReported;
     String lock = "";
-    long sinceNanos;
+    long calledNanos;
 
     /** The last Put in this call. */
     @Nullable Put lastPut;
@@ -51,22 +51,27 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   static final class Put {
-    final String what;
+    final String text;
     Event.@Nullable Answer answer;
     private boolean isExecuted;
 
-    private Put(String what) {
-      this.what = what;
+    private Put(String text) {
+      this.text = text;
     }
   }
 
   /** The last Put that changed a key, and the lock call that sent it. */
   record Write(
-      int client, String lock, String what, boolean isFromAcquire, long calledNanos, long nanos) {
+      int client,
+      String lock,
+      String putText,
+      boolean isFromAcquire,
+      long lockCalledNanos,
+      long executedNanos) {
 
     /** Whether another client's Put has the same key and value as this write. */
     private boolean matchesPutByOther(Put put, int other) {
-      return client != other && OperationText.isSameWrite(what, put.what);
+      return client != other && OperationText.isSameWrite(putText, put.text);
     }
   }
 
@@ -97,12 +102,12 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       }
       case Event.Answered _ ->
           facts
-              .request()
+              .clientRequest()
               .filter(this::isExecutedLockPut)
               .ifPresent(request -> onPutExecuted(request.client, request.operation.orElseThrow()));
       default -> {}
     }
-    if (facts.isTick()) {
+    if (facts.isPeriodicCheckDue()) {
       clients.forEach(this::checkStarvation);
     }
   }
@@ -114,7 +119,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private boolean isExecutedLockPut(ClientExchange request) {
     Client client = clients.get(request.client);
     return client != null
-        && client.firstCallEventNumber < request.sentEvent
+        && client.firstCallEventNumber < request.sentEventNumber
         && request.operation.filter(KvOperation::isPut).isPresent()
         && request.isOk();
   }
@@ -126,7 +131,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       client.isAcquiring = call.get().isAcquire();
       client.isStarvationReported = false;
       client.lock = call.get().lock();
-      client.sinceNanos = facts.nanos();
+      client.calledNanos = facts.nowNanos();
       client.lastPut = null;
       client.lastReadKey = "";
       clientByOperation.put(called.operation(), called.client());
@@ -146,7 +151,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         clientByOperation.put(called.operation(), called.client());
       } else {
         client.lastReadKey = called.key();
-        client.readNanos = facts.nanos();
+        client.readNanos = facts.nowNanos();
       }
     }
   }
@@ -168,7 +173,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     Put last = client.lastPut;
     if (last != null && last.answer == Event.Answer.MAYBE && !last.isExecuted) {
       unsafeAcquisitions.put(
-          client.lock, acquiredAfterFailedPut(last, clientId, "").since(facts.nanos()));
+          client.lock, acquiredAfterFailedPut(last, clientId, "").since(facts.nowNanos()));
     } else {
       unsafeAcquisitions.remove(client.lock);
     }
@@ -183,7 +188,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, clientId))
         .because(
             "%s returned %s%s",
-            last.what, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", suffix);
+            last.text, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", suffix);
   }
 
   private Evidence twoHolders(Client client, int clientId, int other) {
@@ -208,12 +213,12 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         client.writerSeen == other
             ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
             : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
-    return Evidence.of(kind, clientId, other).because("its %s was executed", last.what);
+    return Evidence.of(kind, clientId, other).because("its %s was executed", last.text);
   }
 
   private void onPutExecuted(int clientId, KvOperation put) {
     Client client = client(clientId);
-    if (client.lastPut != null && client.lastPut.what.equals(put.describe())) {
+    if (client.lastPut != null && client.lastPut.text.equals(put.describe())) {
       client.lastPut.isExecuted = true;
     }
     Write before =
@@ -224,9 +229,9 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
                 client.lock,
                 put.describe(),
                 client.isAcquiring,
-                client.sinceNanos,
-                facts.nanos()));
-    if (before != null && client.readNanos > before.nanos) {
+                client.calledNanos,
+                facts.nowNanos()));
+    if (before != null && client.readNanos > before.executedNanos) {
       client.writerSeen = before.client;
     }
     boolean overwritesHolder =
@@ -235,7 +240,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && before.lock.equals(client.lock)
             && Objects.equals(holderByLock.get(client.lock), before.client);
     if (overwritesHolder && !client.isAcquiring) {
-      foreignReleases.put(client.lock, new ForeignRelease(clientId, put.describe(), facts.nanos()));
+      foreignReleases.put(
+          client.lock, new ForeignRelease(clientId, put.describe(), facts.nowNanos()));
     }
   }
 
@@ -244,15 +250,15 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         client.isAcquiring
             && !client.isStarvationReported
             && !holderByLock.containsKey(client.lock)
-            && facts.nanos() - client.sinceNanos > ACQUIRE_TIMEOUT_NANOS;
+            && facts.nowNanos() - client.calledNanos > ACQUIRE_TIMEOUT_NANOS;
     Write last = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
     if (last != null) {
       LockStarvation.explain(clientId, client, last, client(last.client))
           .ifPresent(why -> {
             client.isStarvationReported = true;
-            long sinceNanos = client.sinceNanos;
+            long sinceNanos = client.calledNanos;
             reportSuspicion(why)
-                .lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos);
+                .lastsWhile(() -> client.isAcquiring && client.calledNanos == sinceNanos);
           });
     }
   }

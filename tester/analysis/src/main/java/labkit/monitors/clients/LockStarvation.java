@@ -27,41 +27,41 @@ final class LockStarvation {
           ? withDetails(
               Evidence.of(ViolationKind.LOCKS_SHARE_KEY, clientId),
               "it wants lock %s, but uses the key where it stored lock %s: %s"
-                  .formatted(client.lock, lastWrite.lock(), lastWrite.what()))
+                  .formatted(client.lock, lastWrite.lock(), lastWrite.putText()))
           : Optional.empty();
     }
     if (!lastWrite.isFromAcquire()) {
       return explainFreeLock(clientId, client, lastWrite);
     }
     // The Put came from an acquire() that has returned, so no release() took effect.
-    if (!writer.isAcquiring || lastWrite.calledNanos() < writer.sinceNanos) {
+    if (!writer.isAcquiring || lastWrite.lockCalledNanos() < writer.calledNanos) {
       return withDetails(
           Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client()),
           "its release() %s; the last Put that took effect came from its acquire(): %s"
-              .formatted(describeRelease(writer.releasePut), lastWrite.what()));
+              .formatted(describeRelease(writer.releasePut), lastWrite.putText()));
     }
     return lastWrite.client() == clientId
         ? withDetails(
             Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId),
-            "%s was executed; %s".formatted(lastWrite.what(), describeOutcome(client)))
+            "%s was executed; %s".formatted(lastWrite.putText(), describeOutcome(client)))
         : Optional.empty();
   }
 
   /** Handles the case in which the last Put came from release(). */
   private static Optional<Evidence> explainFreeLock(int clientId, Client client, Write lastWrite) {
-    long version = OperationText.versionIn(lastWrite.what()) + 1;
+    long version = OperationText.versionIn(lastWrite.putText()) + 1;
     Put put = client.lastPut;
     if (put == null) {
       return withDetails(
           Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId),
           "client %d released it with %s, but the waiting client, %d, has not sent a Put"
-              .formatted(lastWrite.client(), lastWrite.what(), clientId));
+              .formatted(lastWrite.client(), lastWrite.putText(), clientId));
     }
-    return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version
+    return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version
         ? withDetails(
             Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId),
             "%s was rejected; the key has been at version %d since release() sent %s"
-                .formatted(put.what, version, lastWrite.what()))
+                .formatted(put.text, version, lastWrite.putText()))
         : Optional.empty();
   }
 
@@ -74,8 +74,8 @@ final class LockStarvation {
       return "sent no Put";
     }
     return releasePut.answer == null
-        ? "got no reply to " + releasePut.what
-        : "sent " + releasePut.what + ", which changed nothing";
+        ? "got no reply to " + releasePut.text
+        : "sent " + releasePut.text + ", which changed nothing";
   }
 
   private static String describeOutcome(Client client) {

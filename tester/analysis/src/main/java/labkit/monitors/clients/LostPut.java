@@ -39,23 +39,24 @@ record LostPut(
     int group = request.group();
     String key = latestPut.put().key();
     if (!customRequests.hasAny()
-        && shard.freezeBefore(group, request.deliveredEvent()).isPresent()) {
+        && shard.freezeBefore(group, request.deliveryEventNumber()).isPresent()) {
       return answeredAt.evidence(ViolationKind.FROZEN_SHARD_READ, group, shardNumber);
     }
     Optional<StepRecord> install =
-        shard.installThatDelivered(key, value, version, latestPut.event());
+        shard.installThatDelivered(key, value, version, latestPut.eventNumber());
     Optional<Evidence> installFault = install.flatMap(this::diagnoseInstall);
     if (installFault.isPresent()) {
       return installFault.get();
     }
-    Optional<String> repeatedMethod = customRequests.repeatedSince(group, latestPut.event(), key);
+    Optional<String> repeatedMethod =
+        customRequests.methodRepeatedAcross(group, latestPut.eventNumber(), key);
     if (repeatedMethod.isPresent()) {
       return answeredAt.evidence(
           ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shardNumber, repeatedMethod.get());
     }
     if (latestPut.group() != group && customRequests.hasAny() && install.isEmpty()) {
-      return answeredAt.evidence(
-          ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, shardNumber, latestPut.group())
+      return answeredAt
+          .evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, shardNumber, latestPut.group())
           .because(
               "; check whether the Put ran after the data was copied, or whether group %d"
                   + " still owns the shard",
@@ -92,7 +93,7 @@ record LostPut(
     }
     return Optional.of(
         shard
-            .shrunkenFreeze(install)
+            .refreezeWithLessData(install)
             .map(freeze -> evidenceOf(freeze, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
             .orElse(evidenceOf(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }

@@ -32,7 +32,7 @@ final class MoveEvents {
     if (entry.event() instanceof Event.GroupAdded || entry.event() instanceof Event.GroupRemoved) {
       kept.add(entry);
     }
-    request.ifPresent(it -> it.step.ifPresent(step -> add(entry, it, step)));
+    request.ifPresent(it -> it.shardStep.ifPresent(step -> add(entry, it, step)));
   }
 
   private void add(RecordedEvent entry, ClientExchange request, ShardStep step) {

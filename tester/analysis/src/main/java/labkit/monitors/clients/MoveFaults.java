@@ -22,11 +22,11 @@ final class MoveFaults {
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     return shard
-        .lastMoveBefore(step.num())
+        .lastMoveBefore(step.configNum())
         .flatMap(last -> checkSourceGroup(shard, last))
         .map(evidence ->
             evidence
-                .at(install.at().server())
+                .involving(install.at().server())
                 .since(install.at().nanos())
                 .because(
                     "group %d therefore receives stale data; %s", step.group(), STALE_CONFIG_HINT))
@@ -38,24 +38,26 @@ final class MoveFaults {
     return lastMove.kind() != ShardStep.Kind.INSTALL
         ? Optional.empty()
         : shard
-            .wrongOwner(lastMove)
+            .wronglyPresumedOwner(lastMove)
             .map(presumedOwner ->
                 Evidence.of(
-                    ViolationKind.MOVED_FROM_WRONG_GROUP, lastMove.shard(), presumedOwner,
-                        lastMove.group()));
+                    ViolationKind.MOVED_FROM_WRONG_GROUP,
+                    lastMove.shard(),
+                    presumedOwner,
+                    lastMove.group()));
   }
 
   private static Optional<Evidence> checkSingleAssignment(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     Moment at = install.at();
-    return shard.installs.stream()
+    return shard.deliveredInstalls.stream()
         .map(StepRecord::step)
-        .filter(other -> other.num() == step.num() && other.group() != step.group())
+        .filter(other -> other.configNum() == step.configNum() && other.group() != step.group())
         .findFirst()
         .map(other ->
             at.evidence(
                     ViolationKind.SHARD_ASSIGNED_TWICE,
-                    step.num(),
+                    step.configNum(),
                     step.shard(),
                     other.group(),
                     step.group())
@@ -66,15 +68,17 @@ final class MoveFaults {
   /** A group deletes a shard only after another group has it. */
   static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord confirmed) {
     ShardStep step = confirmed.step();
-    if (shard.steps.stream()
+    if (shard.confirmedSteps.stream()
         .map(StepRecord::step)
-        .anyMatch(other -> other.kind() == ShardStep.Kind.INSTALL && other.num() >= step.num())) {
+        .anyMatch(other ->
+            other.kind() == ShardStep.Kind.INSTALL && other.configNum() >= step.configNum())) {
       return Optional.empty();
     }
     return Optional.of(
-        confirmed.at()
+        confirmed
+            .at()
             .evidence(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
-            .because("no group has confirmed an install for configuration %d", step.num()));
+            .because("no group has confirmed an install for configuration %d", step.configNum()));
   }
 
   /** A group that has installed a shard must hand it over, not reply that it has Moved. */
@@ -85,9 +89,10 @@ final class MoveFaults {
     return shard
         .lastStep(step.group())
         .filter(last -> last.step().kind() == ShardStep.Kind.INSTALL)
-        .filter(last -> last.step().num() < step.num())
+        .filter(last -> last.step().configNum() < step.configNum())
         .map(last -> {
-          boolean isRestarted = restart.filter(it -> it.event() > last.at().event()).isPresent();
+          boolean isRestarted =
+              restart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent();
           return at.evidence(
                   isRestarted
                       ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
@@ -96,7 +101,7 @@ final class MoveFaults {
                   step.shard())
               .because(
                   "it installed the shard for configuration %d but replies Moved for configuration %d",
-                  last.step().num(), step.num());
+                  last.step().configNum(), step.configNum());
         });
   }
 
@@ -104,9 +109,10 @@ final class MoveFaults {
   static Optional<Evidence> checkWrongGroupReply(
       ShardFacts shard, int group, long requestEventNumber) {
     return shard
-        .oldStepSinceInstall(group, requestEventNumber)
+        .staleStepSinceInstall(group, requestEventNumber)
         .map(stale ->
-            stale.at()
+            stale
+                .at()
                 .evidence(
                     switch (stale.step().kind()) {
                       case FREEZE -> ViolationKind.STALE_FREEZE;

@@ -64,17 +64,20 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     }
     switch (event) {
       case Event.Sent _ ->
-          facts.request().flatMap(request -> request.step).ifPresent(this::onStepRequested);
+          facts
+              .clientRequest()
+              .flatMap(request -> request.shardStep)
+              .ifPresent(this::onStepRequested);
       case Event.Answered _ ->
           facts
-              .request()
-              .filter(request -> ShardStep.isDone(request.replyFields()))
-              .ifPresent(request -> request.step.ifPresent(step -> onStepDone(step, request)));
+              .clientRequest()
+              .filter(request -> ShardStep.isConfirmed(request.replyFields()))
+              .ifPresent(request -> request.shardStep.ifPresent(step -> onStepDone(step, request)));
       case Event.Applied(int server, int index, Object _) -> lastApplied.put(server, index);
       case Event.Saved saved when saved.hasNewSnapshot() -> checkSnapshot(saved);
       default -> {}
     }
-    if (facts.isTick()) {
+    if (facts.isPeriodicCheckDue()) {
       frozenShards.forEach((place, frozen) -> checkDeleted(place, frozen, DELETE_TIMEOUT_NANOS));
     }
   }
@@ -95,15 +98,16 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
       case FREEZE ->
           frozenShards.merge(
               place,
-              new FrozenShard(step.num(), request.reply().size()),
+              new FrozenShard(step.configNum(), request.reply().size()),
               (before, now) -> now.configNum > before.configNum ? now : before);
       case INSTALL -> {
         frozenShards.remove(place);
         frozenShards.forEach((oldPlace, frozen) -> {
-          if (oldPlace.shard == step.shard() && frozen.configNum == step.num()
+          if (oldPlace.shard == step.shard()
+              && frozen.configNum == step.configNum()
               && frozen.newGroup < 0) {
             frozen.newGroup = step.group();
-            frozen.movedNanos = facts.nanos();
+            frozen.movedNanos = facts.nowNanos();
           }
         });
       }
@@ -127,7 +131,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
   private void checkDeleted(GroupShard place, FrozenShard frozen, long timeoutNanos) {
     if (frozen.newGroup >= 0
         && !frozen.isDeleteSent
-        && facts.nanos() - frozen.movedNanos > timeoutNanos) {
+        && facts.nowNanos() - frozen.movedNanos > timeoutNanos) {
       frozen.isDeleteSent = true; // report it only once
       reportSuspicion(
               Evidence.of(
@@ -137,7 +141,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
                   ? "configuration %d is already published, so no controller will do it later"
                   : "",
               frozen.configNum)
-          .at(ServerId.of(place.group, 0)) // stands for the whole group
+          .involving(ServerId.of(place.group, 0)) // stands for the whole group
           .inShard(place.shard)
           .harms(Harm.SPACE)
           .since(frozen.movedNanos);
@@ -161,7 +165,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
           .because(
               "S%d's snapshot was %d bytes before the delete and is %d bytes now",
               server, before, saved.snapshotBytes())
-          .at(server)
+          .involving(server)
           .harms(Harm.SPACE);
     }
   }

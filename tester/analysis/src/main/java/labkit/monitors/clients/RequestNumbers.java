@@ -58,8 +58,8 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Sent sent when sent.to() >= 0 -> facts.request().ifPresent(this::onSent);
-      case Event.Answered _ -> facts.request().ifPresent(this::checkReply);
+      case Event.Sent sent when sent.to() >= 0 -> facts.clientRequest().ifPresent(this::onSent);
+      case Event.Answered _ -> facts.clientRequest().ifPresent(this::checkReply);
       default -> {}
     }
   }
@@ -106,7 +106,7 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
 
   private void checkReply(ClientExchange request) {
     Request awaited = lastRequests.get(request.client);
-    String error = request.error();
+    String error = request.replyCode();
     if (awaited == null
         || error.isEmpty()
         || request.isWrongLeader()

@@ -38,7 +38,7 @@ final class RunningServers {
       }
       case Event.Sent sent
           when sent.from().kind() == Caller.Kind.SERVER
-              && kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kind)
+              && kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf)
                   == RaftMessage.Kind.APPEND_ENTRIES ->
           leaders.put(
               ServerId.groupOf(sent.from().number()), new Leader(sent.from().number(), nanos));

@@ -97,14 +97,14 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     switch (event) {
       case Event.Delivered _ ->
           facts
-              .request()
+              .clientRequest()
               .flatMap(ServiceAnswers::toRequest)
               .map(Request::operation)
               .filter(KvOperation::isPut)
               .ifPresent(put -> attempts.merge(put, 1, Integer::sum));
       case Event.Answered _ ->
           facts
-              .request()
+              .clientRequest()
               .ifPresent(rpc -> toRequest(rpc).ifPresent(request -> checkReply(request, rpc)));
       case Event.Started(int server) -> {
         keysCorrectSinceSnapshot.remove(server);
@@ -112,7 +112,8 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
         applied.remove(server);
       }
       case Event.StateRestored restored when restored.snapshotBytes() > 0 ->
-          onSnapshotRestored(restored.server(), facts.server(restored.server()).snapshotIndex());
+          onSnapshotRestored(
+              restored.server(), facts.server(restored.server()).savedSnapshotIndex());
       case Event.SnapshotApplied(int server, int index) -> onSnapshotRestored(server, index);
       default -> {}
     }
@@ -125,13 +126,14 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
 
   private static Optional<Request> toRequest(ClientExchange rpc) {
     return rpc.operation
-        .filter(_ -> rpc.isDeliveredInTime() && rpc.server >= 0)
-        .map(operation -> new Request(operation, rpc.client, rpc.server, rpc.deliveredEvent()));
+        .filter(_ -> rpc.isDeliveredWhileAwaited() && rpc.server >= 0)
+        .map(
+            operation -> new Request(operation, rpc.client, rpc.server, rpc.deliveryEventNumber()));
   }
 
   private void checkReply(Request request, ClientExchange rpc) {
     ServerFacts server = facts.server(request.server);
-    String error = rpc.error();
+    String error = rpc.replyCode();
     KvOperation operation = request.operation;
     if (rpc.isWrongLeader()
         && server.leadership().term < 0) { // it never led, so it appended nothing
@@ -139,7 +141,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     }
     if (!server.isUp()
         || facts.areRequestsForwarded()
-        || server.startEvent() > request.eventNumber
+        || server.startEventNumber() > request.eventNumber
         || error.isEmpty()
         || rpc.isWrongLeader()) {
       return;
@@ -179,7 +181,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
       }
       Evidence evidence =
           ignoredSnapshot
-              ? about(
+              ? evidenceNaming(
                   facts.server(request.server),
                   ViolationKind.SNAPSHOT_NOT_RESTORED,
                   name(operation))
@@ -188,12 +190,14 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
       boolean isCertain =
           ignoredSnapshot
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
-              || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1);
+              || (isRejected
+                  && !facts.mayHaveDuplicates()
+                  && attempts.getOrDefault(operation, 0) == 1);
       report(
           request,
           isCertain,
           evidence
-              .atEntries(relatedEntries(operation, applications.getFirst().index))
+              .involvingEntries(relatedEntries(operation, applications.getFirst().index))
               .because(
                   "it replied to %s with %s, but replaying the log gives %s",
                   operation.describe(), actual, String.join(", or ", expected)));
@@ -226,7 +230,10 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     report(
         request,
         operation.isPut() && actual.equals(KvModelState.OK),
-        about(facts.server(request.server), ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
+        evidenceNaming(
+                facts.server(request.server),
+                ViolationKind.REPLIED_BEFORE_APPLYING,
+                name(operation))
             .because("it replied to %s with %s", operation.describe(), actual));
   }
 
@@ -248,7 +255,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     if (isCertain) {
       reportViolation(evidence);
     } else {
-      operations.addDoubt(request.client, request.operation, evidence);
+      operations.recordSuspectReply(request.client, request.operation, evidence);
       reportSuspicion(evidence).harms(Harm.DATA);
     }
   }
@@ -261,18 +268,18 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     String difference = difference(actual, expected);
     Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
     if (correctKeys == null || correctKeys.contains(request.operation.key())) {
-      return about(server, ViolationKind.WRONG_REPLY, name, difference);
+      return evidenceNaming(server, ViolationKind.WRONG_REPLY, name, difference);
     }
     int snapshotIndex = snapshotIndexes.getOrDefault(request.server, 0);
     boolean lacksLastOperation =
         snapshotIndex > 0
             && applications.stream()
                 .anyMatch(application ->
-                    operations.resultWithout(snapshotIndex, application.index).equals(actual));
+                    operations.resultIfSkipped(snapshotIndex, application.index).equals(actual));
     return lacksLastOperation
-        ? about(
+        ? evidenceNaming(
             server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, snapshotIndex)
-        : about(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
+        : evidenceNaming(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
   }
 
   private static String difference(String actual, String expected) {

@@ -49,9 +49,9 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
       case Event.Redelivered(Event.Sent copy) ->
           KvOperation.of(copy).ifPresent(put -> ambiguousPuts.add(put.describe()));
       case Event.Answered _ ->
-          facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
+          facts.clientRequest().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
       case Event.Arrived _ ->
-          facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplyArrived);
+          facts.clientRequest().filter(it -> it.group() > 0).ifPresent(this::onReplyArrived);
       case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
           checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
@@ -62,14 +62,13 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
     request
         .operation
         .filter(operation -> operation.isPut() && request.isOk())
-        .ifPresent(
-            put -> executionByPutText.put(
-                put.describe(), new Executed(request.server, facts.nanos())));
+        .ifPresent(put ->
+            executionByPutText.put(put.describe(), new Executed(request.server, facts.nowNanos())));
   }
 
   /** The reply to an unrecognized request might mean ErrNoKey. */
   private void onReplyArrived(ClientExchange request) {
-    if (request.operation.isEmpty() || request.error().equals(KvModelState.ERR_NO_KEY)) {
+    if (request.operation.isEmpty() || request.replyCode().equals(KvModelState.ERR_NO_KEY)) {
       clientsToldNoKey.add(request.client);
     }
   }
@@ -85,7 +84,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
           .because(
               "%s; group %d's reply never reached the clerk, so the clerk must return ErrMaybe",
               call.text(), group)
-          .at(execution.server)
+          .involving(execution.server)
           .since(execution.nanos);
     } else if (returned.text().equals(KvModelState.ERR_NO_KEY)
         && !clientsToldNoKey.contains(call.client())) {

@@ -20,15 +20,15 @@ import labkit.timeline.ShardStep;
  */
 final class ShardFacts {
 
-  /** The value of {@link #refusedNanos} while some group serves the shard. */
-  static final long NEVER = -1;
+  /** The value of {@link #refusedSinceNanos} while some group serves the shard. */
+  static final long NOT_REFUSED = -1;
 
   /** Where and when something happened. */
-  record Moment(int server, long event, long nanos) {
+  record Moment(int server, long eventNumber, long nanos) {
 
     /** Creates evidence located at this server and time. */
     Evidence evidence(ViolationKind kind, Object... headlineArgs) {
-      return Evidence.of(kind, headlineArgs).at(server).since(nanos);
+      return Evidence.of(kind, headlineArgs).involving(server).since(nanos);
     }
   }
 
@@ -39,96 +39,95 @@ final class ShardFacts {
     }
   }
 
-  record ConfirmedPut(KvOperation put, int group, long event) {}
+  record ConfirmedPut(KvOperation put, int group, long eventNumber) {}
 
   final int number;
 
-  final List<StepRecord> steps = new ArrayList<>();
+  final List<StepRecord> confirmedSteps = new ArrayList<>();
 
   /** Every install that arrived, including rejected ones. */
-  final List<StepRecord> installs = new ArrayList<>();
+  final List<StepRecord> deliveredInstalls = new ArrayList<>();
 
   /** By group, the newest configuration for which it was sent a step. */
-  final Map<Integer, Integer> newestRequested = new HashMap<>();
+  final Map<Integer, Integer> newestRequestedNums = new HashMap<>();
 
   /** By controller and group, the newest configuration for which a freeze was requested. */
   private final Map<Integer, Map<Integer, Integer>> newestFreezes = new TreeMap<>();
 
   final Map<String, ConfirmedPut> latestPuts = new HashMap<>();
 
-  /**
-   * The last group to serve the shard, or -1.
-   */
-  int servedBy = -1;
+  /** The last group to serve the shard, or -1. */
+  int servingGroup = -1;
 
-  long servedRequestEvent;
-  long servedReplyEvent;
+  long lastServedRequestEventNumber;
+  long lastServedReplyEventNumber;
 
   /** When groups began rejecting the shard's keys, and which group did so last. */
-  long refusedNanos = NEVER;
+  long refusedSinceNanos = NOT_REFUSED;
 
-  int refusedBy;
+  int refusingGroup;
 
   /** Whether the last server to reject a key had applied nothing since its start. */
-  boolean isRefusedByIdleServer;
+  boolean isRefusedBeforeFirstApply;
 
   ShardFacts(int number) {
     this.number = number;
   }
 
   void onStepRequested(ShardStep step, int controller) {
-    newestRequested.merge(step.group(), step.num(), Math::max);
+    newestRequestedNums.merge(step.group(), step.configNum(), Math::max);
     if (step.kind() == ShardStep.Kind.FREEZE) {
       newestFreezes
           .computeIfAbsent(controller, _ -> new TreeMap<>())
-          .merge(step.group(), step.num(), Math::max);
+          .merge(step.group(), step.configNum(), Math::max);
     }
   }
 
   /** A group that some controller wrongly treats as the owner after the given move, if any. */
-  Optional<Integer> wrongOwner(ShardStep lastMove) {
+  Optional<Integer> wronglyPresumedOwner(ShardStep lastMove) {
     return newestFreezes.values().stream()
-        .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.num())
+        .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.configNum())
         .flatMap(freezes -> freezes.entrySet().stream())
-        .filter(freeze -> freeze.getValue() > lastMove.num())
-        .filter(freeze -> !wasSentInstall(freeze.getKey(), lastMove.num(), freeze.getValue()))
+        .filter(freeze -> freeze.getValue() > lastMove.configNum())
+        .filter(freeze -> !wasSentInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
   /** Whether the group was sent an install for a configuration strictly between these two. */
   private boolean wasSentInstall(int group, int afterNum, int beforeNum) {
-    return installs.stream()
+    return deliveredInstalls.stream()
         .map(StepRecord::step)
-        .anyMatch(step -> step.group() == group && step.num() > afterNum && step.num() < beforeNum);
+        .anyMatch(step ->
+            step.group() == group && step.configNum() > afterNum && step.configNum() < beforeNum);
   }
 
   /** The freeze or install that determines the shard's current owner. */
   Optional<StepRecord> lastMove() {
-    return lastMove(steps.stream());
+    return lastMove(confirmedSteps.stream());
   }
 
   /** If the shard is frozen, the first freeze that was confirmed since its last install. */
   Optional<StepRecord> firstFreeze() {
     int installedNum =
-        steps.stream()
+        confirmedSteps.stream()
             .map(StepRecord::step)
             .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
-            .mapToInt(ShardStep::num)
+            .mapToInt(ShardStep::configNum)
             .max()
             .orElse(0);
     return lastMove()
         .filter(last -> last.step.kind() == ShardStep.Kind.FREEZE)
         .flatMap(_ ->
-            steps.stream()
+            confirmedSteps.stream()
                 .filter(confirmed -> confirmed.step.kind() == ShardStep.Kind.FREEZE)
-                .filter(confirmed -> confirmed.step.num() > installedNum)
+                .filter(confirmed -> confirmed.step.configNum() > installedNum)
                 .findFirst());
   }
 
   /** The freeze or install that determined the owner before this configuration. */
   Optional<ShardStep> lastMoveBefore(int num) {
-    return lastMove(steps.stream().filter(confirmed -> confirmed.step.num() < num))
+    return lastMove(confirmedSteps.stream().filter(confirmed -> confirmed.step.configNum() < num))
         .map(StepRecord::step);
   }
 
@@ -136,68 +135,71 @@ final class ShardFacts {
     return newest(steps.filter(confirmed -> confirmed.step.kind() != ShardStep.Kind.DELETE));
   }
 
-  /**
-   * The newest configuration's last step. A group may confirm older steps yet ignore them.
-   */
+  /** The newest configuration's last step. A group may confirm older steps yet ignore them. */
   private static Optional<StepRecord> newest(Stream<StepRecord> steps) {
-    return steps.reduce((last, next) -> next.step.num() < last.step.num() ? last : next);
+    return steps.reduce(
+        (last, next) -> next.step.configNum() < last.step.configNum() ? last : next);
   }
 
   Optional<StepRecord> lastStep(int group) {
-    return newest(steps.stream().filter(confirmed -> confirmed.step.group() == group));
+    return newest(confirmedSteps.stream().filter(confirmed -> confirmed.step.group() == group));
   }
 
   /** The freeze that the group confirmed before this event, unless the shard has since returned. */
   Optional<StepRecord> freezeBefore(int group, long eventNumber) {
-    return lastMove(steps.stream().filter(confirmed -> confirmed.step.group() == group))
-        .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.event < eventNumber)
+    return lastMove(confirmedSteps.stream().filter(confirmed -> confirmed.step.group() == group))
+        .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.eventNumber < eventNumber)
         .filter(last ->
-            installs.stream()
-                .noneMatch(
-                    install -> install.step.group() == group && install.at.event > last.at.event));
+            deliveredInstalls.stream()
+                .noneMatch(install ->
+                    install.step.group() == group && install.at.eventNumber > last.at.eventNumber));
   }
 
   /**
    * A step for an older configuration that the group confirmed after installing the shard. Empty
    * unless the group has owned the shard since before this event.
    */
-  Optional<StepRecord> oldStepSinceInstall(int group, long eventNumber) {
+  Optional<StepRecord> staleStepSinceInstall(int group, long eventNumber) {
     Optional<StepRecord> install =
         lastMove()
-            .filter(last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.event < eventNumber)
-            .filter(last -> newestRequested.getOrDefault(group, 0) <= last.step.num())
+            .filter(
+                last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.eventNumber < eventNumber)
+            .filter(last -> newestRequestedNums.getOrDefault(group, 0) <= last.step.configNum())
             .map(this::firstConfirmation);
     return install.flatMap(installed ->
-        steps.stream()
+        confirmedSteps.stream()
             .filter(confirmed ->
-                confirmed.step.group() == group && confirmed.at.event > installed.at.event)
-            .filter(confirmed -> confirmed.step.num() < installed.step.num())
+                confirmed.step.group() == group
+                    && confirmed.at.eventNumber > installed.at.eventNumber)
+            .filter(confirmed -> confirmed.step.configNum() < installed.step.configNum())
             .findFirst());
   }
 
   /** Repeating a step changes nothing, so only its first confirmation matters. */
   private StepRecord firstConfirmation(StepRecord step) {
-    return steps.stream().filter(confirmed -> confirmed.step.equals(step.step)).findFirst()
+    return confirmedSteps.stream()
+        .filter(confirmed -> confirmed.step.equals(step.step))
+        .findFirst()
         .orElse(step);
   }
 
   /** Whether the group had already confirmed a step for a newer configuration. */
   boolean isStale(StepRecord install) {
-    return steps.stream()
+    return confirmedSteps.stream()
         .anyMatch(confirmed ->
             confirmed.step.group() == install.step.group()
-                && confirmed.step.num() > install.step.num()
-                && confirmed.at.event < install.at.event);
+                && confirmed.step.configNum() > install.step.configNum()
+                && confirmed.at.eventNumber < install.at.eventNumber);
   }
 
   /** A repeated freeze for this install that returned less data than the first one did. */
-  Optional<StepRecord> shrunkenFreeze(StepRecord install) {
+  Optional<StepRecord> refreezeWithLessData(StepRecord install) {
     List<StepRecord> freezes =
-        steps.stream()
+        confirmedSteps.stream()
             .filter(confirmed ->
                 confirmed.step.kind() == ShardStep.Kind.FREEZE
-                    && confirmed.step.num() == install.step.num()
-                    && confirmed.at.event < install.at.event)
+                    && confirmed.step.configNum() == install.step.configNum()
+                    && confirmed.at.eventNumber < install.at.eventNumber)
             .toList();
     return freezes.stream()
         .filter(confirmed -> confirmed.replyBytes < freezes.getFirst().replyBytes)
@@ -212,26 +214,27 @@ final class ShardFacts {
 
   /** Whether the group confirmed the Put after it had frozen the shard for this install. */
   boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
-    return steps.stream()
+    return confirmedSteps.stream()
         .anyMatch(confirmed ->
             confirmed.is(ShardStep.Kind.FREEZE, put.group)
-                && confirmed.step.num() == install.step.num()
-                && confirmed.at.event < put.event);
+                && confirmed.step.configNum() == install.step.configNum()
+                && confirmed.at.eventNumber < put.eventNumber);
   }
 
   /** The install after the given event that delivered this value and version of the key. */
   Optional<StepRecord> installThatDelivered(
       String key, Optional<String> value, long version, long sinceEventNumber) {
-    return installs.stream()
-        .filter(install -> install.at.event > sinceEventNumber)
-        .filter(install -> ShardStep.hasInstalled(install.request, key, value, version))
+    return deliveredInstalls.stream()
+        .filter(install -> install.at.eventNumber > sinceEventNumber)
+        .filter(install -> ShardStep.containsKeyVersion(install.request, key, value, version))
         .findFirst();
   }
 
   /** Whether the group had confirmed the same step before. */
   boolean isRepeated(StepRecord install) {
-    return steps.stream()
+    return confirmedSteps.stream()
         .anyMatch(confirmed ->
-            confirmed.step.equals(install.step) && confirmed.at.event < install.at.event);
+            confirmed.step.equals(install.step)
+                && confirmed.at.eventNumber < install.at.eventNumber);
   }
 }

@@ -38,11 +38,11 @@ public final class ShardMonitors {
 
   public void onEvent(RecordedEvent entry) {
     updater.updateAcrossGroups(entry);
-    moveEvents.record(entry, facts.request());
+    moveEvents.record(entry, facts.clientRequest());
   }
 
   /** The shard migration events, including those that the event log has already dropped. */
-  public List<RecordedEvent> moves() {
+  public List<RecordedEvent> moveEvents() {
     return moveEvents.all();
   }
 

@@ -73,9 +73,9 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   Optional<String> whyUnserved(String key) {
     return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
         .filter(_ -> !customRequests.hasAny())
-        .filter(shard -> !key.isEmpty() && shard.refusedNanos != ShardFacts.NEVER)
-        .filter(shard -> facts.nanos() - shard.refusedNanos > MAX_MOVE_NANOS)
-        .map(shard -> UnservedShard.diagnose(shard, shard.refusedBy, configs).headline());
+        .filter(shard -> !key.isEmpty() && shard.refusedSinceNanos != ShardFacts.NOT_REFUSED)
+        .filter(shard -> facts.nowNanos() - shard.refusedSinceNanos > MAX_MOVE_NANOS)
+        .map(shard -> UnservedShard.diagnose(shard, shard.refusingGroup, configs).headline());
   }
 
   /** The group that appears to own this key's shard. */
@@ -85,17 +85,17 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
             shard
                 .lastMove()
                 .map(last -> last.step().group())
-                .or(() -> Optional.of(shard.servedBy).filter(group -> group > 0)));
+                .or(() -> Optional.of(shard.servingGroup).filter(group -> group > 0)));
   }
 
   /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
   private void ifShardRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
     facts
-        .request()
+        .clientRequest()
         .filter(request -> request.group() > 0) // group 0 stores the configuration
         .ifPresent(request ->
             request
-                .step
+                .shardStep
                 .map(ShardStep::shard)
                 .or(() -> request.operation.map(operation -> ShardConfig.shardOf(operation.key())))
                 .ifPresent(number ->
@@ -107,7 +107,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   }
 
   private Moment now(int server) {
-    return new Moment(server, facts.eventNumber(), facts.nanos());
+    return new Moment(server, facts.eventNumber(), facts.nowNanos());
   }
 
   private StepRecord toStepRecord(ClientExchange request, ShardStep step) {
@@ -115,7 +115,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   }
 
   private void onSent(ClientExchange request, ShardFacts shard) {
-    request.step.ifPresent(step -> shard.onStepRequested(step, request.client));
+    request.shardStep.ifPresent(step -> shard.onStepRequested(step, request.client));
     if (request.operation.isPresent()
         && !customRequests.hasAny()
         && shard.isOwnedByOtherThan(request.group())) {
@@ -125,17 +125,17 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   private void onDelivered(ClientExchange request, ShardFacts shard) {
     request
-        .step
+        .shardStep
         .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
         .ifPresent(step -> {
           StepRecord install = toStepRecord(request, step);
           reportStepFault(shard, MoveFaults.checkInstall(shard, install));
-          shard.installs.add(install);
+          shard.deliveredInstalls.add(install);
         });
   }
 
   private void onReplySent(ClientExchange request, ShardFacts shard) {
-    request.step.ifPresent(step -> checkStep(request, shard, toStepRecord(request, step)));
+    request.shardStep.ifPresent(step -> checkStep(request, shard, toStepRecord(request, step)));
     request.operation.ifPresent(operation -> checkOperation(request, shard, operation));
   }
 
@@ -154,7 +154,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         if (stepRecord.step().kind() == ShardStep.Kind.DELETE) {
           reportStepFault(shard, MoveFaults.checkDelete(shard, stepRecord));
         }
-        shard.steps.add(stepRecord);
+        shard.confirmedSteps.add(stepRecord);
       }
       case "Moved" -> // the group no longer has the shard
           reportStepFault(
@@ -172,7 +172,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** A group must accept a step for the newest configuration that it has seen, even a retry. */
   private void checkOldReply(ShardFacts shard, StepRecord refused) {
     ShardStep step = refused.step();
-    if (shard.newestRequested.getOrDefault(step.group(), 0) == step.num()
+    if (shard.newestRequestedNums.getOrDefault(step.group(), 0) == step.configNum()
         && !customRequests.hasAny()) {
       ViolationKind kind =
           shard.isRepeated(refused)
@@ -180,24 +180,26 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               : ViolationKind.STEP_REJECTED;
       reportSuspicion(Evidence.of(kind, step.group(), step.kind().label(), step.shard()))
           .inShard(shard.number)
-          .because("it replies Old for configuration %d but has seen no newer one", step.num())
-          .at(refused.at().server());
+          .because(
+              "it replies Old for configuration %d but has seen no newer one", step.configNum())
+          .involving(refused.at().server());
     }
   }
 
   // ---- Gets and Puts
 
   private void checkOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
-    if (request.error().equals(WRONG_GROUP)) {
+    if (request.replyCode().equals(WRONG_GROUP)) {
       reportStepFault(
-          shard, MoveFaults.checkWrongGroupReply(shard, request.group(), request.deliveredEvent()));
+          shard,
+          MoveFaults.checkWrongGroupReply(shard, request.group(), request.deliveryEventNumber()));
       onRefused(request, shard);
       return;
     }
-    if (request.error().isEmpty() || request.isWrongLeader()) {
+    if (request.replyCode().isEmpty() || request.isWrongLeader()) {
       return;
     }
-    shard.refusedNanos = ShardFacts.NEVER;
+    shard.refusedSinceNanos = ShardFacts.NOT_REFUSED;
     boolean isExecutedPut = operation.isPut() && request.isOk();
     if (isExecutedPut) {
       checkFrozen(request, shard, operation);
@@ -213,18 +215,18 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       checkLostPut(
           request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
     }
-    shard.servedBy = request.group();
-    shard.servedReplyEvent = facts.eventNumber();
-    shard.servedRequestEvent = request.deliveredEvent();
+    shard.servingGroup = request.group();
+    shard.lastServedReplyEventNumber = facts.eventNumber();
+    shard.lastServedRequestEventNumber = request.deliveryEventNumber();
   }
 
   /** Reports a shard that stays unavailable for far longer than a move takes. */
   private void onRefused(ClientExchange request, ShardFacts shard) {
-    shard.refusedBy = request.group();
-    shard.isRefusedByIdleServer = serversYetToApply.contains(request.server);
-    if (shard.refusedNanos == ShardFacts.NEVER) {
-      shard.refusedNanos = facts.nanos();
-    } else if (facts.nanos() - shard.refusedNanos > REPORT_OUTAGE_NANOS
+    shard.refusingGroup = request.group();
+    shard.isRefusedBeforeFirstApply = serversYetToApply.contains(request.server);
+    if (shard.refusedSinceNanos == ShardFacts.NOT_REFUSED) {
+      shard.refusedSinceNanos = facts.nowNanos();
+    } else if (facts.nowNanos() - shard.refusedSinceNanos > REPORT_OUTAGE_NANOS
         && reportedShards.add(shard.number)) {
       Evidence cause =
           customRequests.hasAny()
@@ -232,14 +234,15 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               : UnservedShard.explain(shard, request.server, configs);
       reportSuspicion(cause)
           .inShard(shard.number)
-          .since(shard.refusedNanos)
-          .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER);
+          .since(shard.refusedSinceNanos)
+          .lastsWhile(() -> shard.refusedSinceNanos != ShardFacts.NOT_REFUSED);
     }
   }
 
   /** A group that has given a shard away executes no Put until it gets the shard back. */
   private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation put) {
-    Optional<StepRecord> freeze = shard.freezeBefore(request.group(), request.deliveredEvent());
+    Optional<StepRecord> freeze =
+        shard.freezeBefore(request.group(), request.deliveryEventNumber());
     if (freeze.isPresent() && !customRequests.hasAny()) {
       report(
           shard,
@@ -247,22 +250,23 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               .evidence(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
               .because(
                   "it replied OK to %s, but shard %d was frozen for configuration %d",
-                  put.describe(), shard.number, freeze.get().step().num()));
+                  put.describe(), shard.number, freeze.get().step().configNum()));
     }
   }
 
   /** A new group may serve a shard only after the old one has frozen it. */
   private void checkOneGroup(ClientExchange request, ShardFacts shard, KvOperation operation) {
     int group = request.group();
-    int previousGroup = shard.servedBy;
-    if (previousGroup < 0 || previousGroup == group
-        || request.deliveredEvent() < shard.servedReplyEvent) {
+    int previousGroup = shard.servingGroup;
+    if (previousGroup < 0
+        || previousGroup == group
+        || request.deliveryEventNumber() < shard.lastServedReplyEventNumber) {
       return;
     }
     boolean hasMoved =
         customRequests.hasAny()
-            ? customRequests.mayHaveMoved(group, shard.servedRequestEvent)
-            : shard.steps.stream()
+            ? customRequests.mayHaveMoved(group, shard.lastServedRequestEventNumber)
+            : shard.confirmedSteps.stream()
                 .anyMatch(stepRecord -> stepRecord.is(ShardStep.Kind.FREEZE, previousGroup));
     if (!hasMoved) {
       String detailsFormat =
@@ -289,14 +293,16 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       long version) {
     ConfirmedPut newest = shard.latestPuts.get(operation.key());
     if (newest == null
-        || newest.event() > request.deliveredEvent()
+        || newest.eventNumber() > request.deliveryEventNumber()
         || version > newest.put().version()) {
       return;
     }
     int group = request.group();
     Evidence cause =
         new LostPut(shard, newest, request, now(request.server), value, version)
-            .diagnose(lastRestart(group).filter(at -> at.event() > newest.event()), customRequests);
+            .diagnose(
+                lastRestart(group).filter(at -> at.eventNumber() > newest.eventNumber()),
+                customRequests);
     report(
         shard,
         cause.because(

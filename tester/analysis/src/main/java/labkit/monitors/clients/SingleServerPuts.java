@@ -34,9 +34,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   /** The versions with which each key and value has been put. */
   private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
-  /**
-   * Each clerk call's text. Empty if the test mocks the server, since it then records no calls.
-   */
+  /** Each clerk call's text. Empty if the test mocks the server, since it then records no calls. */
   private final Set<String> calledOperations = new HashSet<>();
 
   public SingleServerPuts(AppliedOperations operations) {
@@ -52,12 +50,12 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       case Event.Called call when !call.key().isEmpty() -> calledOperations.add(call.text());
       case Event.Sent _ ->
           facts
-              .request()
+              .clientRequest()
               .flatMap(it -> it.operation)
               .filter(this::isCalledPut)
               .ifPresent(this::recordVersion);
       case Event.Answered _ ->
-          facts.request().filter(ClientExchange::isOk).ifPresent(this::onReplySent);
+          facts.clientRequest().filter(ClientExchange::isOk).ifPresent(this::onReplySent);
       default -> {}
     }
   }
@@ -77,7 +75,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       if (!operation.isPut()) {
         checkGet(facts.server(request.server), operation, request.replyFields());
       } else if (isCalledPut(operation)) {
-        checkPut(facts.server(request.server), operation, request.deliveredEvent());
+        checkPut(facts.server(request.server), operation, request.deliveryEventNumber());
       }
     });
   }
@@ -94,8 +92,12 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       long putVersion = putVersions.iterator().next();
       Evidence evidence =
           putVersions.size() > 1
-              ? about(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
-              : about(server, ViolationKind.VERSION_NOT_INCREMENTED, putVersion, version,
+              ? evidenceNaming(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
+              : evidenceNaming(
+                  server,
+                  ViolationKind.VERSION_NOT_INCREMENTED,
+                  putVersion,
+                  version,
                   putVersion + 1);
       reportViolation(evidence)
           .because("it replied to %s with version %d", get.describe(), version);

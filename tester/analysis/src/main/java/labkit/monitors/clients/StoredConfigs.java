@@ -62,7 +62,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   private boolean hasUnrecognizedValues;
 
   /** Whether it is certain that no controller has tried to store this configuration. */
-  boolean isMissing(int num) {
+  boolean wasNeverPut(int num) {
     return hasReadConfig && !hasUnrecognizedValues && !attemptedNums.contains(num);
   }
 
@@ -70,13 +70,13 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
    * Whether one key has this configuration while another still has an older one. Keys that were
    * written only once do not count, since a solution may use one key per configuration.
    */
-  boolean isUnfinished(int num) {
+  boolean isChangeUnfinished(int num) {
     return valuesByKey.values().stream()
-        .anyMatch(value -> value.newestNum >= num && value.version > 1)
+            .anyMatch(value -> value.newestNum >= num && value.version > 1)
         && valuesByKey.values().stream().anyMatch(value -> value.newestNum < num);
   }
 
-  boolean hasReached(int num) {
+  boolean hasAnyKeyReached(int num) {
     return valuesByKey.values().stream().anyMatch(value -> value.newestNum >= num);
   }
 
@@ -109,7 +109,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     facts
-        .request()
+        .clientRequest()
         .filter(request -> request.group() == 0)
         .ifPresent(request -> request.operation.ifPresent(it -> onStoreEvent(event, request, it)));
   }
@@ -142,7 +142,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
 
   private void onWritten(KvOperation put, Config config) {
     stored.add(config);
-    lastPutNanos.put(config.num, facts.nanos());
+    lastPutNanos.put(config.num, facts.nowNanos());
     long version = put.version() + 1;
     Value before = valuesByKey.get(put.key());
     if (before == null || version > before.version) {
@@ -153,7 +153,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
       if (before != null && wasPublished && config.num < before.newestNum) {
         reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num))
             .because("both are stored under the key %s", OperationText.quoted(put.key()))
-            .at(0); // the server that stores the configurations
+            .involving(0); // the server that stores the configurations
       }
     }
   }
@@ -192,9 +192,8 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         .matcher(value)
         .region(start, end < 0 ? value.length() : end)
         .results()
-        .forEach(
-            group -> numberByGroupId.put(
-                Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
+        .forEach(group ->
+            numberByGroupId.put(Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
     return numberByGroupId;
   }
 }

@@ -38,7 +38,7 @@ final class UnservedShard {
             "%srequests for the shard have gone unanswered for 10 s%s",
             addsRefusal ? refusal.headline() + "; " : "",
             usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
-        .at(shard.lastMove().map(move -> move.at().server()).orElse(server));
+        .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
   /** For solutions that move shards with custom RPCs, whose steps are unknown. */
@@ -48,16 +48,18 @@ final class UnservedShard {
             "requests for the shard have gone unanswered for 10 s; the last"
                 + " ErrWrongGroup came from group %d",
             ServerId.groupOf(server))
-        .at(server);
+        .involving(server);
   }
 
   private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
-    return lastMove.flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
+    return lastMove
+        .flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
         .or(() ->
-            lastMove.filter(move -> configs.isUnfinished(move.num()))
-                .map(move -> changeNeverCompleted(move.num())))
+            lastMove
+                .filter(move -> configs.isChangeUnfinished(move.configNum()))
+                .map(move -> changeNeverCompleted(move.configNum())))
         .or(() ->
             configs
                 .published()
@@ -70,12 +72,14 @@ final class UnservedShard {
   private static Optional<Evidence> whyStillFrozen(
       StepRecord firstFreeze, ShardFacts shard, StoredConfigs configs) {
     ShardStep freeze = firstFreeze.step();
-    int num = freeze.num();
+    int num = freeze.configNum();
     if (!configs.isPublished(num)) {
-      return configs.isUnfinished(num) ? Optional.of(changeNeverCompleted(num)) : Optional.empty();
+      return configs.isChangeUnfinished(num)
+          ? Optional.of(changeNeverCompleted(num))
+          : Optional.empty();
     }
     boolean isInstallMissing =
-        shard.installs.stream().noneMatch(install -> install.step().num() >= num)
+        shard.deliveredInstalls.stream().noneMatch(install -> install.step().configNum() >= num)
             && configs.publishedNanos(num) > firstFreeze.at().nanos();
     return Optional.of(
         isInstallMissing
@@ -107,7 +111,7 @@ final class UnservedShard {
     if (lastMove.get().kind() == ShardStep.Kind.FREEZE) {
       return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, shardNumber, group);
     }
-    if (group == askedGroup && shard.isRefusedByIdleServer) {
+    if (group == askedGroup && shard.isRefusedBeforeFirstApply) {
       // Entries from earlier terms commit only along with a new operation (§5.4.2).
       return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, shardNumber);
     }

@@ -130,14 +130,15 @@ public final class WaitingCalls {
               formatTime(unanswered.get().sentNanos));
     }
     List<ClientExchange> recent =
-        sentDuringCall.stream().filter(request -> nanos - request.sentNanos < SILENCE_NANOS)
+        sentDuringCall.stream()
+            .filter(request -> nanos - request.sentNanos < SILENCE_NANOS)
             .toList();
     if (sentDuringCall.isEmpty()) {
       return "it has not sent a request" + whoCouldReply(call);
     }
     if (recent.isEmpty()) {
-      return "it has sent no requests%s%s".formatted(
-          sinceLastClause(sentDuringCall), whoCouldReply(call));
+      return "it has sent no requests%s%s"
+          .formatted(sinceLastClause(sentDuringCall), whoCouldReply(call));
     }
     boolean usesOnlyConfigStore = recent.stream().allMatch(request -> request.group() == 0);
     if (usesOnlyConfigStore && servers.hasSeveralGroups()) {

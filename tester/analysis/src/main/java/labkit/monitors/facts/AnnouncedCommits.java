@@ -21,7 +21,7 @@ public final class AnnouncedCommits {
 
     /** An unreadable index counts as infinite, so that it never causes a false violation. */
     private Announcement with(RaftExchange rpc) {
-      int rpcLastIndex = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
+      int rpcLastIndex = rpc.lastCoveredIndex() < 0 ? Integer.MAX_VALUE : rpc.lastCoveredIndex();
       int rpcCommit = rpc.leaderCommit < 0 ? Integer.MAX_VALUE : rpc.leaderCommit;
       return new Announcement(
           rpc.term, Math.max(lastIndex, rpcLastIndex), Math.max(leaderCommit, rpcCommit));

@@ -28,25 +28,25 @@ public final class ClientExchange {
   public final Optional<KvOperation> operation;
 
   /** The step of a Lab 5 shard move that the request carries, if any. */
-  public final Optional<ShardStep> step;
+  public final Optional<ShardStep> shardStep;
 
-  public final long sentEvent;
+  public final long sentEventNumber;
   public final long sentNanos;
-  private long deliveredEvent = -1;
+  private long deliveryEventNumber = -1;
   private boolean isDeliveredLate;
   private Event.@Nullable Loss loss;
   private boolean isAnswered;
   private MessageJson reply = MessageJson.NONE;
   private MessageFields replyFields = NO_FIELDS;
-  private String error = "";
+  private String replyCode = "";
 
   private ClientExchange(Event.Sent sent, long eventNumber, long nanos) {
     this.sent = sent;
     client = sent.from().number();
     server = sent.to();
     operation = KvOperation.of(sent);
-    step = ShardStep.of(sent);
-    sentEvent = eventNumber;
+    shardStep = ShardStep.of(sent);
+    sentEventNumber = eventNumber;
     sentNanos = nanos;
   }
 
@@ -55,13 +55,13 @@ public final class ClientExchange {
   }
 
   /** The number of the event that delivered the request, or -1. */
-  public long deliveredEvent() {
-    return deliveredEvent;
+  public long deliveryEventNumber() {
+    return deliveryEventNumber;
   }
 
   /** Whether the request arrived while the client was still waiting for the reply. */
-  public boolean isDeliveredInTime() {
-    return deliveredEvent >= 0 && !isDeliveredLate;
+  public boolean isDeliveredWhileAwaited() {
+    return deliveryEventNumber >= 0 && !isDeliveredLate;
   }
 
   /** Why no reply will reach the client, or empty if one has or still can. */
@@ -82,16 +82,16 @@ public final class ClientExchange {
   }
 
   /** The reply's error code, which may be OK, or empty if it is missing or unreadable. */
-  public String error() {
-    return error;
+  public String replyCode() {
+    return replyCode;
   }
 
   public boolean isOk() {
-    return error().equals(KvModelState.OK);
+    return replyCode().equals(KvModelState.OK);
   }
 
   public boolean isWrongLeader() {
-    return error().equals(WRONG_LEADER);
+    return replyCode().equals(WRONG_LEADER);
   }
 
   /** Matches events to the client request that they belong to. Ignores network duplicates. */
@@ -107,7 +107,7 @@ public final class ClientExchange {
         return Optional.of(request);
       }
       ClientExchange request =
-          openByRpc.isEmpty() ? null : openByRpc.get(RecordedRpc.numberIn(event));
+          openByRpc.isEmpty() ? null : openByRpc.get(RecordedRpc.rpcNumberOf(event));
       if (request == null) {
         return Optional.empty();
       }
@@ -122,14 +122,14 @@ public final class ClientExchange {
   private void update(Event event, long eventNumber) {
     switch (event) {
       case Event.Delivered _ -> {
-        deliveredEvent = eventNumber;
+        deliveryEventNumber = eventNumber;
         isDeliveredLate = loss != null;
       }
       case Event.Answered answered -> {
         isAnswered = true;
         reply = answered.reply();
         replyFields = MessageFields.of(reply);
-        error = replyFields.text("err").orElse("");
+        replyCode = replyFields.text("err").orElse("");
       }
       case Event.Lost lost -> loss = lost.reason();
       default -> {}

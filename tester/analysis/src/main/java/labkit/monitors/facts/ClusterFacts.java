@@ -27,29 +27,29 @@ public final class ClusterFacts {
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
   private final ViolationLog violationLog = new ViolationLog(this);
   private final ClientExchange.Tracker clientTracker = new ClientExchange.Tracker();
-  private Optional<ClientExchange> request = Optional.empty();
-  private long nanos;
+  private Optional<ClientExchange> clientRequest = Optional.empty();
+  private long nowNanos;
   private long eventNumber;
-  private long steadyNanos;
-  private boolean isTick;
+  private long unpausedNanos;
+  private boolean isPeriodicCheckDue;
   public final CommittedEntries committed = new CommittedEntries();
 
   /** Each snapshot's last index. The test's service gives each snapshot a unique size in bytes. */
   final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
-  boolean areIndicesComparable;
-  boolean canReadVotes;
+  boolean areIndicesOneBased;
+  boolean canReadVoteGranted;
   boolean canReadSuccess;
   boolean hasPartialAcks;
-  boolean hasCustomRpcs;
-  boolean hasCustomTermRpcs;
+  boolean hasUnrecognizedRpcs;
+  boolean hasRpcsBeyondPaper;
   boolean areRequestsForwarded;
-  boolean isDuplicating;
+  boolean mayHaveDuplicates;
   private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
 
   /** The time of the current event, on the test's clock. */
-  public long nanos() {
-    return nanos;
+  public long nowNanos() {
+    return nowNanos;
   }
 
   /** The current event's sequence number. */
@@ -58,35 +58,35 @@ public final class ClusterFacts {
   }
 
   /** A clock for timeouts, which skips long gaps between events in case the host was paused. */
-  public long steadyNanos() {
-    return steadyNanos;
+  public long unpausedNanos() {
+    return unpausedNanos;
   }
 
-  /** Converts an earlier {@link #steadyNanos} value to the test's time. */
-  public long nanosAt(long earlierNanos) {
-    return nanos - (steadyNanos - earlierNanos);
+  /** Converts an earlier {@link #unpausedNanos} value to the test's time. */
+  public long unpausedToTestNanos(long earlierNanos) {
+    return nowNanos - (unpausedNanos - earlierNanos);
   }
 
   /** True for about one event every 100 ms. Monitors check their timeouts only then. */
-  public boolean isTick() {
-    return isTick;
+  public boolean isPeriodicCheckDue() {
+    return isPeriodicCheckDue;
   }
 
   /** The client request that the current event sends, delivers, answers or ends, if any. */
-  public Optional<ClientExchange> request() {
-    return request;
+  public Optional<ClientExchange> clientRequest() {
+    return clientRequest;
   }
 
   void advance(RecordedEvent entry) {
     advance(entry.nanos());
-    request = clientTracker.update(entry.event(), eventNumber, nanos);
+    clientRequest = clientTracker.update(entry.event(), eventNumber, nowNanos);
   }
 
   void advance(long atNanos) {
-    long previousInterval = steadyNanos / CHECK_INTERVAL_NANOS;
-    steadyNanos += Math.clamp(atNanos - nanos, 0, MAX_EVENT_GAP_NANOS);
-    isTick = steadyNanos / CHECK_INTERVAL_NANOS > previousInterval;
-    nanos = atNanos;
+    long previousInterval = unpausedNanos / CHECK_INTERVAL_NANOS;
+    unpausedNanos += Math.clamp(atNanos - nowNanos, 0, MAX_EVENT_GAP_NANOS);
+    isPeriodicCheckDue = unpausedNanos / CHECK_INTERVAL_NANOS > previousInterval;
+    nowNanos = atNanos;
     eventNumber++;
     violationLog.onNextEvent();
   }
@@ -99,12 +99,12 @@ public final class ClusterFacts {
     return Collections.unmodifiableCollection(servers.values());
   }
 
-  public int size() {
+  public int serverCount() {
     return servers.isEmpty() ? 0 : ServerId.numberOf(servers.lastKey()) + 1;
   }
 
   public int majority() {
-    return size() / 2 + 1;
+    return serverCount() / 2 + 1;
   }
 
   int maxApplied() {
@@ -122,11 +122,11 @@ public final class ClusterFacts {
 
   void onServerStarted(int server) {
     violationLog.onServerStarted(server);
-    server(server).onStarted(eventNumber, nanos);
+    server(server).onStarted(eventNumber, nowNanos);
   }
 
   void onNetworkModeChanged(Event.NetworkMode mode, boolean isOn) {
-    isDuplicating |= isOn && mode == Event.NetworkMode.DUPLICATING;
+    mayHaveDuplicates |= isOn && mode == Event.NetworkMode.DUPLICATING;
     if (isOn) {
       networkModes.add(mode);
     } else {
@@ -134,7 +134,7 @@ public final class ClusterFacts {
     }
   }
 
-  public boolean isOn(Event.NetworkMode mode) {
+  public boolean isNetworkModeOn(Event.NetworkMode mode) {
     return networkModes.contains(mode);
   }
 
@@ -149,13 +149,13 @@ public final class ClusterFacts {
   }
 
   /** Whether messages are known to number log entries from 1, as applied commands do. */
-  public boolean areIndicesComparable() {
-    return areIndicesComparable;
+  public boolean areIndicesOneBased() {
+    return areIndicesOneBased;
   }
 
   /** Whether replies have a readable voteGranted field. */
-  public boolean canReadVotes() {
-    return canReadVotes;
+  public boolean canReadVoteGranted() {
+    return canReadVoteGranted;
   }
 
   /** Whether replies to AppendEntries have a readable success field. */
@@ -171,13 +171,13 @@ public final class ClusterFacts {
   /**
    * Whether servers use an RPC that is neither in the paper nor a PreVote. Its effect is unknown.
    */
-  public boolean hasCustomRpcs() {
-    return hasCustomRpcs;
+  public boolean hasUnrecognizedRpcs() {
+    return hasUnrecognizedRpcs;
   }
 
   /** Whether servers use any RPC beyond the paper's, and so might learn of a term unobserved. */
-  public boolean hasCustomTermRpcs() {
-    return hasCustomTermRpcs;
+  public boolean hasRpcsBeyondPaper() {
+    return hasRpcsBeyondPaper;
   }
 
   /** Whether servers forward client requests, so a server may reply without executing anything. */
@@ -186,7 +186,7 @@ public final class ClusterFacts {
   }
 
   /** Whether the network has ever been set to duplicate requests. */
-  public boolean isDuplicating() {
-    return isDuplicating;
+  public boolean mayHaveDuplicates() {
+    return mayHaveDuplicates;
   }
 }

@@ -19,13 +19,13 @@ public final class CommittedEntries {
 
   /** Records that the leader has committed its log through {@code upTo}. */
   void add(ServerFacts leader, int upTo) {
-    int last = Math.min(upTo, leader.leadership.limit() - 1);
+    int last = Math.min(upTo, leader.leadership.indexCapacity() - 1);
     if (last >= entryTerms.length) {
       entryTerms = Arrays.copyOf(entryTerms, 2 * last);
       commitTerms = Arrays.copyOf(commitTerms, 2 * last);
       committers = Arrays.copyOf(committers, 2 * last);
     }
-    Committer committer = new Committer(leader, leader.starts);
+    Committer committer = new Committer(leader, leader.incarnation);
     for (int i = last; i > 0 && entryTerms[i] == 0; i--) {
       int entryTerm = leader.leadership.termAt(i);
       if (entryTerm > 0) {
@@ -37,25 +37,25 @@ public final class CommittedEntries {
   }
 
   /** The term of the committed entry at this index, or 0 if none is known. */
-  public int term(int index) {
+  public int termAt(int index) {
     return index < entryTerms.length ? entryTerms[index] : 0;
   }
 
   /** The term in which the entry was committed. */
-  public int committedIn(int index) {
+  public int commitTermAt(int index) {
     return commitTerms[index];
   }
 
   /** The leader that committed the entry, if that server has restarted since. */
   public Optional<ServerFacts> restartedCommitter(int index) {
     Committer committer = committers[index];
-    return committer.leader.starts > committer.incarnation
+    return committer.leader.incarnation > committer.incarnation
         ? Optional.of(committer.leader)
         : Optional.empty();
   }
 
   /** Whether a server whose entry at this index has this term (-1 if unknown) may apply it. */
   public boolean mayApply(int index, int term) {
-    return term(index) > 0 && (term < 0 || term == term(index));
+    return termAt(index) > 0 && (term < 0 || term == termAt(index));
   }
 }

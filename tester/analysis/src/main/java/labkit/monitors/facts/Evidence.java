@@ -74,13 +74,13 @@ public final class Evidence {
     return this;
   }
 
-  public Evidence at(Integer... serverIds) {
+  public Evidence involving(Integer... serverIds) {
     servers = List.of(serverIds);
     return this;
   }
 
   /** Adds log entries for the failure report to show, ahead of those that the headline names. */
-  public Evidence atEntries(Integer... indexes) {
+  public Evidence involvingEntries(Integer... indexes) {
     List<Integer> all = Stream.concat(Stream.of(indexes), subjects.indexes().stream()).toList();
     subjects = new Violation.Subjects(subjects.servers(), all);
     return this;

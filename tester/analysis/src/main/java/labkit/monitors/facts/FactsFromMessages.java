@@ -2,7 +2,7 @@ package labkit.monitors.facts;
 
 import java.util.HashSet;
 import java.util.Set;
-import labkit.events.Counted;
+import labkit.events.Plurals;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
 /**
@@ -28,39 +28,43 @@ final class FactsFromMessages {
     leader.becomeLeader(rpc.term);
     if (rpc.prevLogIndex >= 0 && !hasSeenIndices) {
       hasSeenIndices = true;
-      facts.areIndicesComparable = rpc.prevLogIndex == 0; // the first index is 1, as in the paper
+      facts.areIndicesOneBased = rpc.prevLogIndex == 0; // the first index is 1, as in the paper
     }
     if (rpc.term == leader.leadership.term && rpc.hasKnownEntries()) {
-      for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
+      for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {
         leader.leadership.learnEntry(rpc, i);
       }
     }
   }
 
   void onRequestSent(RaftExchange rpc, ServerFacts sender) {
-    sender.maxTerm = Math.max(sender.maxTerm, rpc.term);
+    sender.maxTermSent = Math.max(sender.maxTermSent, rpc.term);
     sender.mayHaveUnseenTerm = false;
-    if (rpc.isVote()) {
+    if (rpc.isRequestVote()) {
       sender.campaignTerms.add(rpc.term);
       // A RequestVote reveals the log's length, unless the log may have grown since it was built.
       boolean describesCurrentLog =
-          rpc.term > sender.maxLogLengthTerm && sender.leadership.term < rpc.term;
+          rpc.term > sender.logLengthBoundTerm && sender.leadership.term < rpc.term;
       if (rpc.lastIndex >= 0 && describesCurrentLog) {
-        sender.maxLogLength = rpc.lastIndex;
+        sender.logLengthBound = rpc.lastIndex;
         sender.isLogLengthBounded = true;
-        sender.pending.forEach(unanswered -> unanswered.maxLogLengthBefore = rpc.lastIndex);
+        sender.unansweredLeaderRpcs.forEach(
+            unanswered -> unanswered.receiverLogLengthBound = rpc.lastIndex);
       }
       return;
     }
     sender.isLogLengthBounded = false; // a leader may append entries at any time
     if (rpc.to != sender.id) {
-      sender.lastSentTo.merge(rpc.to, rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end(), Math::max);
+      sender.maxIndexSentTo.merge(
+          rpc.to,
+          rpc.lastCoveredIndex() < 0 ? Integer.MAX_VALUE : rpc.lastCoveredIndex(),
+          Math::max);
     }
-    if (sender.maxLeaderTerm <= rpc.term) {
+    if (sender.maxTermFromLeaders <= rpc.term) {
       sender.log.onSentAsLeader(rpc, facts.eventNumber());
     }
     if (rpc.isSnapshot()) {
-      sender.snapshot.onSent(rpc.lastIndex);
+      sender.snapshot.onInstallSent(rpc.lastIndex);
     }
     if (rpc.term == sender.leadership.term && rpc.leaderCommit > 0) {
       facts.committed.add(sender, Math.min(rpc.leaderCommit, sender.maxLegalCommitIndex()));
@@ -69,12 +73,12 @@ final class FactsFromMessages {
 
   /** Stores in a request what was known about its receiver just before the delivery. */
   void recordReceiverState(RaftExchange rpc, ServerFacts receiver) {
-    rpc.deliveredEvent = facts.eventNumber();
-    rpc.receiverStarts = receiver.starts;
-    rpc.replyTermBefore = receiver.maxReplyTerm;
-    rpc.savesBefore = receiver.saves;
-    receiver.savesWhenTermSeen.putIfAbsent(rpc.term, receiver.saves);
-    if (rpc.isVote()) {
+    rpc.deliveryEventNumber = facts.eventNumber();
+    rpc.receiverIncarnation = receiver.incarnation;
+    rpc.receiverMaxRepliedTerm = receiver.maxReplyTerm;
+    rpc.receiverSaveCountAtDelivery = receiver.saveCount;
+    receiver.saveCountWhenTermSeen.putIfAbsent(rpc.term, receiver.saveCount);
+    if (rpc.isRequestVote()) {
       rpc.firstVoteRequest =
           receiver.voteRequests.computeIfAbsent(new ServerTerm(rpc.from, rpc.term), _ -> rpc);
     }
@@ -82,26 +86,28 @@ final class FactsFromMessages {
       noteMissingCurrentTermEntries(rpc, receiver);
     }
     if (rpc.isAppend() && rpc.entryCount() > 0) {
-      rpc.hasNewEntries |= receiver.isLogLengthBounded && rpc.end() > receiver.maxLogLength;
+      rpc.hasNewEntries |=
+          receiver.isLogLengthBounded && rpc.lastCoveredIndex() > receiver.logLengthBound;
     }
     if (rpc.isAppend()
         && rpc.prevLogIndex >= 0
-        && facts.areIndicesComparable
-        && receiver.pending.isEmpty()) {
+        && facts.areIndicesOneBased
+        && receiver.unansweredLeaderRpcs.isEmpty()) {
       noteLogMismatch(rpc, receiver);
     }
   }
 
   private static void noteLogMismatch(RaftExchange rpc, ServerFacts receiver) {
-    int term = receiver.log.term(rpc.prevLogIndex);
+    int term = receiver.log.termAt(rpc.prevLogIndex);
     if (term > 0
         && rpc.prevLogTerm >= 0
         && term != rpc.prevLogTerm
         && rpc.prevLogIndex > receiver.maxApplied) {
-      rpc.rejectionReason =
+      rpc.reasonToReject =
           "the follower's entry %d is from term %d".formatted(rpc.prevLogIndex, term);
-    } else if (receiver.isLogLengthBounded && rpc.prevLogIndex > receiver.maxLogLength) {
-      rpc.rejectionReason = "the follower's log has only " + Counted.entries(receiver.maxLogLength);
+    } else if (receiver.isLogLengthBounded && rpc.prevLogIndex > receiver.logLengthBound) {
+      rpc.reasonToReject =
+          "the follower's log has only " + Plurals.entries(receiver.logLengthBound);
     }
   }
 
@@ -110,17 +116,17 @@ final class FactsFromMessages {
    * leader has not delivered.
    */
   private void noteMissingCurrentTermEntries(RaftExchange rpc, ServerFacts receiver) {
-    boolean areAllRpcsRecognized = !facts.hasCustomRpcs;
+    boolean areAllRpcsRecognized = !facts.hasUnrecognizedRpcs;
     if (areAllRpcsRecognized
         && rpc.prevLogTerm == rpc.term
         && receiver.neverReceived(rpc.term, rpc.prevLogIndex)) {
-      rpc.rejectionReason = "the leader never sent it entry %d".formatted(rpc.prevLogIndex);
+      rpc.reasonToReject = "the leader never sent it entry %d".formatted(rpc.prevLogIndex);
     }
     if (rpc.entryCount() > 0
-        && rpc.termAt(rpc.end()) == rpc.term
-        && receiver.neverReceived(rpc.term, rpc.end())) {
+        && rpc.termAt(rpc.lastCoveredIndex()) == rpc.term
+        && receiver.neverReceived(rpc.term, rpc.lastCoveredIndex())) {
       receiver.newestEntryTerm = rpc.term;
-      receiver.newestEntryIndex = rpc.end();
+      receiver.newestEntryIndex = rpc.lastCoveredIndex();
       rpc.hasNewEntries = areAllRpcsRecognized;
     }
   }
@@ -136,29 +142,29 @@ final class FactsFromMessages {
     if (!rpc.isFromLeader()) {
       return;
     }
-    receiver.pending.add(rpc);
-    rpc.maxLogLengthBefore = receiver.maxLogLength;
-    rpc.leaderRpcCount = ++receiver.leaderRpcCount;
-    receiver.maxLeaderTerm = Math.max(receiver.maxLeaderTerm, rpc.term);
+    receiver.unansweredLeaderRpcs.add(rpc);
+    rpc.receiverLogLengthBound = receiver.logLengthBound;
+    rpc.receiverLeaderRpcCount = ++receiver.leaderRpcsReceived;
+    receiver.maxTermFromLeaders = Math.max(receiver.maxTermFromLeaders, rpc.term);
     if (rpc.isSnapshotChunk() || rpc.lacksLogFields) {
       return;
     }
-    if (rpc.end() < 0) {
+    if (rpc.lastCoveredIndex() < 0) {
       receiver.isLogLengthBounded = false;
     } else {
-      receiver.maxLogLength = Math.max(receiver.maxLogLength, rpc.end());
-      receiver.maxLogLengthTerm = Math.max(receiver.maxLogLengthTerm, rpc.term);
+      receiver.logLengthBound = Math.max(receiver.logLengthBound, rpc.lastCoveredIndex());
+      receiver.logLengthBoundTerm = Math.max(receiver.logLengthBoundTerm, rpc.term);
     }
     if (rpc.isSnapshot()) {
       onSnapshotDelivered(rpc, receiver);
-    } else if (!rpc.isStale()) {
+    } else if (!rpc.hasStaleTerm()) {
       forgetOverwritableEntries(rpc, receiver);
     }
   }
 
   private static void forgetOverwritableEntries(RaftExchange rpc, ServerFacts receiver) {
     if (rpc.hasKnownEntries()) {
-      rpc.endsEarly |= rpc.end() < receiver.log.last();
+      rpc.endsBeforeReceiverLog |= rpc.lastCoveredIndex() < receiver.log.lastIndex();
       receiver.log.forgetConflicting(rpc);
     } else {
       receiver.log.forgetFrom(1);
@@ -167,14 +173,14 @@ final class FactsFromMessages {
 
   private static void onSnapshotDelivered(RaftExchange rpc, ServerFacts receiver) {
     receiver.snapshot.onInstallDelivered(rpc.lastIndex);
-    receiver.lastSnapshot = rpc;
+    receiver.lastInstallSnapshot = rpc;
     rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
         rpc.lastIndex < 0 ? ANY_INDEX : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
-    if (rpc.lastIndex >= 0 && receiver.log.term(rpc.lastIndex) != rpc.lastTerm) {
+    if (rpc.lastIndex >= 0 && receiver.log.termAt(rpc.lastIndex) != rpc.lastTerm) {
       rpc.replacesLog =
-          receiver.log.term(rpc.lastIndex) > 0
-              && receiver.pending.size() == 1
+          receiver.log.termAt(rpc.lastIndex) > 0
+              && receiver.unansweredLeaderRpcs.size() == 1
               && rpc.lastIndex > receiver.maxApplied
               && rpc.lastIndex == receiver.maxSnapshotReceived; // no newer snapshot came first
       receiver.log.forgetFrom(rpc.lastIndex);
@@ -184,47 +190,52 @@ final class FactsFromMessages {
   // ---- Replies
 
   void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-    facts.canReadVotes |= rpc.isVote() && rpc.hasReadableResult();
+    facts.canReadVoteGranted |= rpc.isRequestVote() && rpc.hasReadableResult();
     facts.canReadSuccess |= rpc.isAppend() && rpc.hasReadableResult();
     facts.hasPartialAcks |= rpc.isPartlyAccepted();
     int term = rpc.replyTerm();
     receiver.maxReplyTerm = Math.max(receiver.maxReplyTerm, term);
-    receiver.maxTerm = Math.max(receiver.maxTerm, term);
-    receiver.savesAtLastMessage = Math.max(receiver.savesAtLastMessage, rpc.savesBefore);
+    receiver.maxTermSent = Math.max(receiver.maxTermSent, term);
+    receiver.saveCountAtLastReply =
+        Math.max(receiver.saveCountAtLastReply, rpc.receiverSaveCountAtDelivery);
     receiver.mayHaveUnseenTerm = false;
-    if (rpc.isGranted()) {
-      receiver.maxTerm = Math.max(receiver.maxTerm, rpc.term);
+    if (rpc.isVoteGranted()) {
+      receiver.maxTermSent = Math.max(receiver.maxTermSent, rpc.term);
     }
     // A rejected request added no entries. Restore the bound, unless another has arrived since.
-    if (rpc.isRejectedAsStale() && receiver.leaderRpcCount == rpc.leaderRpcCount) {
-      receiver.maxLogLength = rpc.maxLogLengthBefore;
+    if (rpc.isRejectedAsStale() && receiver.leaderRpcsReceived == rpc.receiverLeaderRpcCount) {
+      receiver.logLengthBound = rpc.receiverLogLengthBound;
     }
     if (rpc.isAppend() && rpc.isAccepted()) {
-      if (rpc.entryCount() > 0 && rpc.savesBefore == receiver.saves) {
-        receiver.savesAtUnpersistedAck = receiver.saves;
+      if (rpc.entryCount() > 0 && rpc.receiverSaveCountAtDelivery == receiver.saveCount) {
+        receiver.saveCountAtUnpersistedAck = receiver.saveCount;
       }
-      if (rpc.isStale()) {
+      if (rpc.hasStaleTerm()) {
         forgetOverwritableEntries(rpc, receiver);
       }
       // A later leader's request, even an unanswered one, may have overwritten these entries.
-      if (receiver.maxLeaderTerm <= rpc.term) {
+      if (receiver.maxTermFromLeaders <= rpc.term) {
         receiver.log.onAcknowledged(rpc, facts.eventNumber());
       }
-      if (rpc.endsEarly) {
-        receiver.shortAppendEvent = facts.eventNumber() + 1; // after this acknowledgment
-        receiver.shortAppendEnd = rpc.end();
+      if (rpc.endsBeforeReceiverLog) {
+        receiver.shortAppendEventNumber = facts.eventNumber() + 1; // after this acknowledgment
+        receiver.shortAppendLastIndex = rpc.lastCoveredIndex();
       }
       receiver.onAppendAccepted(rpc);
-      receiver.firstAcceptEvent =
-          receiver.firstAcceptEvent < 0 ? facts.eventNumber() : receiver.firstAcceptEvent;
+      receiver.firstAcceptEventNumber =
+          receiver.firstAcceptEventNumber < 0
+              ? facts.eventNumber()
+              : receiver.firstAcceptEventNumber;
     }
     if (rpc.isSnapshot()) {
       receiver.snapshot.onInstallAnswered(rpc.lastIndex);
     }
     if (rpc.isSnapshot() && rpc.isAccepted()) {
       receiver.legalCommitIndex = Math.max(receiver.legalCommitIndex, rpc.lastIndex);
-      if (rpc.replacesLog && term >= 0 && receiver.leaderRpcCount == rpc.leaderRpcCount) {
-        receiver.maxLogLength = rpc.lastIndex;
+      if (rpc.replacesLog
+          && term >= 0
+          && receiver.leaderRpcsReceived == rpc.receiverLeaderRpcCount) {
+        receiver.logLengthBound = rpc.lastIndex;
         receiver.isLogLengthBounded = true;
       }
     }
@@ -233,26 +244,27 @@ final class FactsFromMessages {
   void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
     rpc.isReplyReceived = true;
     if (rpc.replyTerm() > 0) {
-      sender.savesWhenTermSeen.putIfAbsent(rpc.replyTerm(), sender.saves);
+      sender.saveCountWhenTermSeen.putIfAbsent(rpc.replyTerm(), sender.saveCount);
     }
-    if (rpc.isGrantedInTerm()) {
+    if (rpc.isVoteGrantedInTerm()) {
       Set<Integer> votes = sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>());
       votes.add(rpc.to);
       if (sender.voters(rpc.term).size() >= facts.majority()) {
         sender.isLogLengthBounded = false; // it may be leader now and append commands
       }
-      if (rpc.term < sender.maxTerm) {
-        sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.maxTerm);
+      if (rpc.term < sender.maxTermSent) {
+        sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.maxTermSent);
       }
     }
     if (rpc.isFromLeader() && rpc.term != sender.leadership.term && rpc.isAccepted()) {
-      sender.leadership.staleAck = rpc;
-    } else if (rpc.isFromLeader() && rpc.isAccepted() && rpc.end() < 0) {
+      sender.leadership.lastStaleAck = rpc;
+    } else if (rpc.isFromLeader() && rpc.isAccepted() && rpc.lastCoveredIndex() < 0) {
       sender.legalCommitIndex = Integer.MAX_VALUE; // unknown: allow any commit
     } else if (rpc.to != sender.id // the leader always counts itself
         && rpc.isFromLeader()
-        && (rpc.isAccepted() || rpc.isRejectedInTerm())) {
-      int matched = Math.max(rpc.isAccepted() ? rpc.end() : 0, lastMatchingIndex(rpc, sender));
+        && (rpc.isAccepted() || rpc.isRejectedForLogMismatch())) {
+      int matched =
+          Math.max(rpc.isAccepted() ? rpc.lastCoveredIndex() : 0, lastMatchingIndex(rpc, sender));
       if (sender.leadership.advanceMatchIndex(rpc.to, matched)) {
         advanceCommitIndex(sender);
       }
@@ -265,10 +277,10 @@ final class FactsFromMessages {
    */
   private int lastMatchingIndex(RaftExchange rpc, ServerFacts leader) {
     ServerFacts follower = facts.server(rpc.to);
-    int index = Math.min(rpc.maxIndexInReply(), follower.log.last());
+    int index = Math.min(rpc.maxIndexInReply(), follower.log.lastIndex());
     while (index > 0
-        && (follower.log.term(index) <= 0
-            || follower.log.term(index) != leader.leadership.termAt(index))) {
+        && (follower.log.termAt(index) <= 0
+            || follower.log.termAt(index) != leader.leadership.termAt(index))) {
       index--;
     }
     return index;
@@ -282,7 +294,7 @@ final class FactsFromMessages {
     Leadership leadership = leader.leadership;
     leadership.majorityIndex =
         Math.max(leadership.majorityIndex, leadership.lastIndexHeldBy(facts.majority()));
-    int index = leadership.lastIndexHeldBy(Math.max(2, (facts.size() + 1) / 2));
+    int index = leadership.lastIndexHeldBy(Math.max(2, (facts.serverCount() + 1) / 2));
     int term = leader.leadership.termAt(index);
     if (index > 0 && term == leader.leadership.term) {
       facts.committed.add(leader, index);

@@ -79,7 +79,7 @@ public final class FactsUpdater {
       return;
     }
     ServerFacts sender = facts.server(rpc.from);
-    rpc.senderStarts = sender.starts;
+    rpc.senderIncarnation = sender.incarnation;
     exchangesByRpc.put(sent.rpc(), rpc);
     if (rpc.isFromLeader()) {
       messageFacts.learnLeaderLog(rpc, sender);
@@ -93,7 +93,7 @@ public final class FactsUpdater {
    * between servers, records that the solution uses it.
    */
   private @Nullable RaftExchange classify(Event.Sent sent) {
-    RaftMessage.Kind kind = kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kind);
+    RaftMessage.Kind kind = kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf);
     facts.areRequestsForwarded |=
         kind == RaftMessage.Kind.CLIENT && sent.from().kind() == Caller.Kind.SERVER;
     if (kind == RaftMessage.Kind.CLIENT
@@ -102,12 +102,12 @@ public final class FactsUpdater {
       return null;
     }
     RaftExchange rpc = new RaftExchange(sent, kind);
-    if (rpc.hasTerm() && (!rpc.isVote() || preVoteDetector.isRealVote(rpc.from, rpc))) {
+    if (rpc.hasTerm() && (!rpc.isRequestVote() || preVoteDetector.isRealVote(rpc.from, rpc))) {
       return rpc;
     }
-    facts.hasCustomTermRpcs = true;
-    if (!rpc.isVote() && !rpc.isPreVote()) {
-      facts.hasCustomRpcs = true;
+    facts.hasRpcsBeyondPaper = true;
+    if (!rpc.isRequestVote() && !rpc.isPreVote()) {
+      facts.hasUnrecognizedRpcs = true;
       customRpcs.put(sent.rpc(), rpc);
       publishCustomRpc(rpc);
     }
@@ -136,7 +136,7 @@ public final class FactsUpdater {
       }
     }
     RaftExchange rpc = exchangesByRpc.get(rpcId);
-    if (rpc == null || rpc.deliveredEvent >= 0) {
+    if (rpc == null || rpc.deliveryEventNumber >= 0) {
       return;
     }
     ServerFacts receiver = facts.server(rpc.to);
@@ -147,15 +147,15 @@ public final class FactsUpdater {
 
   private void onReplySent(long rpcId, MessageJson reply) {
     RaftExchange rpc = exchangesByRpc.get(rpcId);
-    if (rpc == null || rpc.hasReply) {
+    if (rpc == null || rpc.isReplySent) {
       return;
     }
     ServerFacts receiver = facts.server(rpc.to);
-    receiver.pending.remove(rpc);
-    if (rpc.senderStarts == RaftExchange.DUPLICATE) {
+    receiver.unansweredLeaderRpcs.remove(rpc);
+    if (rpc.senderIncarnation == RaftExchange.NETWORK_DUPLICATE) {
       exchangesByRpc.remove(rpcId);
     }
-    if (!receiver.isUp || rpc.receiverStarts != receiver.starts) {
+    if (!receiver.isUp || rpc.receiverIncarnation != receiver.incarnation) {
       return;
     }
     rpc.setReply(reply);
@@ -165,11 +165,11 @@ public final class FactsUpdater {
 
   private void onReplyReceived(long rpcId) {
     RaftExchange rpc = exchangesByRpc.remove(rpcId);
-    if (rpc == null || !rpc.hasReply) {
+    if (rpc == null || !rpc.isReplySent) {
       return;
     }
     ServerFacts sender = facts.server(rpc.from);
-    if (sender.isUp && rpc.senderStarts == sender.starts) {
+    if (sender.isUp && rpc.senderIncarnation == sender.incarnation) {
       messageFacts.onReplyReceived(rpc, sender);
       monitors.publish(monitors.replyReceived, it -> it.onReplyReceived(rpc, sender));
     }

@@ -47,7 +47,7 @@ public final class KnownLog {
   }
 
   private void learn(RaftExchange rpc, long eventNumber, boolean asLeader) {
-    for (int i = rpc.prevLogIndex; rpc.hasKnownEntries() && i <= rpc.end(); i++) {
+    for (int i = rpc.prevLogIndex; rpc.hasKnownEntries() && i <= rpc.lastCoveredIndex(); i++) {
       if (rpc.termAt(i) >= 0) {
         learn(i, rpc.termAt(i), rpc.term, eventNumber, asLeader);
       }
@@ -84,8 +84,8 @@ public final class KnownLog {
 
   /** A server deletes only a conflicting entry and all that follow it (Figure 2). */
   void forgetConflicting(RaftExchange rpc) {
-    for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
-      if (term(i) < 0 || term(i) != rpc.termAt(i)) {
+    for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {
+      if (termAt(i) < 0 || termAt(i) != rpc.termAt(i)) {
         forgetFrom(i);
         return;
       }
@@ -100,12 +100,12 @@ public final class KnownLog {
         .forEach(entry -> entry.term = UNKNOWN);
   }
 
-  public int term(int index) {
+  public int termAt(int index) {
     return index >= 0 && index < endExclusive ? entries.get(index).term : UNKNOWN;
   }
 
   /** Whether a leader's request replaced or removed an entry with this index and term. */
-  public boolean hasReplaced(int index, int term) {
+  public boolean wasEntryReplaced(int index, int term) {
     return index < entries.size()
         && term > 0
         && entries.get(index).formerTerm == term
@@ -113,7 +113,7 @@ public final class KnownLog {
   }
 
   /** The last index whose entry a leader may have removed without replacing it, or 0. */
-  public int lastRemoved() {
+  public int lastRemovedIndex() {
     int index = entries.size() - 1;
     while (index > 0 && (entries.get(index).term >= 0 || entries.get(index).formerTerm <= 0)) {
       index--;
@@ -122,27 +122,27 @@ public final class KnownLog {
   }
 
   /** The term of the entry that used to be at this index. */
-  public int formerTerm(int index) {
+  public int formerTermAt(int index) {
     return entries.get(index).formerTerm;
   }
 
   /** Whether the acknowledged entry at this index replaced a different one. */
-  public boolean hasReplaced(int index) {
-    return term(index) > 0 && hasReplaced(index, entries.get(index).formerTerm);
+  public boolean holdsReplacementAt(int index) {
+    return termAt(index) > 0 && wasEntryReplaced(index, entries.get(index).formerTerm);
   }
 
   /** Whether the server was known to have its current entry at this index before the event. */
-  public boolean isKnownBefore(int index, long eventNumber) {
-    return term(index) >= 0 && entries.get(index).learnedEventNumber < eventNumber;
+  public boolean hadEntryBefore(int index, long eventNumber) {
+    return termAt(index) >= 0 && entries.get(index).learnedEventNumber < eventNumber;
   }
 
   /** The earliest term in which the server acknowledged or sent the entry at this index. */
-  public int leaderTerm(int index) {
+  public int firstSeenInTerm(int index) {
     return entries.get(index).leaderTerm;
   }
 
   /** The index of the last known entry, or 0. */
-  public int last() {
+  public int lastIndex() {
     int last = endExclusive - 1;
     while (last > 0 && entries.get(last).term == UNKNOWN) {
       last--;

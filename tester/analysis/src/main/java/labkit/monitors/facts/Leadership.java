@@ -20,7 +20,7 @@ public final class Leadership {
 
   private final Map<Integer, Integer> matchIndex = new HashMap<>();
   int majorityIndex;
-  @Nullable RaftExchange staleAck;
+  @Nullable RaftExchange lastStaleAck;
 
   Leadership(int term) {
     this.term = term;
@@ -32,7 +32,7 @@ public final class Leadership {
   }
 
   /** An exclusive upper bound on the indices that the leader has sent. */
-  int limit() {
+  int indexCapacity() {
     return termsPlusOne.length;
   }
 
@@ -41,7 +41,7 @@ public final class Leadership {
     return majorityIndex > 0 && termAt(majorityIndex) == term;
   }
 
-  public int followersWith(int index) {
+  public int countFollowersWith(int index) {
     return (int) matchIndex.values().stream().filter(last -> last >= index).count();
   }
 
@@ -55,11 +55,12 @@ public final class Leadership {
       termsPlusOne = Arrays.copyOf(termsPlusOne, 2 * index);
       commandHashes = Arrays.copyOf(commandHashes, 2 * index);
     }
-    int commandHash = rpc.commandAt(index);
+    int commandHash = rpc.commandHashAt(index);
     if (termAt(index) >= 0 && termAt(index) != sentTerm) {
       rpc.overwrittenIndex = rpc.overwrittenIndex < 0 ? index : rpc.overwrittenIndex;
-    } else if (
-        commandHash != 0 && commandHashes[index] != 0 && commandHash != commandHashes[index]) {
+    } else if (commandHash != 0
+        && commandHashes[index] != 0
+        && commandHash != commandHashes[index]) {
       rpc.changedCommandIndex = rpc.changedCommandIndex < 0 ? index : rpc.changedCommandIndex;
     }
     termsPlusOne[index] = sentTerm + 1;
@@ -90,7 +91,7 @@ public final class Leadership {
   }
 
   /** The last request from an earlier term that was acknowledged during this term, if any. */
-  public @Nullable RaftExchange staleAck() {
-    return staleAck;
+  public @Nullable RaftExchange lastStaleAck() {
+    return lastStaleAck;
   }
 }

@@ -30,7 +30,7 @@ public abstract class Monitor {
     return id;
   }
 
-  public final Monitor withId(RuleId ruleId) {
+  public final Monitor identifiedAs(RuleId ruleId) {
     id = ruleId;
     return this;
   }
@@ -47,7 +47,7 @@ public abstract class Monitor {
 
   protected final Evidence reportViolation(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return reportViolation(about(server, kind, headlineArgs));
+    return reportViolation(evidenceNaming(server, kind, headlineArgs));
   }
 
   /** Reports something that a correct run rarely does. */
@@ -57,19 +57,19 @@ public abstract class Monitor {
 
   protected final Evidence reportSuspicion(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return reportSuspicion(about(server, kind, headlineArgs));
+    return reportSuspicion(evidenceNaming(server, kind, headlineArgs));
   }
 
   /** Creates evidence whose headline names the server in its first placeholder. */
-  protected static Evidence about(
+  protected static Evidence evidenceNaming(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return evidenceAt(
+    return evidenceInvolving(
         server, kind, Stream.concat(Stream.of(server), Arrays.stream(headlineArgs)).toArray());
   }
 
   /** Creates evidence that involves the server, without adding the server to the arguments. */
-  protected static Evidence evidenceAt(
+  protected static Evidence evidenceInvolving(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return Evidence.of(kind, headlineArgs).at(server.id);
+    return Evidence.of(kind, headlineArgs).involving(server.id);
   }
 }

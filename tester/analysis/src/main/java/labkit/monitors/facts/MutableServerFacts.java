@@ -23,17 +23,17 @@ abstract class MutableServerFacts {
 
   // ---- Starts and crashes
 
-  int starts;
+  int incarnation;
   boolean isUp;
-  long startEvent = -1;
-  long crashEvent = -1;
+  long startEventNumber = -1;
+  long crashEventNumber = -1;
   long startedNanos;
-  long firstAcceptEvent = -1;
+  long firstAcceptEventNumber = -1;
 
   // ---- Terms
 
-  int maxTerm;
-  int termBeforeStart;
+  int maxTermSent;
+  int termBeforeRestart;
   int maxReplyTerm;
 
   /** The terms in which the server has been a candidate since it last started. */
@@ -49,50 +49,50 @@ abstract class MutableServerFacts {
 
   // ---- Persistent state
 
-  int saves;
-  int savesBeforeStart;
+  int saveCount;
+  int saveCountAtStart;
 
   /** How many saves certainly preceded the server's last reply that carried a term. */
-  int savesAtLastMessage;
+  int saveCountAtLastReply;
 
   /** Whether the server may have restarted with a term that it had persisted but not yet sent. */
   boolean mayHaveUnseenTerm;
 
   /** The save count when the server last acknowledged entries without persisting them first. */
-  int savesAtUnpersistedAck = -1;
+  int saveCountAtUnpersistedAck = -1;
 
   /** Whether the last crash may have lost entries that the server had acknowledged. */
   boolean mayHaveLostEntries;
 
   int restoredStateBytes;
   int restoredSnapshotBytes;
-  SavedState saved = SavedState.NONE;
-  SavedState previousSaved = SavedState.NONE;
+  SavedState savedState = SavedState.NONE;
+  SavedState previousSavedState = SavedState.NONE;
 
   /** By term, the save count when a message first told this incarnation of the term. */
-  final Map<Integer, Integer> savesWhenTermSeen = new HashMap<>();
+  final Map<Integer, Integer> saveCountWhenTermSeen = new HashMap<>();
 
   // ---- Log
 
   public final KnownLog log = new KnownLog();
 
-  final Set<RaftExchange> pending = new LinkedHashSet<>();
-  @Nullable RaftExchange lastSnapshot;
-  int leaderRpcCount;
-  int maxLeaderTerm;
+  final Set<RaftExchange> unansweredLeaderRpcs = new LinkedHashSet<>();
+  @Nullable RaftExchange lastInstallSnapshot;
+  int leaderRpcsReceived;
+  int maxTermFromLeaders;
 
   /** The term and index of the newest entry received directly from the leader that created it. */
   int newestEntryTerm;
 
   int newestEntryIndex;
-  int maxLogLength;
+  int logLengthBound;
   boolean isLogLengthBounded = true;
 
-  /** The highest term of any request that was counted in {@link #maxLogLength}. */
-  int maxLogLengthTerm;
+  /** The highest term of any request that was counted in {@link #logLengthBound}. */
+  int logLengthBoundTerm;
 
-  long shortAppendEvent = -1;
-  int shortAppendEnd;
+  long shortAppendEventNumber = -1;
+  int shortAppendLastIndex;
 
   // ---- Committed and applied entries
 
@@ -114,42 +114,42 @@ abstract class MutableServerFacts {
   Leadership leadership = new Leadership(-1);
 
   /** By follower, the highest index that this incarnation has sent. */
-  final Map<Integer, Integer> lastSentTo = new HashMap<>();
+  final Map<Integer, Integer> maxIndexSentTo = new HashMap<>();
 
   MutableServerFacts(int id) {
     this.id = id;
   }
 
   void onStarted(long eventNumber, long nanos) {
-    starts++;
-    startEvent = eventNumber;
+    incarnation++;
+    startEventNumber = eventNumber;
     startedNanos = nanos;
     isUp = true;
-    termBeforeStart = maxTerm;
+    termBeforeRestart = maxTermSent;
     maxReplyTerm = 0;
     campaignTerms.clear();
-    savesBeforeStart = saves;
-    mayHaveUnseenTerm = saves > savesAtLastMessage;
+    saveCountAtStart = saveCount;
+    mayHaveUnseenTerm = saveCount > saveCountAtLastReply;
     // It may have persisted the last snapshot that it received.
     legalCommitIndex = Math.max(legalCommitIndex, maxSnapshotReceived);
-    savesWhenTermSeen.clear();
+    saveCountWhenTermSeen.clear();
     restoredStateBytes = 0;
     restoredSnapshotBytes = 0;
-    pending.clear();
+    unansweredLeaderRpcs.clear();
     announcedCommits.clear();
     lastApplied = 0;
     serviceIndex = snapshot.index();
     snapshot.onStarted();
-    firstAcceptEvent = -1;
+    firstAcceptEventNumber = -1;
     leadership = new Leadership(-1);
-    lastSentTo.clear();
+    maxIndexSentTo.clear();
   }
 
   void onCrashed(long eventNumber) {
     legalCommitIndex = maxLegalCommitIndex(); // it may have persisted unanswered requests
-    mayHaveLostEntries = saves == savesAtUnpersistedAck;
+    mayHaveLostEntries = saveCount == saveCountAtUnpersistedAck;
     isUp = false;
-    crashEvent = eventNumber;
+    crashEventNumber = eventNumber;
     log.forgetUnacknowledged();
   }
 
@@ -175,15 +175,15 @@ abstract class MutableServerFacts {
     if (lastApplied == 0) {
       snapshot.onFirstApply(index);
     }
-    advanceTo(index);
+    advanceLastApplied(index);
   }
 
   void onSnapshotApplied(int lastIncludedIndex) {
     snapshot.onSnapshotApplied(lastIncludedIndex);
-    advanceTo(lastIncludedIndex);
+    advanceLastApplied(lastIncludedIndex);
   }
 
-  void advanceTo(int index) {
+  void advanceLastApplied(int index) {
     lastApplied = index;
     serviceIndex = index;
     maxApplied = Math.max(maxApplied, index);
@@ -191,9 +191,9 @@ abstract class MutableServerFacts {
   }
 
   void onSaved(Event.Saved event, Map<Integer, Integer> snapshotIndexBySize) {
-    saves++;
-    previousSaved = saved;
-    saved = SavedState.of(event);
+    saveCount++;
+    previousSavedState = savedState;
+    savedState = SavedState.of(event);
     snapshot.onSaved(event, serviceIndex, snapshotIndexBySize);
   }
 
@@ -204,13 +204,13 @@ abstract class MutableServerFacts {
   /** The highest commit index that the server may have if it accepts all unanswered requests. */
   public int maxLegalCommitIndex() {
     int max = legalCommitIndex;
-    for (RaftExchange rpc : pending) {
+    for (RaftExchange rpc : unansweredLeaderRpcs) {
       if (rpc.isSnapshot()) {
         max = Math.max(max, rpc.lastIndex < 0 ? Integer.MAX_VALUE : rpc.lastIndex);
       }
     }
     List<RaftExchange> appends =
-        pending.stream().filter(rpc -> rpc.isAppend() && !rpc.isStale()).toList();
+        unansweredLeaderRpcs.stream().filter(rpc -> rpc.isAppend() && !rpc.hasStaleTerm()).toList();
     return Math.max(max, announcedCommits.commitIndexWith(appends));
   }
 }

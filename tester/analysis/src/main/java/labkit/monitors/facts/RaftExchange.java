@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
 /** An RPC between two servers: the request, the reply, and the receiver's state on delivery. */
 public final class RaftExchange extends RaftMessage {
 
-  /** The {@link #senderStarts} of a copy made by the network, whose reply reaches nobody. */
-  static final int DUPLICATE = -1;
+  /** The {@link #senderIncarnation} of a copy made by the network, whose reply reaches nobody. */
+  static final int NETWORK_DUPLICATE = -1;
 
   /** A message with only a few numeric fields is smaller than this. */
   private static final int MAX_BYTES_WITHOUT_ENTRIES = 200;
@@ -42,36 +42,36 @@ public final class RaftExchange extends RaftMessage {
   final boolean lacksLogFields;
 
   /** How many times the sender had booted when it sent the request. */
-  int senderStarts = DUPLICATE;
+  int senderIncarnation = NETWORK_DUPLICATE;
 
   int overwrittenIndex = -1;
   int changedCommandIndex = -1;
 
   // ---- Set on delivery. The getters document most of these fields.
 
-  long deliveredEvent = -1;
-  int receiverStarts;
-  int savesBefore;
-  int replyTermBefore;
+  long deliveryEventNumber = -1;
+  int receiverIncarnation;
+  int receiverSaveCountAtDelivery;
+  int receiverMaxRepliedTerm;
 
   /** An upper bound on the length of the receiver's log before this request. */
-  int maxLogLengthBefore;
+  int receiverLogLengthBound;
 
-  int leaderRpcCount;
+  int receiverLeaderRpcCount;
   RaftExchange firstVoteRequest = this;
-  @Nullable String rejectionReason;
+  @Nullable String reasonToReject;
   boolean hasNewEntries;
 
   /** Whether this is a snapshot that replaces the whole log (Figure 13). */
   boolean replacesLog;
 
   /** Whether the receiver's log, on delivery, extended past the request's last entry. */
-  boolean endsEarly;
+  boolean endsBeforeReceiverLog;
 
   // ---- Set as the reply travels back
 
   private RaftReply reply = NO_REPLY;
-  boolean hasReply;
+  boolean isReplySent;
   boolean isReplyReceived;
 
   RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
@@ -93,8 +93,8 @@ public final class RaftExchange extends RaftMessage {
   }
 
   /** Whether the receiver had already replied with a later term, and so must reject this. */
-  boolean isStale() {
-    return term < replyTermBefore;
+  boolean hasStaleTerm() {
+    return term < receiverMaxRepliedTerm;
   }
 
   /** Whether this is an AppendEntries whose indices and terms could be read. */
@@ -104,28 +104,28 @@ public final class RaftExchange extends RaftMessage {
 
   /** The last index that the request carries or confirms, or -1 if unknown. */
   @Override
-  public int end() {
-    return isSnapshot() || hasKnownEntries() ? super.end() : MessageFields.UNKNOWN;
+  public int lastCoveredIndex() {
+    return isSnapshot() || hasKnownEntries() ? super.lastCoveredIndex() : MessageFields.UNKNOWN;
   }
 
   // ---- The reply
 
   void setReply(MessageJson json) {
     reply = RaftReply.of(this, json);
-    hasReply = true;
+    isReplySent = true;
   }
 
-  public boolean isGranted() {
-    return isVote() && reply.isYes();
+  public boolean isVoteGranted() {
+    return isRequestVote() && reply.isYes();
   }
 
   /** Whether the vote was granted and counts. A reply from a later term does not count. */
-  public boolean isGrantedInTerm() {
-    return isGranted() && replyTerm() <= term;
+  public boolean isVoteGrantedInTerm() {
+    return isVoteGranted() && replyTerm() <= term;
   }
 
   public boolean isAccepted() {
-    return hasReply
+    return isReplySent
         && replyTerm() <= term
         && ((isSnapshot() && !reply.isNo()) || (isAppend() && reply.isYes()));
   }
@@ -141,7 +141,7 @@ public final class RaftExchange extends RaftMessage {
   }
 
   /** Whether the entries were rejected for a reason other than a stale term. */
-  public boolean isRejectedInTerm() {
+  public boolean isRejectedForLogMismatch() {
     return isAppend() && reply.isNo() && replyTerm() <= term;
   }
 
@@ -156,32 +156,32 @@ public final class RaftExchange extends RaftMessage {
 
   /** An upper bound on any log index that the reply reports, or -1 if it reports none. */
   int maxIndexInReply() {
-    return reply.maxIndex();
+    return reply.maxReportedIndex();
   }
 
   /** The sequence number of the event that delivered the request, or -1 until then. */
-  public long deliveredEvent() {
-    return deliveredEvent;
+  public long deliveryEventNumber() {
+    return deliveryEventNumber;
   }
 
   /** How many times the receiver had booted when the request arrived. */
-  public int receiverStarts() {
-    return receiverStarts;
+  public int receiverIncarnation() {
+    return receiverIncarnation;
   }
 
   /** How many times the receiver had persisted its state when the request arrived. */
-  public int savesBefore() {
-    return savesBefore;
+  public int receiverSaveCountAtDelivery() {
+    return receiverSaveCountAtDelivery;
   }
 
   /** The highest term that the receiver had put in a reply before this request. */
-  public int replyTermBefore() {
-    return replyTermBefore;
+  public int receiverMaxRepliedTerm() {
+    return receiverMaxRepliedTerm;
   }
 
   /** How many requests the receiver has had from leaders, including this one. */
-  public int leaderRpcCount() {
-    return leaderRpcCount;
+  public int receiverLeaderRpcCount() {
+    return receiverLeaderRpcCount;
   }
 
   /** For a RequestVote, the first one that the receiver got from this candidate in this term. */
@@ -190,8 +190,8 @@ public final class RaftExchange extends RaftMessage {
   }
 
   /** Why the receiver must reject the request, or null if no reason is known. */
-  public @Nullable String rejectionReason() {
-    return rejectionReason;
+  public @Nullable String reasonToReject() {
+    return reasonToReject;
   }
 
   /** Whether the request has entries that the receiver certainly lacked. */

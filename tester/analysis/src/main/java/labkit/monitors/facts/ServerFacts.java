@@ -22,20 +22,20 @@ public final class ServerFacts extends MutableServerFacts {
   }
 
   /** How many times the server has booted. */
-  public int starts() {
-    return starts;
+  public int incarnation() {
+    return incarnation;
   }
 
   public boolean isUp() {
     return isUp;
   }
 
-  public long startEvent() {
-    return startEvent;
+  public long startEventNumber() {
+    return startEventNumber;
   }
 
-  public long crashEvent() {
-    return crashEvent;
+  public long crashEventNumber() {
+    return crashEventNumber;
   }
 
   public long startedNanos() {
@@ -43,56 +43,56 @@ public final class ServerFacts extends MutableServerFacts {
   }
 
   /** When the server first accepted an AppendEntries since its start, or -1. */
-  public long firstAcceptEvent() {
-    return firstAcceptEvent;
+  public long firstAcceptEventNumber() {
+    return firstAcceptEventNumber;
   }
 
   /** The highest term in any message that the server has sent. */
-  public int maxTerm() {
-    return maxTerm;
+  public int maxTermSent() {
+    return maxTermSent;
   }
 
   /** The highest term that the server had sent before its start. */
-  public int termBeforeStart() {
-    return termBeforeStart;
+  public int termBeforeRestart() {
+    return termBeforeRestart;
   }
 
-  public @Nullable LateVote lateVote() {
+  public @Nullable LateVote lastLateVote() {
     return lateVote;
   }
 
   /** How many times the server has persisted its state. */
-  public int saves() {
-    return saves;
+  public int saveCount() {
+    return saveCount;
   }
 
-  public int savesBeforeStart() {
-    return savesBeforeStart;
+  public int saveCountAtStart() {
+    return saveCountAtStart;
   }
 
-  public SavedState saved() {
-    return saved;
+  public SavedState savedState() {
+    return savedState;
   }
 
-  public SavedState previousSaved() {
-    return previousSaved;
+  public SavedState previousSavedState() {
+    return previousSavedState;
   }
 
-  public @Nullable RaftExchange lastSnapshot() {
-    return lastSnapshot;
+  public @Nullable RaftExchange lastInstallSnapshot() {
+    return lastInstallSnapshot;
   }
 
-  public int leaderRpcCount() {
-    return leaderRpcCount;
+  public int leaderRpcsReceived() {
+    return leaderRpcsReceived;
   }
 
-  public int maxLeaderTerm() {
-    return maxLeaderTerm;
+  public int maxTermFromLeaders() {
+    return maxTermFromLeaders;
   }
 
   /** An upper bound on the length of its log, valid only if {@link #isLogLengthBounded}. */
-  public int maxLogLength() {
-    return maxLogLength;
+  public int logLengthBound() {
+    return logLengthBound;
   }
 
   public boolean isLogLengthBounded() {
@@ -104,12 +104,12 @@ public final class ServerFacts extends MutableServerFacts {
    * an AppendEntries that ends before the receiver's log does. A buggy server truncates its log
    * there, even without a conflict.
    */
-  public long shortAppendEvent() {
-    return shortAppendEvent;
+  public long shortAppendEventNumber() {
+    return shortAppendEventNumber;
   }
 
-  public int shortAppendEnd() {
-    return shortAppendEnd;
+  public int shortAppendLastIndex() {
+    return shortAppendLastIndex;
   }
 
   /** The highest commit index that the server may have, ignoring requests it has yet to answer. */
@@ -139,7 +139,9 @@ public final class ServerFacts extends MutableServerFacts {
 
   /** Whether it stopped applying at the end of a short append, and so probably truncated there. */
   public boolean isStalledAfterShortAppend() {
-    return shortAppendEvent >= 0 && shortAppendEnd == lastApplied && log.last() > lastApplied;
+    return shortAppendEventNumber >= 0
+        && shortAppendLastIndex == lastApplied
+        && log.lastIndex() > lastApplied;
   }
 
   public boolean hasRestoredSnapshot() {
@@ -151,19 +153,19 @@ public final class ServerFacts extends MutableServerFacts {
    * acknowledged, and has since persisted a state that is no smaller.
    */
   public boolean hasLogSurvivedRestart() {
-    int savedBytes = saves > savesBeforeStart ? saved.stateBytes() : 0;
+    int savedBytes = saveCount > saveCountAtStart ? savedState.stateBytes() : 0;
     return !mayHaveLostEntries
         && restoredStateBytes > 0
         && savedBytes + SavedState.TERM_AND_VOTE_BYTES >= restoredStateBytes;
   }
 
   /** The highest index that its own snapshot or a leader's could cover. */
-  public int maxSnapshotIndex() {
+  public int maxCompactableIndex() {
     return Math.max(maxApplied, maxSnapshotReceived);
   }
 
-  public boolean isRestarted() {
-    return starts > 1;
+  public boolean hasRestarted() {
+    return incarnation > 1;
   }
 
   /** The servers that have voted for it in a term, including itself. */
@@ -175,40 +177,42 @@ public final class ServerFacts extends MutableServerFacts {
 
   /** Whether this request, which the server is sending, starts an election. */
   public boolean isNewElection(RaftExchange rpc) {
-    return rpc.isVote() && !campaignTerms.contains(rpc.term);
+    return rpc.isRequestVote() && !campaignTerms.contains(rpc.term);
   }
 
-  /** Whether it has been the leader of {@link #maxTerm}. */
+  /** Whether it has been the leader of {@link #maxTermSent}. */
   public boolean isLeader() {
-    return leadership.term == maxTerm;
+    return leadership.term == maxTermSent;
   }
 
-  /** The last index of {@link #lastSnapshot} if the server had to install it, or else 0. */
-  public int installedIndex() {
-    return lastSnapshot != null && lastSnapshot.hasNewEntries ? lastSnapshot.lastIndex : 0;
+  /** The last index of {@link #lastInstallSnapshot} if the server had to install it, or else 0. */
+  public int installedSnapshotIndex() {
+    return lastInstallSnapshot != null && lastInstallSnapshot.hasNewEntries
+        ? lastInstallSnapshot.lastIndex
+        : 0;
   }
 
-  public boolean isInstalledSinceStart() {
-    return lastSnapshot != null && lastSnapshot.receiverStarts == starts;
+  public boolean hasReceivedSnapshotSinceStart() {
+    return lastInstallSnapshot != null && lastInstallSnapshot.receiverIncarnation == incarnation;
   }
 
   /** Whether it first learned of this term from a message, and has persisted nothing since. */
   public boolean hasNotSavedSinceSeeing(int term) {
-    return !mayHaveUnseenTerm && savesWhenTermSeen.getOrDefault(term, -1) == saves;
+    return !mayHaveUnseenTerm && saveCountWhenTermSeen.getOrDefault(term, -1) == saveCount;
   }
 
   /** How many followers it has sent the entry at this index. */
-  public long recipientsOf(int index) {
-    return lastSentTo.values().stream().filter(lastSent -> lastSent >= index).count();
+  public long countRecipientsOf(int index) {
+    return maxIndexSentTo.values().stream().filter(lastSent -> lastSent >= index).count();
   }
 
   /** The last index in its persisted snapshot, or a negative number if that is uncertain. */
-  public int snapshotIndex() {
+  public int savedSnapshotIndex() {
     return snapshot.index();
   }
 
-  /** An upper bound on {@link #snapshotIndex}, or a negative number if none is known. */
-  public int snapshotIndexBound() {
+  /** An upper bound on {@link #savedSnapshotIndex}, or a negative number if none is known. */
+  public int savedSnapshotIndexBound() {
     return snapshot.maxIndex();
   }
 

@@ -34,7 +34,7 @@ final class ViolationLog {
     private final Certainty certainty;
     private final RuleId rule;
     private final Evidence evidence;
-    private final long nanos = facts.nanos();
+    private final long nanos = facts.nowNanos();
     private final int maxAppliedWhenReported = facts.maxApplied();
     private long untilNanos = Violation.ONGOING;
 
@@ -90,7 +90,7 @@ final class ViolationLog {
 
   void onNextEvent() {
     fromCurrentEvent.clear();
-    if (facts.isTick()) {
+    if (facts.isPeriodicCheckDue()) {
       closeEndedViolations();
     }
   }
@@ -98,7 +98,7 @@ final class ViolationLog {
   private void closeEndedViolations() {
     for (Entry entry : entries) {
       if (entry.untilNanos == Violation.ONGOING && !entry.isOngoing()) {
-        entry.untilNanos = facts.nanos();
+        entry.untilNanos = facts.nowNanos();
       }
     }
   }
@@ -143,7 +143,8 @@ final class ViolationLog {
 
   List<Violation> latest() {
     return fromCurrentEvent.isEmpty()
-        ? List.of() : fromCurrentEvent.stream().map(Entry::toViolation).toList();
+        ? List.of()
+        : fromCurrentEvent.stream().map(Entry::toViolation).toList();
   }
 
   List<Violation> all() {

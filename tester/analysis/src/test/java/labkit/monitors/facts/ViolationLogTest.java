@@ -28,7 +28,7 @@ class ViolationLogTest {
   }
 
   private Evidence about(int server) {
-    return Monitor.about(facts.server(server), ViolationKind.NO_ELECTION);
+    return Monitor.evidenceNaming(facts.server(server), ViolationKind.NO_ELECTION);
   }
 
   private Violation only() {
@@ -38,15 +38,15 @@ class ViolationLogTest {
 
   @Test
   void endsSuspicionWhenItsServerCatchesUp() {
-    facts.server(0).advanceTo(7);
+    facts.server(0).advanceLastApplied(7);
     facts.advance(SECOND);
     rule.reportSuspicion(about(1));
-    facts.server(1).advanceTo(7);
+    facts.server(1).advanceLastApplied(7);
     assertThat(only().isOver()).as("nothing new was applied").isFalse();
-    facts.server(0).advanceTo(8);
+    facts.server(0).advanceLastApplied(8);
     facts.advance(2 * SECOND);
     assertThat(only().isOver()).as("S1 lacks entry 8").isFalse();
-    facts.server(1).advanceTo(8);
+    facts.server(1).advanceLastApplied(8);
     facts.advance(3 * SECOND);
     assertThat(only().untilNanos()).isEqualTo(3 * SECOND);
   }

@@ -22,7 +22,7 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   public AboutFile {
     allowed = List.copyOf(allowed);
-    notes = notes.stream().map(note -> PlainText.line(note, MAX_NOTE_LENGTH)).toList();
+    notes = notes.stream().map(note -> PlainText.sanitizeLine(note, MAX_NOTE_LENGTH)).toList();
   }
 
   /** Reads the file from a submission's folder; empty if it is missing or corrupt. */
@@ -31,12 +31,12 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
   }
 
   public void write(Path folder) throws IOException {
-    JsonFile.writeLine(folder.resolve(NAME), this);
+    JsonFile.writeCompact(folder.resolve(NAME), this);
   }
 
   /** The classes and members that this submission may use despite the submission rules. */
   public List<String> allowedCode() {
-    return allowed.stream().filter(item -> !Plan.isTest(item)).toList();
+    return allowed.stream().filter(item -> !Plan.isTestName(item)).toList();
   }
 
   public AboutFile withWaivedTests(List<String> tests) {

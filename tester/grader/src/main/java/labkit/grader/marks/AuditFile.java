@@ -47,7 +47,7 @@ public record AuditFile(
     return findings.stream().filter(finding -> finding.test().equals(test)).findFirst();
   }
 
-  public AuditFile with(Finding finding) {
+  public AuditFile withFinding(Finding finding) {
     return new AuditFile(
         submission, kit, isolation, Stream.concat(findings.stream(), Stream.of(finding)).toList());
   }

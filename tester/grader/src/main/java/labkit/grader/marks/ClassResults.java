@@ -14,14 +14,15 @@ import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.SubmissionResult.PartResult;
 
 /** A whole class's results, sorted by id, and the submissions that have no readable result. */
-public record ClassResults(Path out, List<SubmissionResult> results, List<Missing> missing) {
+public record ClassResults(
+    Path resultsFolder, List<SubmissionResult> results, List<Missing> missing) {
 
   public ClassResults {
     results = List.copyOf(results);
     missing = List.copyOf(missing);
   }
 
-  public record Missing(String id, String why) {}
+  public record Missing(String id, String reason) {}
 
   /**
    * Reads a result from each non-hidden subfolder. A corrupt result does not prevent the others
@@ -59,7 +60,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
   }
 
   /** The part names that appear in any result. */
-  public List<String> parts() {
+  public List<String> partNames() {
     return results.stream()
         .flatMap(result -> result.parts().stream())
         .map(PartResult::name)
@@ -77,6 +78,6 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
   }
 
   public Path folder(SubmissionResult result) {
-    return out.resolve(result.id());
+    return resultsFolder.resolve(result.id());
   }
 }

@@ -3,7 +3,7 @@ package labkit.grader.marks;
 import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.Locale;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.runner.execution.Failure;
 
 /**
@@ -54,7 +54,7 @@ public record CompletedRun(
    * Identifies one of a submission's runs: the test's k-th seed (counting from 1), on the student's
    * Raft or the kit's.
    */
-  public record RunKey(String test, RaftChoice raft, int k) {}
+  public record RunKey(String test, RaftImplementation raft, int k) {}
 
   public enum Outcome {
     PASSED,
@@ -115,7 +115,7 @@ public record CompletedRun(
   }
 
   /** Whether both have the same outcome and events, as two runs of one seed should. */
-  public boolean matches(CompletedRun other) {
+  public boolean agreesWith(CompletedRun other) {
     return outcome == other.outcome
         && hash.equals(other.hash)
         && (outcome != Outcome.CRASHED || groupingKey().equals(other.groupingKey()));

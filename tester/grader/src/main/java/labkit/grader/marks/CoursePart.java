@@ -8,10 +8,10 @@ import labkit.Lab;
 /**
  * A part of one of the course's labs, such as 3A.
  *
- * @param target the make target that runs exactly this part's tests; empty if the part's name is
- *     the suffix of its tests' names, as in {@code TestInitialElection3A}
+ * @param makeTarget the make target that runs exactly this part's tests; empty if the part's name
+ *     is the suffix of its tests' names, as in {@code TestInitialElection3A}
  */
-record CoursePart(String name, String target) {
+record CoursePart(String name, String makeTarget) {
 
   static final List<CoursePart> ALL =
       Stream.concat(
@@ -26,7 +26,7 @@ record CoursePart(String name, String target) {
   /** The part that a test belongs to; empty for a custom lab's test. */
   static Optional<CoursePart> of(Lab lab, String test) {
     return ALL.stream()
-        .filter(part -> TestMetadata.listedIn(part.name).contains(test))
+        .filter(part -> TestMetadata.testsAssignedTo(part.name).contains(test))
         .findFirst()
         .or(() -> ALL.stream().filter(part -> part.contains(lab, test)).findFirst());
   }
@@ -42,8 +42,8 @@ record CoursePart(String name, String target) {
 
   private boolean contains(Lab lab, String test) {
     // Lab.part() is the lab's number, such as 3.
-    return target.isEmpty()
+    return makeTarget.isEmpty()
         ? test.endsWith(name) && name.startsWith(lab.part())
-        : lab.name().equals(target);
+        : lab.name().equals(makeTarget);
   }
 }

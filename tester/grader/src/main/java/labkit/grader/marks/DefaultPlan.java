@@ -2,7 +2,7 @@ package labkit.grader.marks;
 
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftSetting;
@@ -54,13 +54,13 @@ public final class DefaultPlan {
    */
   public static Plan withNeededSeeds(Plan plan) {
     return plan.mapParts(part ->
-        part.tests().stream().anyMatch(test -> TestPower.isMeasured(test.name()))
+        part.tests().stream().anyMatch(test -> TestPower.hasMutants(test.name()))
             ? part.withSeeds(DefaultPlan::neededSeeds)
-            : part.withSeeds(test -> seeds(test, DEFAULT_SEEDS)));
+            : part.withSeeds(test -> scaledSeeds(test, DEFAULT_SEEDS)));
   }
 
   private static int neededSeeds(String test) {
-    return TestPower.seeds(
+    return TestPower.seedsNeeded(
         test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_COURSE_SEEDS, DEFAULT_SEEDS);
   }
 
@@ -101,24 +101,28 @@ public final class DefaultPlan {
     return Stream.of(
             all.stream().filter(test -> !TestList.isScenario(test)),
             all.stream().filter(DefaultPlan::isScriptOrContractTest),
-            TestMetadata.listedIn(part.name()).stream().filter(all::contains))
+            TestMetadata.testsAssignedTo(part.name()).stream().filter(all::contains))
         .flatMap(tests -> tests)
         .distinct()
         .map(test ->
             plannedTest(
                 test,
                 TestList.isScenario(test) ? SCENARIO_POINTS : COURSE_TEST_POINTS,
-                seeds(test, seeds)))
+                scaledSeeds(test, seeds)))
         .toList();
   }
 
   private static PlannedTest plannedTest(String name, double points, int seeds) {
     return new PlannedTest(
-        name, points, seeds, TestMetadata.floor(name), TestMetadata.after(name).orElse(null));
+        name,
+        points,
+        seeds,
+        TestMetadata.floor(name),
+        TestMetadata.prerequisitePart(name).orElse(null));
   }
 
   /** A test's number of seeds when the course's tests get {@code seeds}. */
-  static int seeds(String test, int seeds) {
+  static int scaledSeeds(String test, int seeds) {
     return TestList.isScenario(test) ? (int) Math.ceil(SCENARIO_SEED_SHARE * seeds) : seeds;
   }
 
@@ -135,7 +139,7 @@ public final class DefaultPlan {
         name,
         RaftSetting.OWN,
         Isolation.BOX,
-        AuditChoice.PROCESSES,
+        AuditMode.PROCESSES,
         RunLimits.DEFAULT,
         StopRules.DEFAULT,
         parts.stream()

@@ -73,17 +73,17 @@ public final class FileFormat {
     if (!JsonShape.isIntegerInRange(number, ORIGINAL, Long.MAX_VALUE)) {
       throw new UnknownFormatException(
           "%s: format must be a positive integer, but it is %s"
-              .formatted(location, PlainText.line(number.toString(), 40)));
+              .formatted(location, PlainText.sanitizeLine(number.toString(), 40)));
     }
     if (!JsonShape.isIntegerInRange(number, ORIGINAL, LATEST)) {
       throw new UnknownFormatException(
           "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
-              .formatted(location, PlainText.line(number.toString(), 40), LATEST));
+              .formatted(location, PlainText.sanitizeLine(number.toString(), 40), LATEST));
     }
   }
 
   /** Checks that the format is supported, then removes its number. */
-  static JsonElement withoutFormat(String location, JsonElement json)
+  static JsonElement withoutFormatNumber(String location, JsonElement json)
       throws UnknownFormatException {
     requireSupported(location, json);
     if (json instanceof JsonObject object) {
@@ -110,7 +110,7 @@ public final class FileFormat {
   }
 
   /** A copy in the oldest format that can represent the object, with the format number first. */
-  static JsonObject withFormat(JsonElement json) {
+  static JsonObject withFormatNumber(JsonElement json) {
     JsonObject fields = json.getAsJsonObject();
     boolean hasSkipped = fields.get(SKIPPED_FIELD) instanceof JsonArray runs && !runs.isEmpty();
     JsonObject versioned = new JsonObject();

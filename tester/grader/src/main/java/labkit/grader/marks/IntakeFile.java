@@ -27,7 +27,8 @@ public record IntakeFile(
   private static final int MAX_REASON_LENGTH = 1_000;
 
   public IntakeFile {
-    why = why.stream().map(sentence -> PlainText.line(sentence, MAX_REASON_LENGTH)).toList();
+    why =
+        why.stream().map(sentence -> PlainText.sanitizeLine(sentence, MAX_REASON_LENGTH)).toList();
   }
 
   /** Reads the file from a submission's folder; empty if it is missing or corrupt. */
@@ -36,7 +37,7 @@ public record IntakeFile(
   }
 
   public void write(Path folder) throws IOException {
-    JsonFile.writeLine(folder.resolve(NAME), this);
+    JsonFile.writeCompact(folder.resolve(NAME), this);
   }
 
   public boolean isRunnable() {

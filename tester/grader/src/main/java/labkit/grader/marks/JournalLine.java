@@ -47,7 +47,7 @@ final class JournalLine {
   /** Checks the format first, so that a newer kit's line is not reported as corrupt. */
   private static String describeCorruption(String location, String line)
       throws UnknownFormatException {
-    if (!(JsonFile.parse(line) instanceof JsonObject object)) {
+    if (!(JsonFile.parseOrJsonNull(line) instanceof JsonObject object)) {
       return "is truncated or corrupt";
     }
     FileFormat.requireSupported(location, object);

@@ -80,12 +80,13 @@ public final class JsonFile {
   // ---- Writing
 
   static void write(Path file, Record content) throws IOException {
-    writeText(file, GSON.toJson(FileFormat.withFormat(GSON.toJsonTree(content))) + "\n");
+    writeText(file, GSON.toJson(FileFormat.withFormatNumber(GSON.toJsonTree(content))) + "\n");
   }
 
-  public static void writeLine(Path file, Record content) throws IOException {
+  public static void writeCompact(Path file, Record content) throws IOException {
     writeText(
-        file, COMPACT_GSON.toJson(FileFormat.withFormat(COMPACT_GSON.toJsonTree(content))) + "\n");
+        file,
+        COMPACT_GSON.toJson(FileFormat.withFormatNumber(COMPACT_GSON.toJsonTree(content))) + "\n");
   }
 
   /** Replaces a file atomically and durably. */
@@ -103,7 +104,7 @@ public final class JsonFile {
    * @throws UnknownFormatException if it has an unknown format, field or value
    */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    JsonElement json = FileFormat.withoutFormat(file.toString(), readJson(file));
+    JsonElement json = FileFormat.withoutFormatNumber(file.toString(), readJson(file));
     return convert(file.toString(), FileFormat.upgraded(json, type), type);
   }
 
@@ -162,7 +163,7 @@ public final class JsonFile {
       lineNumber++;
       // Most lines are in the original format, and need not be parsed.
       if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
-        FileFormat.requireSupported(file + ", line " + lineNumber, parse(line));
+        FileFormat.requireSupported(file + ", line " + lineNumber, parseOrJsonNull(line));
       }
     }
   }
@@ -183,7 +184,7 @@ public final class JsonFile {
       if (Files.size(file) > MAX_BYTES) {
         problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
       } else {
-        JsonElement json = parse(Files.readString(file));
+        JsonElement json = parseOrJsonNull(Files.readString(file));
         if (!json.isJsonNull()) {
           return json;
         }
@@ -200,7 +201,7 @@ public final class JsonFile {
   }
 
   /** Returns JSON null unless the text is exactly one JSON value. */
-  static JsonElement parse(String text) {
+  static JsonElement parseOrJsonNull(String text) {
     try {
       return parseOrThrow(withoutByteOrderMark(text));
     } catch (JsonParseException | IOException _) {

@@ -86,7 +86,8 @@ final class JsonShape {
   private void expect(boolean condition, String path, String expected, JsonElement found) {
     if (!condition) {
       problems.add(
-          "%s must be %s, not %s".formatted(path, expected, PlainText.line(found.toString(), 40)));
+          "%s must be %s, not %s"
+              .formatted(path, expected, PlainText.sanitizeLine(found.toString(), 40)));
     }
   }
 
@@ -102,7 +103,8 @@ final class JsonShape {
         problems.add(prefix + name + " is missing");
       }
     }
-    unknown.forEach(name -> problems.add("unknown field " + prefix + PlainText.line(name, 40)));
+    unknown.forEach(
+        name -> problems.add("unknown field " + prefix + PlainText.sanitizeLine(name, 40)));
   }
 
   private void checkMap(JsonElement json, Type valueType, String path) {
@@ -110,7 +112,8 @@ final class JsonShape {
     if (json instanceof JsonObject object) {
       object
           .asMap()
-          .forEach((name, each) -> check(each, valueType, path + "." + PlainText.line(name, 80)));
+          .forEach((name, each) ->
+              check(each, valueType, path + "." + PlainText.sanitizeLine(name, 80)));
     }
   }
 
@@ -124,7 +127,7 @@ final class JsonShape {
       JsonElement nameField = array.get(i) instanceof JsonObject object ? object.get("name") : null;
       String name =
           nameField != null && isString(nameField)
-              ? PlainText.line(nameField.getAsString(), 40)
+              ? PlainText.sanitizeLine(nameField.getAsString(), 40)
               : String.valueOf(i);
       check(array.get(i), elementType, path + "[" + name + "]");
     }

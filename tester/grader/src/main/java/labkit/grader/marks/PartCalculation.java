@@ -57,6 +57,6 @@ record PartCalculation(
   }
 
   private static String format(double number) {
-    return PlainText.number(number, 2);
+    return PlainText.formatNumber(number, 2);
   }
 }

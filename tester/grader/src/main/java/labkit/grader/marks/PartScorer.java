@@ -129,7 +129,7 @@ final class PartScorer {
             .formatted(
                 part.name(),
                 String.join(" and ", unmetPrerequisites),
-                PlainText.number(points(part.tests()), 4));
+                PlainText.formatNumber(points(part.tests()), 4));
     return new PartResult(part.name(), 0, Scorer.rounded(part.maxPoints()), why);
   }
 
@@ -214,7 +214,7 @@ final class PartScorer {
     }
     for (PlannedTest test : part.tests()) {
       scored(test)
-          .whyItDoesNotApply()
+          .skipReason()
           .ifPresent(
               reason -> why.add("%s could not be scored: %s.".formatted(test.name(), reason)));
     }

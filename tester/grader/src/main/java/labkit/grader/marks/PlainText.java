@@ -14,7 +14,7 @@ public final class PlainText {
   private PlainText() {}
 
   /** Replaces control characters other than newlines and tabs, and truncates the text. */
-  public static String of(String text, int maxLength) {
+  public static String sanitize(String text, int maxLength) {
     String printable = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
     if (printable.length() <= maxLength) {
       return printable;
@@ -23,13 +23,13 @@ public final class PlainText {
     return printable.substring(0, maxLength - splitSurrogate) + "…";
   }
 
-  /** Like {@link #of}, but also collapses all whitespace into single spaces. */
-  public static String line(String text, int maxLength) {
-    return of(text.strip().replaceAll("\\s+", " "), maxLength);
+  /** Like {@link #sanitize}, but also collapses all whitespace into single spaces. */
+  public static String sanitizeLine(String text, int maxLength) {
+    return sanitize(text.strip().replaceAll("\\s+", " "), maxLength);
   }
 
   /** Formats a number with at most this many decimals and no trailing zeros. */
-  public static String number(double value, int digits) {
+  public static String formatNumber(double value, int digits) {
     return BigDecimal.valueOf(value)
         .setScale(digits, RoundingMode.HALF_UP)
         .stripTrailingZeros()

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param isolation the weakest isolation that is acceptable
  * @param audit whether to check that the servers share no memory
  * @param stops when to stop running a failing test early
- * @param allowed exceptions for individual submissions, by id; see {@link #allowed(String)}
+ * @param allowed exceptions for individual submissions, by id; see {@link #allowancesFor(String)}
  * @param given packages that students received precompiled; a submission that lacks one is graded
  *     with the kit's
  */
@@ -32,7 +32,7 @@ public record Plan(
     String name,
     RaftSetting raft,
     Isolation isolation,
-    AuditChoice audit,
+    AuditMode audit,
     RunLimits limits,
     StopRules stops,
     List<LabPart> parts,
@@ -53,7 +53,7 @@ public record Plan(
       String name,
       RaftSetting raft,
       Isolation isolation,
-      AuditChoice audit,
+      AuditMode audit,
       RunLimits limits,
       StopRules stops,
       List<LabPart> parts) {
@@ -124,7 +124,7 @@ public record Plan(
   }
 
   /** The Raft implementation that a submission's Lab 4 runs on: the student's or the kit's. */
-  public enum RaftChoice {
+  public enum RaftImplementation {
     @SerializedName("own")
     OWN,
     /** The kit's Raft, so that bugs in Lab 3 cost nothing in Lab 4. */
@@ -135,22 +135,22 @@ public record Plan(
   /** Which Raft implementations a plan uses for Lab 4's tests. */
   public enum RaftSetting {
     @SerializedName("own")
-    OWN(RaftChoice.OWN),
+    OWN(RaftImplementation.OWN),
     @SerializedName("given")
-    GIVEN(RaftChoice.GIVEN),
+    GIVEN(RaftImplementation.GIVEN),
     /** Both. For each test, the better result counts. */
     @SerializedName("both")
-    BOTH(RaftChoice.OWN, RaftChoice.GIVEN);
+    BOTH(RaftImplementation.OWN, RaftImplementation.GIVEN);
 
-    private final List<RaftChoice> choices;
+    private final List<RaftImplementation> choices;
 
-    RaftSetting(RaftChoice... choices) {
+    RaftSetting(RaftImplementation... choices) {
       this.choices = List.of(choices);
     }
   }
 
   /** Whether to audit for shared state, which simulation hides because it uses a single JVM. */
-  public enum AuditChoice {
+  public enum AuditMode {
     /** Reruns some tests with each server and clerk in a separate process. */
     @SerializedName("processes")
     PROCESSES,
@@ -231,20 +231,20 @@ public record Plan(
    * A submission's allowances, or exceptions to the rules: otherwise forbidden classes and members
    * that it may use, and waived tests.
    */
-  public List<String> allowed(String id) {
+  public List<String> allowancesFor(String id) {
     return allowed.getOrDefault(id, List.of());
   }
 
   public List<String> allowedCode(String id) {
-    return allowed(id).stream().filter(item -> !isTest(item)).toList();
+    return allowancesFor(id).stream().filter(item -> !isTestName(item)).toList();
   }
 
   public List<String> waivedTests(String id) {
-    return allowed(id).stream().filter(Plan::isTest).toList();
+    return allowancesFor(id).stream().filter(Plan::isTestName).toList();
   }
 
   /** Whether an entry in {@code allowed} names a test rather than a class or member. */
-  public static boolean isTest(String item) {
+  public static boolean isTestName(String item) {
     return item.matches("Test\\w*");
   }
 
@@ -265,12 +265,12 @@ public record Plan(
   }
 
   /** The Raft implementations that a lab's tests run on. Lab 3 always uses the submission's own. */
-  public List<RaftChoice> rafts(Lab lab) {
-    return buildsOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
+  public List<RaftImplementation> rafts(Lab lab) {
+    return buildsOnRaft(lab) ? raft.choices : List.of(RaftImplementation.OWN);
   }
 
-  public Set<RaftChoice> rafts(TestList testList) {
-    Set<RaftChoice> all = EnumSet.noneOf(RaftChoice.class);
+  public Set<RaftImplementation> rafts(TestList testList) {
+    Set<RaftImplementation> all = EnumSet.noneOf(RaftImplementation.class);
     labs(testList).forEach(lab -> all.addAll(rafts(lab)));
     return all;
   }
@@ -285,7 +285,7 @@ public record Plan(
    * submission's Raft cannot affect a lab that runs on the kit's Raft.
    */
   boolean canAffect(Lab earlier, Lab later) {
-    return !earlier.testPackage().equals(RAFT) || !rafts(later).contains(RaftChoice.GIVEN);
+    return !earlier.testPackage().equals(RAFT) || !rafts(later).contains(RaftImplementation.GIVEN);
   }
 
   public List<Lab> labs(TestList testList) {
@@ -313,7 +313,7 @@ public record Plan(
 
   /** A copy with this many seeds for each of the course's tests, and fewer for the kit's own. */
   public Plan withSeeds(int seeds) {
-    return mapParts(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)));
+    return mapParts(part -> part.withSeeds(test -> DefaultPlan.scaledSeeds(test, seeds)));
   }
 
   /**

@@ -43,14 +43,16 @@ public final class PlanFile {
   }
 
   public static void write(Path file, Plan plan) throws IOException {
-    JsonFile.writeText(file, PlanFormatter.format(FileFormat.withFormat(plan.toJson())) + "\n");
+    JsonFile.writeText(
+        file, PlanFormatter.format(FileFormat.withFormatNumber(plan.toJson())) + "\n");
   }
 
   // ---- Reading
 
   /** Reads a plan, or throws a {@link UsageException} that lists every error, one per line. */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
-    if (!(FileFormat.withoutFormat(file.toString(), parse(file)) instanceof JsonObject json)) {
+    if (!(FileFormat.withoutFormatNumber(file.toString(), parse(file))
+        instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it
@@ -207,7 +209,7 @@ public final class PlanFile {
 
   private void checkTest(PlannedTest test, TestList testList) {
     String name = test.name();
-    testList.problem(name).ifPresent(problems::add);
+    testList.problemWithName(name).ifPresent(problems::add);
     require(
         test.points() >= 0, "%s has %s points; points must not be negative", name, test.points());
     require(

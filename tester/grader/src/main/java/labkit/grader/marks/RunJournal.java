@@ -18,7 +18,7 @@ import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.StopRules;
 
 /**
@@ -117,7 +117,7 @@ public final class RunJournal {
     return records.stream()
         .min(CompletedRun.CANONICAL_ORDER)
         .map(first ->
-            records.stream().allMatch(first::matches)
+            records.stream().allMatch(first::agreesWith)
                 ? first
                 : first.asNondeterministic(
                     "not deterministic: the same seed produced different runs"));
@@ -128,9 +128,9 @@ public final class RunJournal {
    * failures. Runs past that point never count even if they exist, so the result does not depend on
    * which runs finished first.
    *
-   * @param nextSeed the number of the next seed to run; empty if the test is complete
+   * @param nextSeedNumber the number of the next seed to run; empty if the test is complete
    */
-  public record CountedRuns(List<CompletedRun> runs, OptionalInt nextSeed) {
+  public record CountedRuns(List<CompletedRun> runs, OptionalInt nextSeedNumber) {
 
     int passed() {
       return (int) runs.stream().filter(CompletedRun::hasPassed).count();
@@ -141,7 +141,7 @@ public final class RunJournal {
     }
   }
 
-  public CountedRuns countedRuns(PlannedTest test, RaftChoice raft, StopRules stops) {
+  public CountedRuns countedRuns(PlannedTest test, RaftImplementation raft, StopRules stops) {
     List<CompletedRun> counted = new ArrayList<>();
     Map<String, Integer> crashes = new HashMap<>();
     boolean hasPassed = false;
@@ -179,7 +179,7 @@ public final class RunJournal {
   }
 
   /** The weakest isolation of all runs; empty if there are no runs. */
-  public Optional<Isolation> isolation() {
+  public Optional<Isolation> weakestIsolation() {
     return all().map(CompletedRun::isolation).max(Comparator.naturalOrder());
   }
 

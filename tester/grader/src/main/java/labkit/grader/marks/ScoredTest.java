@@ -11,7 +11,7 @@ import java.util.Optional;
 record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
 
   /** The most frequent reason for skipping if all runs were skipped; empty if the test counts. */
-  Optional<String> whyItDoesNotApply() {
+  Optional<String> skipReason() {
     return result.seeds() == 0
         ? skipped.stream().max(Comparator.comparingInt(SkippedRuns::count)).map(SkippedRuns::reason)
         : result.format1SkipReason();

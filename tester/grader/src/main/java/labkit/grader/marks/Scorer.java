@@ -12,7 +12,7 @@ import java.util.stream.Stream;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.RunJournal.CountedRuns;
 import labkit.grader.marks.SubmissionResult.Audit;
 import labkit.grader.marks.SubmissionResult.Cost;
@@ -113,7 +113,7 @@ public record Scorer(
         kitVersion,
         new PlanId(plan.name(), plan.hash()),
         key,
-        journal.isolation().orElse(plan.isolation()),
+        journal.weakestIsolation().orElse(plan.isolation()),
         status,
         why,
         status == Status.INCOMPLETE
@@ -134,10 +134,10 @@ public record Scorer(
    * Which Raft (the student's or the kit's) the test needs to run on next; empty if the test is
    * complete. A test that passes every applicable run on one Raft is not run on the other.
    */
-  public Optional<RaftChoice> nextRaftToRun(PlannedTest test, RunJournal journal) {
-    for (RaftChoice raft : plan.rafts(testList.lab(test.name()))) {
+  public Optional<RaftImplementation> nextRaftToRun(PlannedTest test, RunJournal journal) {
+    for (RaftImplementation raft : plan.rafts(testList.lab(test.name()))) {
       CountedRuns counted = journal.countedRuns(test, raft, plan.stops());
-      if (counted.nextSeed().isPresent()) {
+      if (counted.nextSeedNumber().isPresent()) {
         return Optional.of(raft);
       }
       if (counted.passed() > 0 && counted.passed() + counted.skipped() == test.seeds()) {
@@ -153,7 +153,7 @@ public record Scorer(
         ? Optional.empty()
         : plan.rafts(testList.lab(test.name())).stream()
             .map(raft -> journal.countedRuns(test, raft, plan.stops()))
-            .filter(counted -> counted.nextSeed().isEmpty())
+            .filter(counted -> counted.nextSeedNumber().isEmpty())
             .map(counted -> new ScoredTest(testResult(part, test, counted), skipped(part, counted)))
             .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
   }

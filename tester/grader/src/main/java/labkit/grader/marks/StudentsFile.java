@@ -34,7 +34,7 @@ public record StudentsFile(List<Student> students) {
   /** Writes the file only if the LMS provided more than names. */
   public void write(Path folder) throws IOException {
     if (students.stream().anyMatch(Student::isIdentified)) {
-      JsonFile.writeLine(folder.resolve(NAME), this);
+      JsonFile.writeCompact(folder.resolve(NAME), this);
     }
   }
 }

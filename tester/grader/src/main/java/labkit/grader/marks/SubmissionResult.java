@@ -74,7 +74,7 @@ public record SubmissionResult(
       throw new BrokenFileException(
           file,
           "this result belongs to a different submission, \"%s\""
-              .formatted(PlainText.line(result.id(), 80)));
+              .formatted(PlainText.sanitizeLine(result.id(), 80)));
     }
     return result;
   }
@@ -88,7 +88,7 @@ public record SubmissionResult(
     return copyWith(status, why, points, audit, new Cost(0, 0));
   }
 
-  public SubmissionResult with(Audit newAudit) {
+  public SubmissionResult withAudit(Audit newAudit) {
     return copyWith(status, why, points, newAudit, cost);
   }
 

@@ -98,7 +98,7 @@ public final class TestList {
   }
 
   /** The packages that a handout for these labs provides precompiled. */
-  public Set<String> packagesGivenWith(Collection<Lab> chosen) {
+  public Set<String> precompiledPackagesFor(Collection<Lab> chosen) {
     Set<String> parts = chosen.stream().map(Lab::part).collect(Collectors.toSet());
     return Lab.precompiledPackages(
         labs.stream().filter(lab -> parts.contains(lab.part())).toList());
@@ -144,7 +144,7 @@ public final class TestList {
 
   /** Whether bugs in an earlier part are known to fail this test. */
   public static boolean dependsOnPart(String test, String part) {
-    return TestMetadata.after(test).filter(part::equals).isPresent();
+    return TestMetadata.prerequisitePart(test).filter(part::equals).isPresent();
   }
 
   /**
@@ -158,7 +158,7 @@ public final class TestList {
   }
 
   /** Why a plan cannot use this test name; empty if it can. */
-  public Optional<String> problem(String name) {
+  public Optional<String> problemWithName(String name) {
     List<Path> files =
         all.stream().filter(test -> test.name().equals(name)).map(Entry::file).toList();
     return switch (files.size()) {

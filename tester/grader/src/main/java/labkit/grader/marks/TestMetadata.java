@@ -17,10 +17,10 @@ import java.util.stream.Stream;
  * Default grading settings for some tests: one line of {@code tests.txt}, whose header explains the
  * format.
  *
- * @param name matches the names of the tests that the line applies to
+ * @param namePattern matches the names of the tests that the line applies to
  * @param attributes the line's keys and values, such as {@code after 3C}
  */
-record TestMetadata(Pattern name, Map<String, String> attributes) {
+record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
 
   private static final String FILE = "tests.txt";
   private static final String PART_KEY = "in";
@@ -55,10 +55,10 @@ record TestMetadata(Pattern name, Map<String, String> attributes) {
   }
 
   /** The tests that the file assigns to this part, whatever their names end in. */
-  static List<String> listedIn(String part) {
+  static List<String> testsAssignedTo(String part) {
     return ALL.stream()
         .filter(test -> part.equals(test.attributes.get(PART_KEY)))
-        .map(test -> test.name.pattern())
+        .map(test -> test.namePattern.pattern())
         .toList();
   }
 
@@ -68,13 +68,13 @@ record TestMetadata(Pattern name, Map<String, String> attributes) {
   }
 
   /** The earlier part whose bugs also fail this test. */
-  static Optional<String> after(String test) {
+  static Optional<String> prerequisitePart(String test) {
     return attribute(test, "after");
   }
 
   private static Optional<String> attribute(String test, String key) {
     return ALL.stream()
-        .filter(known -> known.name.matcher(test).matches())
+        .filter(known -> known.namePattern.matcher(test).matches())
         .flatMap(known -> Stream.ofNullable(known.attributes.get(key)))
         .findFirst();
   }

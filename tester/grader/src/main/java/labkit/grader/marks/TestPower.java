@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
  * power} measures them and writes {@code power.txt}.
  *
  * @param failed the number of seeds that failed, out of {@code runs}
- * @param mistake the mutant's name
+ * @param mutant the mutant's name
  */
-public record TestPower(String test, int failed, int runs, String mistake) {
+public record TestPower(String test, int failed, int runs, String mutant) {
 
   private static final double DETECTION_PROBABILITY = 0.99;
 
@@ -44,25 +44,25 @@ public record TestPower(String test, int failed, int runs, String mistake) {
 
   /** Formats this as a line of {@code power.txt}. */
   public String toLine() {
-    return "%s %d of %d %s".formatted(test, failed, runs, mistake);
+    return "%s %d of %d %s".formatted(test, failed, runs, mutant);
   }
 
   /** How many seeds it takes to catch the mutant with 99% probability. */
-  public int seeds() {
+  public int seedsNeeded() {
     double rate = (failed + 0.5) / (runs + 1); // smoothed, so never 0 or 1
     return (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
   }
 
-  static boolean isMeasured(String test) {
+  static boolean hasMutants(String test) {
     return all().stream().anyMatch(power -> power.test.equals(test));
   }
 
   /** How many seeds a test needs to catch all of its mutants, clamped to these limits. */
-  static int seeds(String test, int min, int max) {
+  static int seedsNeeded(String test, int min, int max) {
     int needed =
         all().stream()
             .filter(power -> power.test.equals(test))
-            .mapToInt(TestPower::seeds)
+            .mapToInt(TestPower::seedsNeeded)
             .max()
             .orElse(0);
     return Math.clamp(needed, min, max);

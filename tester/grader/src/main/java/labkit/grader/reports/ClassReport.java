@@ -48,15 +48,15 @@ public final class ClassReport {
   /** Writes all pages for the results stored in {@code out}. */
   public static void write(Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
-    SubmittedCode code = new SubmittedCode(all);
+    MissingParts missingParts = new MissingParts(all);
     ReplayCommands replays = new ReplayCommands(all);
     for (SubmissionResult result : all.results()) {
       render(
           "feedback.ftlh",
-          new FeedbackView(result, all.about(result), code, replays),
+          new FeedbackView(result, all.about(result), missingParts, replays),
           all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
     }
-    render("report.ftlh", new ClassView(all, code, replays), out.resolve(NAME));
+    render("report.ftlh", new ClassView(all, missingParts, replays), out.resolve(NAME));
   }
 
   private static void render(String template, Object view, Path file) throws IOException {

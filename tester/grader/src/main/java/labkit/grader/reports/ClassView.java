@@ -31,13 +31,13 @@ public final class ClassView {
   private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final ClassResults all;
-  private final SubmittedCode code;
+  private final MissingParts missingParts;
   private final ReplayCommands replays;
   private final Map<String, SubmissionLink> linksById;
 
-  ClassView(ClassResults all, SubmittedCode code, ReplayCommands replays) {
+  ClassView(ClassResults all, MissingParts missingParts, ReplayCommands replays) {
     this.all = all;
-    this.code = code;
+    this.missingParts = missingParts;
     this.replays = replays;
     linksById =
         all.results().stream()
@@ -57,7 +57,7 @@ public final class ClassView {
             .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
             .distinct()
             .collect(joining(", "));
-    return PlainText.line(plans, MAX_MESSAGE_LENGTH);
+    return PlainText.sanitizeLine(plans, MAX_MESSAGE_LENGTH);
   }
 
   /** The versions of the kit that ran the tests, such as {@code 1.1.0, not recorded}. */
@@ -97,7 +97,7 @@ public final class ClassView {
 
   /** The submissions that need the instructor's attention, grouped by the reason. */
   public List<Triage.Group> triage() {
-    return new Triage(all, code).groups();
+    return new Triage(all, missingParts).groups();
   }
 
   // ---- Failures
@@ -108,9 +108,10 @@ public final class ClassView {
    */
   public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
-        .filter(result -> !code.unimplementedRanges(result).isEmpty())
+        .filter(result -> !missingParts.unimplementedRanges(result).isEmpty())
         .collect(
-            groupingBy(code::unimplementedRanges, TreeMap::new, mapping(this::link, toList())));
+            groupingBy(
+                missingParts::unimplementedRanges, TreeMap::new, mapping(this::link, toList())));
   }
 
   /**
@@ -131,7 +132,7 @@ public final class ClassView {
 
   /** The class's bugs, starting with those that affect the most submissions. */
   public List<Bug> bugs() {
-    return FailureCause.bugs(allFailures(), code)
+    return FailureCause.groupIntoBugs(allFailures(), missingParts)
         .map(this::bug)
         .sorted(
             Comparator.comparingInt((Bug bug) -> bug.submissions().size())
@@ -146,9 +147,9 @@ public final class ClassView {
     return new Bug(
         FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH),
         FeedbackText.describeKind(failure.kind()),
-        PlainText.line(failure.reason(), MAX_MESSAGE_LENGTH),
+        PlainText.sanitizeLine(failure.reason(), MAX_MESSAGE_LENGTH),
         cause.tests(),
-        cause.runs(),
+        cause.failedRunCount(),
         replays.forInstructor(example),
         cause.submissions().stream().map(this::link).toList());
   }
@@ -162,7 +163,7 @@ public final class ClassView {
             new FailureKind(
                 FeedbackText.describeKind(group.occurrences().getFirst().failure().kind()),
                 group.submissions().size(),
-                group.runs()))
+                group.failedRunCount()))
         .sorted(Comparator.comparingInt(FailureKind::submissions).reversed())
         .toList();
   }
@@ -208,8 +209,8 @@ public final class ClassView {
 
   private static TestRow testRow(List<TestResult> results) {
     return new TestRow(
-        FeedbackText.name(results.getFirst().name()),
-        FeedbackText.name(results.getFirst().part()),
+        FeedbackText.sanitizeName(results.getFirst().name()),
+        FeedbackText.sanitizeName(results.getFirst().part()),
         results.size(),
         (int) results.stream().filter(test -> !test.hasPassed()).count(),
         (int) results.stream().filter(test -> test.passed() == 0).count(),
@@ -226,8 +227,9 @@ public final class ClassView {
         all.results().stream()
             .flatMap(result -> result.parts().stream())
             .collect(toMap(PartResult::name, PartResult::maxPoints, Math::max));
-    return all.parts().stream()
-        .map(name -> new PartColumn(FeedbackText.name(name), maxPoints.getOrDefault(name, 0.0)))
+    return all.partNames().stream()
+        .map(name ->
+            new PartColumn(FeedbackText.sanitizeName(name), maxPoints.getOrDefault(name, 0.0)))
         .toList();
   }
 
@@ -251,7 +253,7 @@ public final class ClassView {
 
   /** Submissions without a grade come first, and then the lowest scores. */
   public List<ScoreRow> scores() {
-    List<String> parts = all.parts();
+    List<String> parts = all.partNames();
     List<ScoreRow> rows = new ArrayList<>();
     for (ClassResults.Missing missing : all.missing()) {
       List<Cell> cells = Collections.nCopies(parts.size(), Cell.EMPTY);
@@ -278,7 +280,7 @@ public final class ClassView {
         };
     return new ScoreRow(
         link(result),
-        result.points().isPresent() ? FeedbackText.points(result.points().getAsDouble()) : "",
+        result.points().isPresent() ? FeedbackText.formatPoints(result.points().getAsDouble()) : "",
         status,
         parts.stream().map(part -> cell(result, part)).toList());
   }
@@ -289,7 +291,7 @@ public final class ClassView {
         .findFirst()
         .map(part ->
             new Cell(
-                FeedbackText.points(part.points()),
+                FeedbackText.formatPoints(part.points()),
                 part.maxPoints() == 0 ? 0 : 1 - part.points() / part.maxPoints()))
         .orElse(Cell.EMPTY);
   }

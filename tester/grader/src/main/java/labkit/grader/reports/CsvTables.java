@@ -34,7 +34,7 @@ final class CsvTables {
 
   /** One row per submission, including those without a result. */
   static String grades(ClassResults all) throws IOException {
-    List<String> parts = all.parts();
+    List<String> parts = all.partNames();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     parts.forEach(part -> header.add(cell(part)));
     // The last four columns are hashes that identify what was graded, and how.
@@ -45,7 +45,7 @@ final class CsvTables {
       List<Object> row = new ArrayList<>(Collections.nCopies(header.size(), ""));
       row.set(0, cell(missing.id()));
       row.set(1, "NO_RESULT");
-      row.set(header.lastIndexOf("why"), cell(missing.why()));
+      row.set(header.lastIndexOf("why"), cell(missing.reason()));
       rows.add(row);
     }
     return table(header, rows);
@@ -190,7 +190,7 @@ final class CsvTables {
 
   /** Makes a string safe for a spreadsheet: a single line that cannot be read as a formula. */
   private static String cell(String text, int maxLength) {
-    String safe = PlainText.line(text, maxLength);
+    String safe = PlainText.sanitizeLine(text, maxLength);
     return !safe.isEmpty() && FORMULA_PREFIXES.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
   }
 }

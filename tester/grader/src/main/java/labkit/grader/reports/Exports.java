@@ -56,7 +56,7 @@ public final class Exports {
   public static List<String> write(Format format, Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
     List<String> notes = new ArrayList<>();
-    all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.why()));
+    all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.reason()));
     if (format == Format.CSV || format == Format.EXCEL) {
       writeTable(format, out, "grades", CsvTables.grades(all));
       writeTable(format, out, "tests", CsvTables.tests(all));
@@ -105,7 +105,7 @@ public final class Exports {
           case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
           case GRADESCOPE -> GradescopeOutput.format(result);
           case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result));
-          case AUTOLAB -> autolab(result);
+          case AUTOLAB -> formatAutolab(result);
           case JUNIT -> Optional.of(JUnitXml.format(result));
         };
     Files.createDirectories(file.toAbsolutePath().getParent());
@@ -119,15 +119,18 @@ public final class Exports {
   }
 
   /** Autolab reads one score per part from the last line. Empty if there is no grade. */
-  static Optional<String> autolab(SubmissionResult result) {
+  static Optional<String> formatAutolab(SubmissionResult result) {
     if (result.points().isEmpty()) {
       return Optional.empty();
     }
-    StringBuilder text = new StringBuilder(FeedbackText.status(result)).append('\n');
+    StringBuilder text = new StringBuilder(FeedbackText.describeStatus(result)).append('\n');
     result
         .tests()
         .forEach(test ->
-            text.append(test.name()).append(": ").append(FeedbackText.outcome(test)).append('\n'));
+            text.append(test.name())
+                .append(": ")
+                .append(FeedbackText.describeOutcome(test))
+                .append('\n'));
     Map<String, Double> scores = new LinkedHashMap<>();
     result.parts().forEach(part -> scores.merge(part.name(), part.points(), Double::sum));
     // The scores must be a single line.

@@ -21,20 +21,21 @@ record FailureCause(List<Occurrence> occurrences) {
   /**
    * One way in which one submission failed one test.
    *
-   * @param replay a replay command that the student may see; empty if the failure is known only for
-   *     a secret seed
+   * @param replayCommand a replay command that the student may see; empty if the failure is known
+   *     only for a secret seed
    */
   record Occurrence(
-      SubmissionResult result, TestResult test, FailureGroup failure, String replay) {}
+      SubmissionResult result, TestResult test, FailureGroup failure, String replayCommand) {}
 
   /**
    * Groups failures by their first invariant violation ({@link FailureGroup#firstWrong}), or by
    * their message if no violation was detected. Numbers in the text are ignored. Failures due to
    * unimplemented code are not bugs, so they are left out.
    */
-  static Stream<FailureCause> bugs(Stream<Occurrence> failures, SubmittedCode code) {
+  static Stream<FailureCause> groupIntoBugs(
+      Stream<Occurrence> failures, MissingParts missingParts) {
     return groupBy(
-        failures.filter(each -> !code.lacksPartFor(each.result, each.test)),
+        failures.filter(each -> !missingParts.needsMissingPart(each.result, each.test)),
         failure ->
             failure.firstWrong().isBlank()
                 ? "ended: " + failure.kind() + " " + Failure.groupingKey(failure.reason())
@@ -61,18 +62,18 @@ record FailureCause(List<Occurrence> occurrences) {
     return occurrences.stream()
         .map(each -> each.test.name())
         .distinct()
-        .map(FeedbackText::name)
+        .map(FeedbackText::sanitizeName)
         .toList();
   }
 
-  int runs() {
+  int failedRunCount() {
     return occurrences.stream().mapToInt(each -> each.failure.count()).sum();
   }
 
   /** Prefers a failure that the student can replay. */
   Occurrence exampleForStudent() {
     return occurrences.stream()
-        .filter(each -> !each.replay.isEmpty())
+        .filter(each -> !each.replayCommand.isEmpty())
         .findFirst()
         .orElse(occurrences.getFirst());
   }

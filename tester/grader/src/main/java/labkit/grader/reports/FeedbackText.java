@@ -28,17 +28,17 @@ final class FeedbackText {
   private FeedbackText() {}
 
   /** A submission's status, followed by one line for each reason or explanation. */
-  static String status(SubmissionResult result) {
+  static String describeStatus(SubmissionResult result) {
     List<String> lines = new ArrayList<>();
     lines.add(
         switch (result.status()) {
-          case GRADED -> "Graded: " + score(result) + " points";
+          case GRADED -> "Graded: " + formatScore(result) + " points";
           case REFUSED -> "Refused: the submission was not run and earns no points.";
           case NOT_COMPILED -> "The submission does not compile and earns no points.";
           case REVIEW -> "No grade yet: the course staff must review this submission.";
           case INCOMPLETE -> "No grade yet: grading has not finished.";
         });
-    result.why().forEach(why -> lines.add(PlainText.line(why, 2000)));
+    result.why().forEach(why -> lines.add(PlainText.sanitizeLine(why, 2000)));
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
         .forEach(part -> lines.add(part.name() + ": " + explanation(part)));
@@ -52,65 +52,65 @@ final class FeedbackText {
   private static String describeSkipped(SkippedRuns runs) {
     return "%s: %d %s not apply, which costs no points: %s"
         .formatted(
-            name(runs.test()),
+            sanitizeName(runs.test()),
             runs.count(),
             runs.count() == 1 ? "run did" : "runs did",
-            PlainText.line(runs.reason(), 400));
+            PlainText.sanitizeLine(runs.reason(), 400));
   }
 
   /** The reasons for a submission's status, for a page that states the status itself. */
   static List<String> statusReasons(SubmissionResult result, int maxLength) {
     return result.why().stream()
         .map(reason -> Strings.CS.removeStart(reason, IntakeFile.COMPILE_ERROR_PREFIX))
-        .map(reason -> PlainText.line(reason, maxLength))
+        .map(reason -> PlainText.sanitizeLine(reason, maxLength))
         .toList();
   }
 
   /** How a part's score was calculated; empty if it needs no explanation. */
   static String explanation(PartResult part) {
-    return PlainText.line(part.why(), MAX_EXPLANATION_LENGTH);
+    return PlainText.sanitizeLine(part.why(), MAX_EXPLANATION_LENGTH);
   }
 
   /** Such as {@code 30.24 of 34}. The submission must have a grade. */
-  static String score(SubmissionResult result) {
-    return score(result.points().orElseThrow(), result.maxPoints());
+  static String formatScore(SubmissionResult result) {
+    return formatScore(result.points().orElseThrow(), result.maxPoints());
   }
 
-  static String score(double points, double maxPoints) {
-    return points(points) + " of " + points(maxPoints);
+  static String formatScore(double points, double maxPoints) {
+    return formatPoints(points) + " of " + formatPoints(maxPoints);
   }
 
-  static String points(double points) {
-    return PlainText.number(points, 2);
+  static String formatPoints(double points) {
+    return PlainText.formatNumber(points, 2);
   }
 
   /** Such as {@code 1 run} or {@code 2 runs}. */
-  static String count(int count, String noun) {
+  static String pluralize(int count, String noun) {
     return count + " " + noun + (count == 1 ? "" : "s");
   }
 
   /** Makes the name of a student, part or test safe to display. */
-  static String name(String name) {
-    return PlainText.line(name, MAX_NAME_LENGTH);
+  static String sanitizeName(String name) {
+    return PlainText.sanitizeLine(name, MAX_NAME_LENGTH);
   }
 
   /**
    * The student's name and id, which are truncated separately so that a long name cannot hide the
    * id.
    */
-  static String label(SubmissionResult result, Optional<AboutFile> about) {
+  static String studentLabel(SubmissionResult result, Optional<AboutFile> about) {
     return about
         .filter(file -> !file.name().equals(result.id()))
-        .map(file -> name(file.name()) + " (" + name(result.id()) + ")")
-        .orElseGet(() -> name(result.id()));
+        .map(file -> sanitizeName(file.name()) + " (" + sanitizeName(result.id()) + ")")
+        .orElseGet(() -> sanitizeName(result.id()));
   }
 
   static String kitVersion(SubmissionResult result) {
-    return name(Objects.requireNonNullElse(result.kitVersion(), "not recorded"));
+    return sanitizeName(Objects.requireNonNullElse(result.kitVersion(), "not recorded"));
   }
 
   /** A test's result in one line. */
-  static String outcome(TestResult test) {
+  static String describeOutcome(TestResult test) {
     String passed = test.passed() + " of " + test.seeds() + " seeds passed";
     return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
@@ -120,9 +120,10 @@ final class FeedbackText {
    *
    * @param maxLength the limit for each failure message; 0 omits the failures
    */
-  static String details(TestResult test, int maxLength) {
+  static String describeDetails(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
-    lines.add(outcome(test) + ": " + score(test.points(), test.maxPoints()) + " points");
+    lines.add(
+        describeOutcome(test) + ": " + formatScore(test.points(), test.maxPoints()) + " points");
     if (maxLength > 0) {
       test.failures().stream()
           .limit(MAX_FAILURES_PER_TEST)
@@ -142,7 +143,9 @@ final class FeedbackText {
             : Certainty.SURE.prefix + firstViolation(failure, maxLength);
     return "%s: %s\n  %s"
         .formatted(
-            count(failure.count(), "run"), headline, PlainText.line(failure.reason(), maxLength));
+            pluralize(failure.count(), "run"),
+            headline,
+            PlainText.sanitizeLine(failure.reason(), maxLength));
   }
 
   /**
@@ -150,14 +153,14 @@ final class FeedbackText {
    * detected.
    */
   static String firstViolation(FailureGroup failure, int maxLength) {
-    return PlainText.line(
+    return PlainText.sanitizeLine(
         Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.prefix), maxLength);
   }
 
   /** The first violation, or the failure message if no violation was detected. */
   static String cause(FailureGroup failure, int maxLength) {
     return failure.firstWrong().isBlank()
-        ? PlainText.line(failure.reason(), maxLength)
+        ? PlainText.sanitizeLine(failure.reason(), maxLength)
         : firstViolation(failure, maxLength);
   }
 
@@ -174,7 +177,7 @@ final class FeedbackText {
       case "NOT_DETERMINISTIC" -> "the same seed produced different runs";
       case "NOTHING_HAPPENED" -> "the solution sent too few RPCs";
       case "SKIPPED" -> "the test was skipped";
-      default -> name(kind.toLowerCase(Locale.ROOT).replace('_', ' '));
+      default -> sanitizeName(kind.toLowerCase(Locale.ROOT).replace('_', ' '));
     };
   }
 }

@@ -33,22 +33,22 @@ public final class FeedbackView {
 
   private final SubmissionResult result;
   private final Optional<AboutFile> about;
-  private final SubmittedCode code;
+  private final MissingParts missingParts;
   private final ReplayCommands replays;
 
   FeedbackView(
       SubmissionResult result,
       Optional<AboutFile> about,
-      SubmittedCode code,
+      MissingParts missingParts,
       ReplayCommands replays) {
     this.result = result;
     this.about = about;
-    this.code = code;
+    this.missingParts = missingParts;
     this.replays = replays;
   }
 
   public String name() {
-    return FeedbackText.label(result, about);
+    return FeedbackText.studentLabel(result, about);
   }
 
   public String kitVersion() {
@@ -72,7 +72,7 @@ public final class FeedbackView {
 
   /** Such as {@code 30.24 of 34}; empty if there is no grade yet. */
   public String score() {
-    return result.points().isPresent() ? FeedbackText.score(result) : "";
+    return result.points().isPresent() ? FeedbackText.formatScore(result) : "";
   }
 
   /**
@@ -110,11 +110,11 @@ public final class FeedbackView {
       outcome =
           tests.isEmpty()
               ? "No test counted"
-              : FeedbackText.count(tests.size(), "test") + " passed";
-    } else if (failed.stream().allMatch(test -> code.lacksPartFor(result, test))) {
+              : FeedbackText.pluralize(tests.size(), "test") + " passed";
+    } else if (failed.stream().allMatch(test -> missingParts.needsMissingPart(result, test))) {
       tone = "warning";
       outcome =
-          code.isInUnimplementedPart(result, failed.getFirst())
+          missingParts.isInUnimplementedPart(result, failed.getFirst())
               ? "Not implemented"
               : "Needs an earlier part";
     } else {
@@ -122,12 +122,12 @@ public final class FeedbackView {
       outcome =
           hasFullCredit
               ? "%d failed, no points lost".formatted(failed.size())
-              : FeedbackText.count(failed.size(), "test") + " failed";
+              : FeedbackText.pluralize(failed.size(), "test") + " failed";
     }
     return new PartScore(
-        FeedbackText.name(part.name()),
-        FeedbackText.points(part.points()),
-        FeedbackText.points(part.maxPoints()),
+        FeedbackText.sanitizeName(part.name()),
+        FeedbackText.formatPoints(part.points()),
+        FeedbackText.formatPoints(part.maxPoints()),
         tone,
         outcome,
         LEGACY_WORDING
@@ -164,12 +164,12 @@ public final class FeedbackView {
    */
   public List<Bug> bugs() {
     List<String> partOrder = result.tests().stream().map(TestResult::part).distinct().toList();
-    return FailureCause.bugs(replays.failures(result), code)
+    return FailureCause.groupIntoBugs(replays.failures(result), missingParts)
         .sorted(
             Comparator.comparing(this::costsNoPoints)
                 .thenComparingInt(cause -> partOrder.indexOf(earliestPart(cause)))
                 .thenComparingInt(cause -> -cause.tests().size())
-                .thenComparingInt(cause -> -cause.runs()))
+                .thenComparingInt(cause -> -cause.failedRunCount()))
         .map(FeedbackView::bug)
         .toList();
   }
@@ -190,20 +190,20 @@ public final class FeedbackView {
     FailureGroup failure = example.failure();
     String violation = FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH);
     return new Bug(
-        FeedbackText.name(earliestPart(cause)),
+        FeedbackText.sanitizeName(earliestPart(cause)),
         Strings.CS.removeStart(violation, Certainty.SUSPECTED.prefix),
         violation.startsWith(Certainty.SUSPECTED.prefix),
         FeedbackText.describeKind(failure.kind()),
-        PlainText.of(failure.reason().strip(), MAX_MESSAGE_LENGTH),
+        PlainText.sanitize(failure.reason().strip(), MAX_MESSAGE_LENGTH),
         cause.tests(),
-        cause.runs(),
-        example.replay());
+        cause.failedRunCount(),
+        example.replayCommand());
   }
 
   /** One sentence for each part whose tests fail because code is missing. */
   public List<String> unimplemented() {
-    return code.explainUnimplemented(result).stream()
-        .map(sentence -> PlainText.line(sentence, MAX_MESSAGE_LENGTH))
+    return missingParts.explainUnimplemented(result).stream()
+        .map(sentence -> PlainText.sanitizeLine(sentence, MAX_MESSAGE_LENGTH))
         .toList();
   }
 
@@ -215,22 +215,22 @@ public final class FeedbackView {
   /** Excludes the tests that {@link #unimplemented} accounts for. */
   public List<FailedTest> failedTests() {
     return result.tests().stream()
-        .filter(test -> !test.hasPassed() && !code.lacksPartFor(result, test))
+        .filter(test -> !test.hasPassed() && !missingParts.needsMissingPart(result, test))
         .map(test ->
             new FailedTest(
-                FeedbackText.name(test.name()),
-                FeedbackText.name(test.part()),
+                FeedbackText.sanitizeName(test.name()),
+                FeedbackText.sanitizeName(test.part()),
                 test.passed(),
                 test.seeds(),
                 test.notRun(),
-                FeedbackText.score(test.points(), test.maxPoints())))
+                FeedbackText.formatScore(test.points(), test.maxPoints())))
         .toList();
   }
 
   public List<String> passedTests() {
     return result.tests().stream()
         .filter(TestResult::hasPassed)
-        .map(test -> FeedbackText.name(test.name()))
+        .map(test -> FeedbackText.sanitizeName(test.name()))
         .toList();
   }
 
@@ -244,9 +244,9 @@ public final class FeedbackView {
     return result.skipped().stream()
         .map(runs ->
             new Skip(
-                FeedbackText.name(runs.test()),
+                FeedbackText.sanitizeName(runs.test()),
                 runs.count(),
-                PlainText.line(runs.reason(), MAX_SKIP_REASON_LENGTH)))
+                PlainText.sanitizeLine(runs.reason(), MAX_SKIP_REASON_LENGTH)))
         .toList();
   }
 }

@@ -44,7 +44,7 @@ final class GradescopeOutput {
         new Results(
             result.points().getAsDouble(),
             Math.round(result.cost().cpuSeconds()),
-            FeedbackText.status(result),
+            FeedbackText.describeStatus(result),
             "text",
             "hidden",
             extraData(result),
@@ -62,7 +62,7 @@ final class GradescopeOutput {
               test.points(),
               test.maxPoints(),
               test.hasPassed() ? "passed" : "failed",
-              FeedbackText.details(test, MAX_MESSAGE_LENGTH),
+              FeedbackText.describeDetails(test, MAX_MESSAGE_LENGTH),
               "text",
               "visible"));
     }

@@ -55,21 +55,22 @@ final class JUnitXml {
     writeAttribute("time", seconds(result.cost().cpuSeconds()));
     for (TestResult test : result.tests()) {
       boolean hasFailed = test.failed() > 0;
-      String outcome = FeedbackText.outcome(test); // mentions any runs that are still missing
+      String outcome =
+          FeedbackText.describeOutcome(test); // mentions any runs that are still missing
       startTestCase(test.part(), test.name());
       if (!test.hasPassed()) {
         writeProblem(
             hasFailed ? "failure" : "error",
             hasFailed ? test.failures().getFirst().kind() : "undecided",
             outcome,
-            FeedbackText.details(test, MAX_MESSAGE_LENGTH));
+            FeedbackText.describeDetails(test, MAX_MESSAGE_LENGTH));
       }
       out.writeEndElement();
     }
     if (hasStatusCase) {
       startTestCase("submission", result.status().name());
       if (!hasNothingToGrade(result)) {
-        String status = FeedbackText.status(result);
+        String status = FeedbackText.describeStatus(result);
         writeProblem(
             "error", result.status().name(), status.lines().findFirst().orElse(""), status);
       }
@@ -96,12 +97,12 @@ final class JUnitXml {
     out.writeStartElement(element);
     writeAttribute("type", type);
     writeAttribute("message", message);
-    out.writeCharacters(PlainText.of(text, Integer.MAX_VALUE));
+    out.writeCharacters(PlainText.sanitize(text, Integer.MAX_VALUE));
     out.writeEndElement();
   }
 
   private void writeAttribute(String name, Object value) throws XMLStreamException {
-    out.writeAttribute(name, PlainText.line(value.toString(), MAX_MESSAGE_LENGTH));
+    out.writeAttribute(name, PlainText.sanitizeLine(value.toString(), MAX_MESSAGE_LENGTH));
   }
 
   private static String seconds(double seconds) {

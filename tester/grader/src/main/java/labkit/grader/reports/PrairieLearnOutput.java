@@ -34,14 +34,14 @@ final class PrairieLearnOutput {
 
   /** A result without a grade is reported as not gradable, so the student loses no attempt. */
   static String format(SubmissionResult result) {
-    String status = FeedbackText.status(result);
+    String status = FeedbackText.describeStatus(result);
     // Shorten the messages until the file fits. The score is always kept.
     return IntStream.of(2000, 500, 100, 0)
         .mapToObj(maxLength -> toJson(result, status, tests(result, maxLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
-        .orElseGet(
-            () -> toJson(result, PlainText.of(status, MAX_FALLBACK_STATUS_LENGTH), List.of()));
+        .orElseGet(() ->
+            toJson(result, PlainText.sanitize(status, MAX_FALLBACK_STATUS_LENGTH), List.of()));
   }
 
   private static boolean fits(String text) {
@@ -55,8 +55,8 @@ final class PrairieLearnOutput {
                 test.name(),
                 test.maxPoints(),
                 test.points(),
-                FeedbackText.outcome(test),
-                FeedbackText.details(test, maxLength)))
+                FeedbackText.describeOutcome(test),
+                FeedbackText.describeDetails(test, maxLength)))
         .toList();
   }
 

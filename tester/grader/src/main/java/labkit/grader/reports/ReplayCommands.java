@@ -45,7 +45,8 @@ final class ReplayCommands {
       for (FailureGroup failure : test.failures()) {
         String command = replays.replayFor(test.name(), failure).map(Replay::line).orElse("");
         failures.add(
-            new Occurrence(result, test, failure, PlainText.line(command, MAX_COMMAND_LENGTH)));
+            new Occurrence(
+                result, test, failure, PlainText.sanitizeLine(command, MAX_COMMAND_LENGTH)));
       }
     }
     return failures.stream();
@@ -56,10 +57,10 @@ final class ReplayCommands {
    * result is a grader command that needs the secret seed key.
    */
   String forInstructor(Occurrence occurrence) {
-    if (occurrence.replay().isEmpty()) {
+    if (occurrence.replayCommand().isEmpty()) {
       return "build/grade replay %s %s %s %d --key KEY"
           .formatted(
-              shellQuote(all.out().toString()),
+              shellQuote(all.resultsFolder().toString()),
               shellQuote(occurrence.result().id()),
               shellQuote(occurrence.test().name()),
               occurrence.failure().run());
@@ -69,7 +70,7 @@ final class ReplayCommands {
         shellQuote(sources.toString())
             + (lacksRaft(sources, occurrence.test()) ? USE_KIT_RAFT : "");
     return occurrence
-        .replay()
+        .replayCommand()
         .replaceFirst("^make ", Matcher.quoteReplacement("make SOLUTION=" + solution + " "));
   }
 
@@ -83,7 +84,7 @@ final class ReplayCommands {
 
   /** Quotes a word for the shell if necessary. */
   private static String shellQuote(String word) {
-    String safe = PlainText.line(word, MAX_COMMAND_LENGTH);
+    String safe = PlainText.sanitizeLine(word, MAX_COMMAND_LENGTH);
     return safe.matches("[A-Za-z0-9_./-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";
   }
 }

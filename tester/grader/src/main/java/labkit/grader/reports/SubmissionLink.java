@@ -19,10 +19,10 @@ public record SubmissionLink(String name, String href) {
     // An id may contain any character.
     String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
     return new SubmissionLink(
-        FeedbackText.label(result, all.about(result)), "./" + folder + "/" + FEEDBACK_PAGE);
+        FeedbackText.studentLabel(result, all.about(result)), "./" + folder + "/" + FEEDBACK_PAGE);
   }
 
   static SubmissionLink withoutPage(String id) {
-    return new SubmissionLink(FeedbackText.name(id), "");
+    return new SubmissionLink(FeedbackText.sanitizeName(id), "");
   }
 }

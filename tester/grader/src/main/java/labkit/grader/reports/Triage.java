@@ -38,11 +38,11 @@ public final class Triage {
   public record Entry(SubmissionLink link, String score, List<String> reasons) {}
 
   private final ClassResults all;
-  private final SubmittedCode code;
+  private final MissingParts missingParts;
 
-  Triage(ClassResults all, SubmittedCode code) {
+  Triage(ClassResults all, MissingParts missingParts) {
     this.all = all;
-    this.code = code;
+    this.missingParts = missingParts;
   }
 
   List<Group> groups() {
@@ -77,7 +77,7 @@ public final class Triage {
             new Entry(
                 SubmissionLink.withoutPage(missing.id()),
                 "",
-                List.of(PlainText.line(missing.why(), MAX_REASON_LENGTH))))
+                List.of(PlainText.sanitizeLine(missing.reason(), MAX_REASON_LENGTH))))
         .toList();
   }
 
@@ -86,22 +86,22 @@ public final class Triage {
     return select(result -> result.status() == Status.GRADED)
         .filter(result -> 2 * result.points().orElseThrow() < result.maxPoints())
         .sorted(Comparator.comparingDouble(result -> result.points().orElseThrow()))
-        .map(result -> entry(result, FeedbackText.score(result), lowScoreReasons(result)))
+        .map(result -> entry(result, FeedbackText.formatScore(result), lowScoreReasons(result)))
         .toList();
   }
 
   /** The unimplemented parts, and the cause of failure in the test that lost the most points. */
   private List<String> lowScoreReasons(SubmissionResult result) {
     List<String> reasons = new ArrayList<>();
-    String unimplemented = code.unimplementedRanges(result);
+    String unimplemented = missingParts.unimplementedRanges(result);
     if (!unimplemented.isEmpty()) {
       reasons.add("Not implemented: " + unimplemented);
     }
     result.tests().stream()
-        .filter(test -> !test.failures().isEmpty() && !code.lacksPartFor(result, test))
+        .filter(test -> !test.failures().isEmpty() && !missingParts.needsMissingPart(result, test))
         .max(Comparator.comparingDouble(test -> test.maxPoints() - test.points()))
         .map(test ->
-            FeedbackText.name(test.name())
+            FeedbackText.sanitizeName(test.name())
                 + ": "
                 + FeedbackText.cause(test.failures().getFirst(), MAX_REASON_LENGTH))
         .ifPresent(reasons::add);

@@ -5,7 +5,7 @@
  * <p>Start with {@link labkit.grader.reports.ClassReport}, which renders {@link
  * labkit.grader.reports.FeedbackView} and {@link labkit.grader.reports.ClassView} as HTML. {@link
  * labkit.grader.reports.Exports} writes the files that other programs read, and {@link
- * labkit.grader.reports.Autograders} packages the grader for a hosting service.
+ * labkit.grader.reports.AutograderPackager} packages the grader for a hosting service.
  *
  * <p>The commands in {@link labkit.grader} call this package.
  */

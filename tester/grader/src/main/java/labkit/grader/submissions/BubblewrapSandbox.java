@@ -57,7 +57,7 @@ final class BubblewrapSandbox extends Sandbox {
   }
 
   @Override
-  public List<String> command(
+  public List<String> wrapCommand(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
     Mounts mounts = new Mounts(supportedOptions, limits, this::readable);
@@ -73,9 +73,9 @@ final class BubblewrapSandbox extends Sandbox {
       wrapped.add("--unshare-user");
     }
     wrapped.addAll(mounts.arguments());
-    wrapped.addAll(List.of("--chdir", KIT.toString(), "--"));
+    wrapped.addAll(List.of("--chdir", KIT_ROOT.toString(), "--"));
     user.ifPresent(sandboxUser -> {
-      wrapped.addAll(mounts.commandPrefix());
+      wrapped.addAll(mounts.chmodCommandPrefix());
       wrapped.addAll(sandboxUser.commandPrefix());
     });
     wrapped.addAll(limits.commandPrefix());

@@ -21,7 +21,7 @@ public final class FileNames {
   private FileNames() {}
 
   /** The last element of the path. */
-  public static String of(Path path) {
+  public static String fileName(Path path) {
     String uriPath = uriPath(path);
     return decode(uriPath.substring(uriPath.lastIndexOf('/') + 1));
   }
@@ -36,7 +36,7 @@ public final class FileNames {
       return path.toString();
     }
     Path parent = path.getParent();
-    return parent == null ? of(path) : displayPath(parent) + "/" + of(path);
+    return parent == null ? fileName(path) : displayPath(parent) + "/" + fileName(path);
   }
 
   static Path resolve(Path folder, String path) {

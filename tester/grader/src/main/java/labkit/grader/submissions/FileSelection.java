@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.SourceText;
-import labkit.grader.submissions.SubmissionContent.Source;
+import labkit.grader.submissions.SubmissionContent.SourceFile;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceNames;
 import labkit.solution.UsedPackages;
@@ -38,7 +38,7 @@ final class FileSelection {
 
   /** Throws if there are no files to grade, or if it is ambiguous which ones count. */
   Submission toSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
-    SortedMap<String, Source> files = new SourceRoots(content, notes).files();
+    SortedMap<String, SourceFile> files = new SourceRoots(content, notes).files();
     notes.addAll(content.problems());
     removeKitCopies(files);
     Set<String> needed = neededPackages(files);
@@ -55,7 +55,7 @@ final class FileSelection {
     return new Submission(id, name, origin, selected, refusals, notes);
   }
 
-  private void removeKitCopies(SortedMap<String, Source> files) {
+  private void removeKitCopies(SortedMap<String, SourceFile> files) {
     List<String> edited = new ArrayList<>();
     // Kit files have plain ASCII names, and Path.of may reject others.
     List<Path> candidates =
@@ -81,10 +81,10 @@ final class FileSelection {
 
   /** Outside the graded labs, a file that has a kit file's path may be the student's own. */
   private boolean isInGradedPackage(Path file) {
-    return content.packages().contains(file.getName(0).toString());
+    return content.labPackages().contains(file.getName(0).toString());
   }
 
-  private static String text(SortedMap<String, Source> files, Path file) {
+  private static String text(SortedMap<String, SourceFile> files, Path file) {
     return SourceText.of(Objects.requireNonNull(files.get(file.toString())).bytes()).text();
   }
 
@@ -95,19 +95,19 @@ final class FileSelection {
   }
 
   /** The labs' packages and their dependencies. */
-  private Set<String> neededPackages(SortedMap<String, Source> files) {
+  private Set<String> neededPackages(SortedMap<String, SourceFile> files) {
     Map<String, List<byte[]>> byPackage = new HashMap<>();
     files.forEach((path, file) ->
         byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
     // The search may stop at the size limit, because larger submissions are refused anyway.
-    return UsedPackages.reachableFrom(content.packages(), byPackage, SourceText::of, MAX_BYTES);
+    return UsedPackages.reachableFrom(content.labPackages(), byPackage, SourceText::of, MAX_BYTES);
   }
 
   private static String packageOf(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
   }
 
-  private void select(String path, Source source) {
+  private void select(String path, SourceFile source) {
     if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
       refuse(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));
     } else if (!SourceNames.isSafePath(path)) {
@@ -116,14 +116,14 @@ final class FileSelection {
       refuse(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
     } else {
       SourceText decoded = SourceText.of(source.bytes());
-      if (!decoded.isUtf()) {
+      if (!decoded.isUnicode()) {
         notes.add(
             path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
       }
       // Convert the file to UTF-8 unless javac can read it as it is.
       selected.put(
           path,
-          decoded.isPlain() ? source.bytes() : decoded.text().getBytes(StandardCharsets.UTF_8));
+          decoded.isPlainUtf8() ? source.bytes() : decoded.text().getBytes(StandardCharsets.UTF_8));
     }
   }
 

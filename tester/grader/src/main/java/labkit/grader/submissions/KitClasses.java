@@ -16,13 +16,13 @@ import java.util.TreeMap;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.runner.UsageException;
-import labkit.simulator.rewriting.RewrittenClasses;
+import labkit.simulator.rewriting.RewrittenClassCache;
 import labkit.solution.AllowList;
 import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
-import labkit.solution.TaskCalls;
+import labkit.solution.TaskInstrumenter;
 
 /**
  * The kit and the labs' compiled tests, which every submission runs against. The tests are compiled
@@ -56,7 +56,7 @@ public final class KitClasses {
     Path folder = CACHE_FOLDER.resolve("tests-" + hash);
     FileTree.createOnce(folder, newFolder -> compileAll(reference, newFolder));
     // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
-    RewrittenClasses.ensureCached();
+    RewrittenClassCache.ensureCached();
     return new KitClasses(hash, reference, folder);
   }
 
@@ -72,7 +72,7 @@ public final class KitClasses {
   public static Submission skeleton() throws IOException {
     Submission submission = readKitSources(Lab.SKELETONS);
     return new Submission(
-        "skeleton", "skeleton", submission.source(), submission.files(), List.of(), List.of());
+        "skeleton", "skeleton", submission.origin(), submission.files(), List.of(), List.of());
   }
 
   private static void compileAll(Submission reference, Path folder) throws IOException {
@@ -87,7 +87,7 @@ public final class KitClasses {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
     // As for a submission, make exceptions in executor tasks reach the tester.
-    TaskCalls.instrumentFolder(referenceClasses, List.of());
+    TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
   }
 
   private static void compile(List<Path> sources, List<Path> libraries, Path classes)
@@ -113,10 +113,10 @@ public final class KitClasses {
    * A worker's class path for each Raft implementation (the student's or the kit's); empty if the
    * submission is not compiled.
    */
-  public Map<RaftChoice, String> classPaths(Path folder, Set<RaftChoice> rafts) {
-    Map<RaftChoice, String> classPaths = new EnumMap<>(RaftChoice.class);
-    for (RaftChoice raft : rafts) {
-      Path classes = classes(folder, raft);
+  public Map<RaftImplementation, String> classPaths(Path folder, Set<RaftImplementation> rafts) {
+    Map<RaftImplementation, String> classPaths = new EnumMap<>(RaftImplementation.class);
+    for (RaftImplementation raft : rafts) {
+      Path classes = classesFolder(folder, raft);
       if (!Files.isDirectory(classes)) {
         return Map.of();
       }
@@ -125,7 +125,7 @@ public final class KitClasses {
     return classPaths;
   }
 
-  static Path classes(Path folder, RaftChoice raft) {
+  static Path classesFolder(Path folder, RaftImplementation raft) {
     return folder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
   }
 

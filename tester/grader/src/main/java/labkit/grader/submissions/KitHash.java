@@ -26,8 +26,8 @@ import labkit.solution.KitFiles;
 record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
 
   /**
-   * Left out of the hash unless annotated with {@link AffectsRuns}, so that scoring, reports and
-   * the handout can be corrected without repeating any run.
+   * Left out of the hash unless annotated with {@link InvalidatesStoredRunsIfChanged}, so that
+   * scoring, reports and the handout can be corrected without repeating any run.
    */
   private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
@@ -88,7 +88,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     String topLevel = classFile.replaceFirst("[$.].*", "").replace('/', '.');
     try {
       return Class.forName(topLevel, false, KitHash.class.getClassLoader())
-          .isAnnotationPresent(AffectsRuns.class);
+          .isAnnotationPresent(InvalidatesStoredRunsIfChanged.class);
     } catch (ClassNotFoundException _) {
       return true; // when in doubt, repeat the runs
     }

@@ -27,14 +27,14 @@ final class Mounts {
   private final List<String> tmpfsFolders = new ArrayList<>();
   private final Set<String> supportedOptions;
   private final String tmpfsBytes;
-  private final Source source;
+  private final MountSource source;
 
   /** Maps a path to the source of its mount: the path itself or a readable copy. */
-  interface Source {
+  interface MountSource {
     Path sourceFor(Path path) throws IOException;
   }
 
-  Mounts(Set<String> supportedOptions, ProcessLimits limits, Source source) {
+  Mounts(Set<String> supportedOptions, ProcessLimits limits, MountSource source) {
     this.supportedOptions = supportedOptions;
     this.source = source;
     tmpfsBytes = Long.toString((long) limits.temporaryMb() << 20);
@@ -53,7 +53,7 @@ final class Mounts {
     addTmpfs(TMP);
     systemFiles().forEach(this::bindReadOnly);
     bindReadOnly(Path.of(System.getProperty("java.home")));
-    addTmpfs(Sandbox.KIT.resolve("target"));
+    addTmpfs(Sandbox.KIT_ROOT.resolve("target"));
     addReadOnly(Sandbox.kitFiles());
   }
 
@@ -99,7 +99,7 @@ final class Mounts {
    * A command prefix that makes the temporary folders world-writable; empty if bubblewrap can do
    * that itself.
    */
-  List<String> commandPrefix() {
+  List<String> chmodCommandPrefix() {
     if (supportedOptions.contains("--perms")) {
       return List.of();
     }

@@ -62,7 +62,7 @@ final class OtherUserSandbox extends Sandbox {
   }
 
   @Override
-  public List<String> command(
+  public List<String> wrapCommand(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
     Map<Path, Path> replacements = new LinkedHashMap<>(copies);
@@ -91,8 +91,8 @@ final class OtherUserSandbox extends Sandbox {
 
   private Path copy(Path from) throws IOException {
     Path to =
-        from.startsWith(KIT)
-            ? kitCopy.resolve(KIT.relativize(from))
+        from.startsWith(KIT_ROOT)
+            ? kitCopy.resolve(KIT_ROOT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
     ReadableFiles.copy(from, to);
     copies.put(from, to);

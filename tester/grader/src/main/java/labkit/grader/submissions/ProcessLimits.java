@@ -6,29 +6,30 @@ import java.util.List;
  * Resource limits for a sandboxed process.
  *
  * @param heapMb the JVM's heap, which the command must also set with {@code -Xmx}
- * @param processes the maximum number of processes and threads, across all of the user's processes
- * @param fileMb the maximum size of any one file
+ * @param maxProcesses the maximum number of processes and threads, across all of the user's
+ *     processes
+ * @param maxFileMb the maximum size of any one file
  * @param temporaryMb the space for temporary files
  */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 public record ProcessLimits(
-    int heapMb, int processes, int fileMb, int cpuSeconds, int temporaryMb) {
+    int heapMb, int maxProcesses, int maxFileMb, int cpuSeconds, int temporaryMb) {
 
   /** Address space that a JVM reserves beyond its heap, though it uses far less. */
   private static final int RESERVED_MB = 3 * 1024;
 
   public ProcessLimits {
-    if (heapMb <= 0 || processes <= 0 || fileMb < 0 || cpuSeconds <= 0 || temporaryMb <= 0) {
+    if (heapMb <= 0 || maxProcesses <= 0 || maxFileMb < 0 || cpuSeconds <= 0 || temporaryMb <= 0) {
       throw new IllegalArgumentException("process limits must be positive");
     }
   }
 
-  public static ProcessLimits ofCompiler() {
+  public static ProcessLimits forCompiler() {
     return new ProcessLimits(512, 256, 64, 120, 64);
   }
 
   /** A worker simulates many runs, so it gets an hour of CPU time. */
-  public static ProcessLimits ofWorker(int heapMb) {
+  public static ProcessLimits forWorker(int heapMb) {
     return new ProcessLimits(heapMb, 1024, 64, 3600, 256);
   }
 
@@ -36,7 +37,7 @@ public record ProcessLimits(
    * For one server or clerk when a test is rerun with each of them in its own process. The process
    * limit is high because they all run as one user.
    */
-  public static ProcessLimits ofNode() {
+  public static ProcessLimits forServerOrClerk() {
     return new ProcessLimits(128, 4096, 64, 600, 64);
   }
 
@@ -44,7 +45,7 @@ public record ProcessLimits(
     long addressBytes = ((long) heapMb + RESERVED_MB) << 20;
     return List.of(
         "/usr/bin/prlimit --core=0 --nproc=%d --as=%d --fsize=%d --cpu=%d --"
-            .formatted(processes, addressBytes, (long) fileMb << 20, cpuSeconds)
+            .formatted(maxProcesses, addressBytes, (long) maxFileMb << 20, cpuSeconds)
             .split(" "));
   }
 }

@@ -25,7 +25,7 @@ import labkit.grader.marks.Isolation;
 public abstract sealed class Sandbox implements AutoCloseable
     permits BubblewrapSandbox, OtherUserSandbox, Sandbox.None {
 
-  static final Path KIT = Path.of("").toAbsolutePath();
+  static final Path KIT_ROOT = Path.of("").toAbsolutePath();
 
   static final String KIT_JAR = "target/kit.jar";
 
@@ -75,7 +75,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
 
     @Override
-    public List<String> command(
+    public List<String> wrapCommand(
         List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits) {
       // Class names may be non-ASCII, and a JVM can load those only in a UTF-8 locale.
       return UTF8_FILE_NAMES
@@ -98,7 +98,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   static Path newHome() throws IOException {
-    Path parent = KIT.resolve("target", "box");
+    Path parent = KIT_ROOT.resolve("target", "box");
     return Files.createTempDirectory(Files.createDirectories(parent), "box-");
   }
 
@@ -130,15 +130,15 @@ public abstract sealed class Sandbox implements AutoCloseable
    *     disk
    * @param readOnly what the process may read in addition to the JDK and the kit
    */
-  public abstract List<String> command(
+  public abstract List<String> wrapCommand(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException;
 
-  /** Starts a {@link #command} with piped streams. */
+  /** Starts a {@link #wrapCommand} with piped streams. */
   public final Process start(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
-    ProcessBuilder builder = new ProcessBuilder(command(command, writable, readOnly, limits));
+    ProcessBuilder builder = new ProcessBuilder(wrapCommand(command, writable, readOnly, limits));
     try {
       return STARTER.submit(builder::start).get();
     } catch (InterruptedException e) {
@@ -199,7 +199,7 @@ public abstract sealed class Sandbox implements AutoCloseable
             List.of("/usr/bin/env", "true"),
             List.of(newFolder()),
             List.of(),
-            ProcessLimits.ofCompiler());
+            ProcessLimits.forCompiler());
     try {
       if (!process.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         String error = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);

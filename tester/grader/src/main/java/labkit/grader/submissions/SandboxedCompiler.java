@@ -21,7 +21,7 @@ import labkit.grader.submissions.SandboxedProgram.Result;
  * no tests, annotation processors or other sources. File names go in an argument file rather than
  * on the command line.
  */
-@AffectsRuns
+@InvalidatesStoredRunsIfChanged
 public final class SandboxedCompiler {
 
   /** Used for both the kit's code and submissions. */
@@ -67,7 +67,7 @@ public final class SandboxedCompiler {
       return switch (result.status()) {
         case 0 -> copyClasses(output, classes);
         case 1 -> Optional.of(result.output());
-        case Result.STOPPED -> Optional.of("the compiler " + result.output());
+        case Result.LIMIT_EXCEEDED -> Optional.of("the compiler " + result.output());
         default ->
             Optional.of(
                 "the compiler crashed with exit status %d: %s"

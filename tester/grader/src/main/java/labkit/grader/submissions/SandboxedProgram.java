@@ -48,11 +48,11 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   private static final String TRUNCATION_NOTICE = "\n... (output truncated)\n";
 
   /**
-   * How the program ended. If it exceeded a limit, the status is {@link #STOPPED} and the output is
-   * a phrase such as "did not finish within 60 s".
+   * How the program ended. If it exceeded a limit, the status is {@link #LIMIT_EXCEEDED} and the
+   * output is a phrase such as "did not finish within 60 s".
    */
   record Result(int status, String output) {
-    static final int STOPPED = -1;
+    static final int LIMIT_EXCEEDED = -1;
   }
 
   /**
@@ -90,14 +90,15 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
 
   private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
       throws IOException {
-    Process process = sandbox.start(command, List.of(folder), readOnly, ProcessLimits.ofCompiler());
+    Process process =
+        sandbox.start(command, List.of(folder), readOnly, ProcessLimits.forCompiler());
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(
               () -> readOutput(process.getInputStream()).replace(strippedPath + "/", ""),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
       String exceededLimit = awaitExit(process);
-      int status = exceededLimit.isEmpty() ? process.exitValue() : Result.STOPPED;
+      int status = exceededLimit.isEmpty() ? process.exitValue() : Result.LIMIT_EXCEEDED;
       sandbox.terminate(process);
       String printed = output.join();
       return new Result(status, exceededLimit.isEmpty() ? printed : exceededLimit);

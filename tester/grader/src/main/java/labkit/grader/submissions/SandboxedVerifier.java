@@ -44,7 +44,7 @@ public final class SandboxedVerifier {
     }
     return switch (result.status()) {
       case 0, 1 -> parse(result); // accepted or refused
-      case Result.STOPPED ->
+      case Result.LIMIT_EXCEEDED ->
           VerifierResult.refused(
               "the submission's classes cannot be verified: the verifier " + result.output());
       default ->

@@ -13,7 +13,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.SourceText;
-import labkit.grader.submissions.SubmissionContent.Source;
+import labkit.grader.submissions.SubmissionContent.SourceFile;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -39,10 +39,10 @@ final class SourceRoots {
   }
 
   /** A source root, its files by relative path, and the lab packages that it contains. */
-  private record Root(String path, SortedMap<String, Source> files, List<String> labs) {
+  private record Root(String path, SortedMap<String, SourceFile> files, List<String> labs) {
 
     long lastModified() {
-      return files.values().stream().mapToLong(Source::time).max().orElse(0);
+      return files.values().stream().mapToLong(SourceFile::modifiedMillis).max().orElse(0);
     }
 
     /** A package's files, including subpackages, in a form that supports equals. */
@@ -59,8 +59,8 @@ final class SourceRoots {
   }
 
   /** The files to grade, by their paths relative to the source root. */
-  SortedMap<String, Source> files() throws SubmissionRejectedException {
-    List<Root> roots = content.roots().stream().map(this::root).toList();
+  SortedMap<String, SourceFile> files() throws SubmissionRejectedException {
+    List<Root> roots = content.sourceRoots().stream().map(this::root).toList();
     if (roots.isEmpty()) {
       return placeByPackage();
     }
@@ -85,13 +85,13 @@ final class SourceRoots {
   }
 
   private Root root(String path) {
-    SortedMap<String, Source> files = new TreeMap<>();
-    for (Map.Entry<String, Source> source : content.sources().entrySet()) {
+    SortedMap<String, SourceFile> files = new TreeMap<>();
+    for (Map.Entry<String, SourceFile> source : content.sources().entrySet()) {
       if (source.getKey().startsWith(path)) {
         files.put(source.getKey().substring(path.length()), source.getValue());
       }
     }
-    Stream<String> labs = content.packages().stream();
+    Stream<String> labs = content.labPackages().stream();
     return new Root(
         path, files, labs.filter(it -> !FileNames.filesUnder(it, files).isEmpty()).toList());
   }
@@ -99,19 +99,19 @@ final class SourceRoots {
   // ---- Several source roots
 
   /** Takes each package from the most recent root that has it. */
-  private SortedMap<String, Source> merge(List<Root> roots) throws SubmissionRejectedException {
+  private SortedMap<String, SourceFile> merge(List<Root> roots) throws SubmissionRejectedException {
     List<Root> oldestFirst =
         roots.stream()
             .sorted(
                 Comparator.comparingLong(Root::lastModified)
                     .thenComparing(root -> naturalSortKey(root.path())))
             .toList();
-    SortedMap<String, Source> merged = new TreeMap<>();
+    SortedMap<String, SourceFile> merged = new TreeMap<>();
     for (Root root : oldestFirst) {
       root.labs().forEach(labPackage -> FileNames.filesUnder(labPackage, merged).clear());
       merged.putAll(root.files());
     }
-    for (String labPackage : content.packages().stream().sorted().toList()) {
+    for (String labPackage : content.labPackages().stream().sorted().toList()) {
       checkVersions(labPackage, oldestFirst);
     }
     return merged;
@@ -156,10 +156,10 @@ final class SourceRoots {
   // ---- Files without folders
 
   /** Places files by their package declarations, because attachments arrive without folders. */
-  private SortedMap<String, Source> placeByPackage() throws SubmissionRejectedException {
-    SortedMap<String, Source> placed = new TreeMap<>();
+  private SortedMap<String, SourceFile> placeByPackage() throws SubmissionRejectedException {
+    SortedMap<String, SourceFile> placed = new TreeMap<>();
     Map<String, String> origins = new HashMap<>();
-    for (Map.Entry<String, Source> file : content.sources().entrySet()) {
+    for (Map.Entry<String, SourceFile> file : content.sources().entrySet()) {
       Matcher declared = PACKAGE.matcher(SourceText.of(file.getValue().bytes()).text());
       if (declared.find()) {
         String name = file.getKey().substring(file.getKey().lastIndexOf('/') + 1);
@@ -179,7 +179,7 @@ final class SourceRoots {
         }
       }
     }
-    Set<String> labs = content.packages();
+    Set<String> labs = content.labPackages();
     if (placed.keySet().stream().noneMatch(path -> labs.contains(path.replaceFirst("/.*", "")))) {
       throw new SubmissionRejectedException(
           "contains no file named "

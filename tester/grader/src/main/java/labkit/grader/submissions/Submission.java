@@ -22,7 +22,7 @@ import labkit.grader.marks.StudentsFile.Student;
  *
  * @param id unique within the class, and made only of letters, digits and {@code . _ - + @ ,}
  * @param name the student's name as submitted, in any alphabet
- * @param source the folder or archive that the submission came from, which may hold other
+ * @param origin the folder or archive that the submission came from, which may hold other
  *     submissions too
  * @param files contents by relative path, such as {@code raft/Raft.java}
  * @param refusals the reasons why the submission cannot be graded; empty if it can
@@ -32,7 +32,7 @@ import labkit.grader.marks.StudentsFile.Student;
 public record Submission(
     String id,
     String name,
-    Path source,
+    Path origin,
     SortedMap<String, byte[]> files,
     List<String> refusals,
     List<String> notes,
@@ -104,15 +104,15 @@ public record Submission(
   Submission withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
-    return new Submission(id, name, source, files, refusals, all, students);
+    return new Submission(id, name, origin, files, refusals, all, students);
   }
 
   Submission withFiles(SortedMap<String, byte[]> otherFiles) {
-    return new Submission(id, name, source, otherFiles, refusals, notes, students);
+    return new Submission(id, name, origin, otherFiles, refusals, notes, students);
   }
 
   Submission withStudents(List<Student> all) {
-    return new Submission(id, name, source, files, refusals, notes, all);
+    return new Submission(id, name, origin, files, refusals, notes, all);
   }
 
   // ---- Files

@@ -43,8 +43,8 @@ final class SubmissionContent {
   private static final Pattern FILE_IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
 
-  private final Set<String> packages;
-  private final SortedMap<String, Source> sources = new TreeMap<>();
+  private final Set<String> labPackages;
+  private final SortedMap<String, SourceFile> sources = new TreeMap<>();
   private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
   private final Set<String> openedArchives = new TreeSet<>();
   private final Map<String, String> archiveProblems = new TreeMap<>();
@@ -55,17 +55,17 @@ final class SubmissionContent {
 
   /** Takes the labs' packages, in the order in which messages should list them. */
   SubmissionContent(Set<String> packages) {
-    this.packages = packages;
+    this.labPackages = packages;
   }
 
   /**
    * A source file.
    *
    * @param bytes truncated if the file is too large
-   * @param time the modification time in an archive; 0 in a folder, where a copy or checkout would
-   *     have changed it
+   * @param modifiedMillis the modification time in an archive; 0 in a folder, where a copy or
+   *     checkout would have changed it
    */
-  record Source(byte[] bytes, long time) {
+  record SourceFile(byte[] bytes, long modifiedMillis) {
     boolean isTooLarge() {
       return bytes.length > MAX_FILE_BYTES;
     }
@@ -93,7 +93,7 @@ final class SubmissionContent {
   void addFolder(Path folder, String prefix) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
-        String name = FileNames.of(file);
+        String name = FileNames.fileName(file);
         if (SubmissionNames.isHidden(name)) {
           continue;
         }
@@ -123,7 +123,7 @@ final class SubmissionContent {
         || !(isSource || ArchiveReader.isSupportedArchive(path) || isLabPackage(path))) {
       return;
     }
-    String normalized = SubmissionNames.normalized(path);
+    String normalized = SubmissionNames.normalizePath(path);
     if (SubmissionNames.isHidden(normalized)) {
       return;
     }
@@ -143,7 +143,7 @@ final class SubmissionContent {
 
   /** Catches a symbolic link that stands in for a whole lab package. */
   private boolean isLabPackage(String path) {
-    return packages.contains(path.substring(path.lastIndexOf('/') + 1));
+    return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
 
   private void addSource(String path, long time, IOSupplier<InputStream> opener)
@@ -159,7 +159,7 @@ final class SubmissionContent {
     if (sourceBytes > MAX_BYTES) {
       throw tooLarge();
     }
-    sources.put(path, new Source(read, time));
+    sources.put(path, new SourceFile(read, time));
   }
 
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
@@ -192,7 +192,7 @@ final class SubmissionContent {
 
   /** Opens nested archives, level by level, until a lab package turns up. */
   SubmissionContent openNestedArchives() {
-    for (int depth = 0; depth < MAX_ARCHIVE_DEPTH && roots().isEmpty(); depth++) {
+    for (int depth = 0; depth < MAX_ARCHIVE_DEPTH && sourceRoots().isEmpty(); depth++) {
       Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
       unopenedArchives.clear();
       found.forEach(this::open);
@@ -217,12 +217,12 @@ final class SubmissionContent {
 
   // ---- Results
 
-  Set<String> packages() {
-    return packages;
+  Set<String> labPackages() {
+    return labPackages;
   }
 
-  Set<String> packagesPresent() {
-    return packages.stream()
+  Set<String> labPackagesPresent() {
+    return labPackages.stream()
         .filter(name ->
             sources.keySet().stream().anyMatch(path -> ("/" + path).contains("/" + name + "/")))
         .collect(Collectors.toSet());
@@ -232,16 +232,16 @@ final class SubmissionContent {
    * The paths of the folders that contain lab packages. Each is an empty string or ends with a
    * slash.
    */
-  List<String> roots() {
+  List<String> sourceRoots() {
     return sources.keySet().stream()
         .map(FILE_IN_PACKAGE::matcher)
-        .filter(path -> path.matches() && packages.contains(path.group("package")))
+        .filter(path -> path.matches() && labPackages.contains(path.group("package")))
         .map(path -> path.group("root"))
         .distinct()
         .toList();
   }
 
-  SortedMap<String, Source> sources() {
+  SortedMap<String, SourceFile> sources() {
     return sources;
   }
 

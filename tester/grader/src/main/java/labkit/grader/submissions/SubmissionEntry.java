@@ -13,11 +13,12 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
  * @param name as the instructor or the LMS wrote it
- * @param source the file on disk, which is the enclosing zip for an entry inside one
- * @param time the modification time, zero-padded so that it sorts as a string; empty inside a zip.
- *     It orders a student's attempts if their names do not.
+ * @param origin the file on disk, which is the enclosing zip for an entry inside one
+ * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
+ *     a zip. It orders a student's attempts if their names do not.
  */
-record SubmissionEntry(String name, boolean isFolder, Path source, String time, Reader reader) {
+record SubmissionEntry(
+    String name, boolean isFolder, Path origin, String sortableTime, Reader reader) {
 
   interface Reader {
 
@@ -27,7 +28,7 @@ record SubmissionEntry(String name, boolean isFolder, Path source, String time, 
 
   /** An entry on disk. */
   static SubmissionEntry of(Path file) throws IOException {
-    String name = FileNames.of(file);
+    String name = FileNames.fileName(file);
     Kind kind = Kind.of(file);
     Reader reader =
         (content, path) -> {
@@ -68,7 +69,7 @@ record SubmissionEntry(String name, boolean isFolder, Path source, String time, 
   }
 
   /** The name without an archive's extension. */
-  String bareName() {
+  String nameWithoutExtension() {
     return isFolder ? name : ArchiveReader.withoutSuffix(name);
   }
 

@@ -61,10 +61,7 @@ final class SubmissionNames {
           int bytes = Character.toString(c).getBytes(StandardCharsets.UTF_8).length;
           garbled.append(bytes == 1 ? Character.toString(c) : "\uFFFD".repeat(bytes));
         });
-    return Stream.of(name, garbled.toString())
-        .map(SubmissionNames::legacyId)
-        .distinct()
-        .toList();
+    return Stream.of(name, garbled.toString()).map(SubmissionNames::legacyId).distinct().toList();
   }
 
   private static String legacyId(String name) {
@@ -92,7 +89,7 @@ final class SubmissionNames {
   }
 
   /** Normalizes a path in an archive, and throws if it is invalid or escapes the archive. */
-  static String normalized(String path) throws SubmissionRejectedException {
+  static String normalizePath(String path) throws SubmissionRejectedException {
     if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
       throw new SubmissionRejectedException("contains an invalid file name: " + quoted(path));
     }

@@ -17,10 +17,10 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult.Status;
-import labkit.solution.TaskCalls;
+import labkit.solution.TaskInstrumenter;
 
 /** Compiles and verifies submissions. Not thread-safe, and needs exclusive use of its sandbox. */
 public final class SubmissionPreparation {
@@ -33,9 +33,9 @@ public final class SubmissionPreparation {
 
   private final KitClasses kit;
   private final Sandbox sandbox;
-  private final Set<RaftChoice> rafts;
+  private final Set<RaftImplementation> rafts;
 
-  public SubmissionPreparation(KitClasses kit, Sandbox sandbox, Set<RaftChoice> rafts) {
+  public SubmissionPreparation(KitClasses kit, Sandbox sandbox, Set<RaftImplementation> rafts) {
     this.kit = kit;
     this.sandbox = sandbox;
     this.rafts = rafts;
@@ -71,7 +71,7 @@ public final class SubmissionPreparation {
     noteMissingPackages(job);
     Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
     job.submission.writeTo(job.folder.resolve("src"));
-    for (RaftChoice raft : rafts) {
+    for (RaftImplementation raft : rafts) {
       Optional<IntakeFile> refusal = compileAndVerify(job, raft);
       if (refusal.isPresent()) {
         FileTree.delete(job.folder.resolve("classes"));
@@ -101,17 +101,18 @@ public final class SubmissionPreparation {
    * Prepares the classes to run on the student's own Raft or on the kit's (the given one). Returns
    * a refusal if they cannot be run.
    */
-  private Optional<IntakeFile> compileAndVerify(Job job, RaftChoice raft) throws IOException {
-    Path classes = KitClasses.classes(job.folder, raft);
+  private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
+      throws IOException {
+    Path classes = KitClasses.classesFolder(job.folder, raft);
     FileTree.delete(classes);
-    Path sources = job.folder.resolve(raft == RaftChoice.OWN ? "src" : "src-given");
-    if (raft == RaftChoice.GIVEN) {
+    Path sources = job.folder.resolve(raft == RaftImplementation.OWN ? "src" : "src-given");
+    if (raft == RaftImplementation.GIVEN) {
       kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
     LabCompiler compiler = new LabCompiler(sandbox, job.labs, job.notes);
-    if (raft == RaftChoice.OWN
+    if (raft == RaftImplementation.OWN
         && !job.submission.hasPackage(RAFT)
-        && rafts.contains(RaftChoice.GIVEN)) {
+        && rafts.contains(RaftImplementation.GIVEN)) {
       job.notes.add(
           "the submission has no raft package, so only its results on the kit's Raft count");
       if (!compilesWithoutRaft(job.labs, sources, classes)) {
@@ -162,7 +163,7 @@ public final class SubmissionPreparation {
   private IntakeFile intake(Submission submission, Status status, List<String> why) {
     return new IntakeFile(
         submission.id(),
-        FileNames.displayPath(submission.source()),
+        FileNames.displayPath(submission.origin()),
         submission.hash(),
         kit.hash(),
         status,
@@ -185,7 +186,7 @@ public final class SubmissionPreparation {
    */
   private static List<String> instrumentTasks(Path classes) throws IOException {
     try {
-      TaskCalls.instrumentFolder(classes, List.of());
+      TaskInstrumenter.instrumentFolder(classes, List.of());
       return List.of();
     } catch (UncheckedIOException e) {
       throw e.getCause();

@@ -97,7 +97,7 @@ final class SubmissionReader {
       Upload upload = toUpload(SubmissionEntry.of(source), /* isCanvas= */ true, Map.of());
       return readAttempt(id(upload.name()), List.of(upload), packages);
     } catch (IOException _) {
-      String name = FileNames.of(source);
+      String name = FileNames.fileName(source);
       String why = "the submission cannot be read: file not found";
       return refused(SubmissionNames.id(name), name, source, why);
     }
@@ -115,10 +115,11 @@ final class SubmissionReader {
           new LmsFileName(entry.name(), names, folder.group(1), "", "", false, false);
       return new Upload(entry, name, group);
     }
-    String baseName = entry.bareName();
+    String baseName = entry.nameWithoutExtension();
     LmsFileName name =
         LmsFileName.parse(entry.name(), isCanvas)
-            .orElse(new LmsFileName(baseName, baseName, "", entry.time(), "", false, false));
+            .orElse(
+                new LmsFileName(baseName, baseName, "", entry.sortableTime(), "", false, false));
     Student student = new Student(name.normalized(Normalizer.Form.NFC).name(), name.number(), "");
     return new Upload(entry, name, List.of(student));
   }
@@ -160,7 +161,8 @@ final class SubmissionReader {
   private static Stream<String> legacyIds(List<Upload> uploads) {
     Stream<String> fromEntryNames =
         uploads.reversed().stream()
-            .flatMap(each -> SubmissionNames.legacyIds(each.entry().bareName()).stream());
+            .flatMap(
+                each -> SubmissionNames.legacyIds(each.entry().nameWithoutExtension()).stream());
     // Legacy ids depended on the name's Unicode normalization form.
     Stream<String> fromOtherUnicodeForms =
         uploads.stream()
@@ -189,7 +191,7 @@ final class SubmissionReader {
       String why =
           "no files were submitted, only a text entry: "
               + SubmissionNames.quoted(textEntry.entry.name());
-      return refused(id, textEntry.name().name(), textEntry.entry.source(), why);
+      return refused(id, textEntry.name().name(), textEntry.entry.origin(), why);
     }
     List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values());
     List<Submission> read = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
@@ -211,7 +213,7 @@ final class SubmissionReader {
 
   private static Submission readAttempt(String id, List<Upload> uploads, Set<String> packages) {
     LmsFileName name = uploads.getFirst().name();
-    Path source = uploads.getFirst().entry().source();
+    Path source = uploads.getFirst().entry().origin();
     SubmissionContent content = new SubmissionContent(packages);
     try {
       for (Upload each : uploads) {

@@ -46,7 +46,8 @@ record SubmissionsFolder(
   /** Lists the entries. The caller must close the result after reading them. */
   static SubmissionsFolder open(Path source) throws IOException {
     boolean isFolder = Files.isDirectory(source);
-    if (!isFolder && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.of(source)))) {
+    if (!isFolder
+        && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.fileName(source)))) {
       throw new NotDirectoryException(source.toString());
     }
     SubmissionsFolder found = isFolder ? inFolder(source) : inZip(source);
@@ -61,7 +62,8 @@ record SubmissionsFolder(
   private static SubmissionsFolder inFolder(Path folder) throws IOException {
     List<SubmissionEntry> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.filter(it -> !SubmissionNames.isHidden(FileNames.of(it))).toList()) {
+      for (Path file :
+          files.filter(it -> !SubmissionNames.isHidden(FileNames.fileName(it))).toList()) {
         all.add(SubmissionEntry.of(file));
       }
     }
@@ -84,7 +86,7 @@ record SubmissionsFolder(
     }
     SubmissionsFolder inside;
     try {
-      inside = only.isFolder() ? inFolder(only.source()) : inZip(only.source());
+      inside = only.isFolder() ? inFolder(only.origin()) : inZip(only.origin());
     } catch (IOException _) {
       return Optional.empty(); // reported when the submission is read
     }
@@ -160,7 +162,7 @@ record SubmissionsFolder(
         SubmissionContent content = new SubmissionContent(labs);
         try {
           entry.reader().readInto(content, entry.name());
-          if (!content.openNestedArchives().packagesPresent().stream().allMatch(found::add)) {
+          if (!content.openNestedArchives().labPackagesPresent().stream().allMatch(found::add)) {
             return true;
           }
         } catch (IOException | RuntimeException _) {
@@ -176,7 +178,7 @@ record SubmissionsFolder(
     boolean isCanvas = isCanvasExport();
     List<SubmissionEntry> submissions = submissions();
     long clones =
-        submissions.stream().filter(it -> Files.isDirectory(it.source().resolve(".git"))).count();
+        submissions.stream().filter(it -> Files.isDirectory(it.origin().resolve(".git"))).count();
     return !submitters.isEmpty()
         || clones > 1
         || (!submissions.isEmpty()

@@ -11,10 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import labkit.grader.GoldenEntries;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RaftSetting;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.Plan.StopRules;
@@ -57,7 +57,7 @@ class PlanFileTest {
     Plan plan = read(PLAN);
 
     assertThat(plan.raft()).isEqualTo(RaftSetting.BOTH);
-    assertThat(plan.audit()).isEqualTo(AuditChoice.NONE);
+    assertThat(plan.audit()).isEqualTo(AuditMode.NONE);
     assertThat(plan.limits()).isEqualTo(new RunLimits(5, 512, 9));
     assertThat(plan.stops()).isEqualTo(new StopRules(4, 2));
     assertThat(plan.tests())
@@ -73,8 +73,8 @@ class PlanFileTest {
     Plan plan = read(PLAN);
     String allowed = "\"allowed\": {\"ada\": [\"java.io.File\"]}, ";
     Plan other = read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7"));
-    assertThat(other.allowed("ada")).containsExactly("java.io.File");
-    assertThat(other.allowed("bob")).isEmpty();
+    assertThat(other.allowancesFor("ada")).containsExactly("java.io.File");
+    assertThat(other.allowancesFor("bob")).isEmpty();
     assertThat(other.hash()).as("exceptions leave other grades valid").isEqualTo(plan.hash());
 
     Path copy = folder.resolve("copy.json");
@@ -283,7 +283,7 @@ class PlanFileTest {
   void onlyTheTestsOfLab4RunOnAGivenRaft() throws Exception {
     Plan plan = read(PLAN);
     for (String test : List.of("TestReElection3A", "TestTortureVotes", "TestUnreliableNet")) {
-      assertThat(plan.rafts(testList.lab(test))).as(test).containsExactly(RaftChoice.OWN);
+      assertThat(plan.rafts(testList.lab(test))).as(test).containsExactly(RaftImplementation.OWN);
     }
     for (String test : List.of("TestBasic4A", "TestBasic4B", "TestTortureReads4B")) {
       assertThat(plan.rafts(testList.lab(test))).as(test).hasSize(2);

@@ -227,7 +227,8 @@ class ResultFileTest {
     assertThat(read.results()).extracting(SubmissionResult::id).containsExactly("bob");
     assertThat(read.missing()).map(ClassResults.Missing::id).containsExactly("ada", "cyd");
     for (ClassResults.Missing missing : read.missing()) {
-      WORDING.assertMatches("no result for " + missing.id(), missing.why().replace(out + "/", ""));
+      WORDING.assertMatches(
+          "no result for " + missing.id(), missing.reason().replace(out + "/", ""));
     }
   }
 

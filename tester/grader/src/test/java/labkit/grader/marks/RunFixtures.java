@@ -3,7 +3,7 @@ package labkit.grader.marks;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 
 /** Creates sample runs. */
 public final class RunFixtures {
@@ -32,14 +32,15 @@ public final class RunFixtures {
     return run(identity, run.key(), run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
-  static CompletedRun onRaft(RaftChoice raft, CompletedRun run) {
+  static CompletedRun onRaft(RaftImplementation raft, CompletedRun run) {
     RunKey key = new RunKey(run.key().test(), raft, run.key().k());
     return run(run.identity(), key, run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
   private static CompletedRun run(
       String test, int seedIndex, Outcome outcome, String kind, String reason, String hash) {
-    return run(IDENTITY, new RunKey(test, RaftChoice.OWN, seedIndex), outcome, kind, reason, hash);
+    return run(
+        IDENTITY, new RunKey(test, RaftImplementation.OWN, seedIndex), outcome, kind, reason, hash);
   }
 
   private static CompletedRun run(

@@ -22,7 +22,7 @@ import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.RunJournal.CountedRuns;
 import org.junit.jupiter.api.Tag;
@@ -208,7 +208,7 @@ class RunJournalTest {
 
   @Test
   void runsTheFirstMissingSeedNext() {
-    assertThat(countedRuns(passed("TestX", 1), passed("TestX", 3)).nextSeed())
+    assertThat(countedRuns(passed("TestX", 1), passed("TestX", 3)).nextSeedNumber())
         .isEqualTo(OptionalInt.of(2));
   }
 
@@ -221,10 +221,10 @@ class RunJournalTest {
     CountedRuns stopped = countedRuns(runs.toArray(CompletedRun[]::new));
     runs.add(passed("TestX", 5)); // exists, but is past the stopping point
 
-    assertThat(stopped.nextSeed()).isEmpty();
+    assertThat(stopped.nextSeedNumber()).isEmpty();
     assertThat(countedRuns(runs.toArray(CompletedRun[]::new))).isEqualTo(stopped);
     runs.set(1, passed("TestX", 2));
-    assertThat(countedRuns(runs.toArray(CompletedRun[]::new)).nextSeed())
+    assertThat(countedRuns(runs.toArray(CompletedRun[]::new)).nextSeedNumber())
         .isEqualTo(OptionalInt.of(6));
   }
 
@@ -234,11 +234,11 @@ class RunJournalTest {
 
     assertThat(
             countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "exit"))
-                .nextSeed())
+                .nextSeedNumber())
         .isEqualTo(OptionalInt.of(4));
     assertThat(
             countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "hung at 12"))
-                .nextSeed())
+                .nextSeedNumber())
         .isEmpty();
   }
 
@@ -257,7 +257,7 @@ class RunJournalTest {
       Collections.shuffle(runs, new Random(i));
       write("a", runs.subList(0, 7 + i).toArray(CompletedRun[]::new));
       write("b", runs.subList(5, 20).toArray(CompletedRun[]::new));
-      assertThat(read().countedRuns(TEST, RaftChoice.OWN, STOPS)).isEqualTo(expected);
+      assertThat(read().countedRuns(TEST, RaftImplementation.OWN, STOPS)).isEqualTo(expected);
     }
   }
 
@@ -266,11 +266,11 @@ class RunJournalTest {
     for (CompletedRun run : runs) {
       journal.add(run);
     }
-    return journal.countedRuns(TEST, RaftChoice.OWN, STOPS);
+    return journal.countedRuns(TEST, RaftImplementation.OWN, STOPS);
   }
 
   private static RunKey key(int seedIndex) {
-    return new RunKey("TestX", RaftChoice.OWN, seedIndex);
+    return new RunKey("TestX", RaftImplementation.OWN, seedIndex);
   }
 
   private Path write(String process, CompletedRun... runs) throws IOException {

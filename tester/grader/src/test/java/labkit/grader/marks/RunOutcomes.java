@@ -2,10 +2,10 @@ package labkit.grader.marks;
 
 import java.io.IOException;
 import java.util.List;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RaftSetting;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.Plan.StopRules;
@@ -20,16 +20,16 @@ final class RunOutcomes {
 
   /** A test worth 2 points, with these runs on the submission's own Raft. */
   PlannedTest test(String name, String runs) {
-    add(RaftChoice.OWN, name, runs);
+    add(RaftImplementation.OWN, name, runs);
     return new PlannedTest(name, 2, runs.length(), 0);
   }
 
   PlannedTest testAfter(String part, String name, String runs) {
-    add(RaftChoice.OWN, name, runs);
+    add(RaftImplementation.OWN, name, runs);
     return new PlannedTest(name, 2, runs.length(), 0, part);
   }
 
-  void add(RaftChoice raft, String test, String runs) {
+  void add(RaftImplementation raft, String test, String runs) {
     for (int seedIndex = 1; seedIndex <= runs.length(); seedIndex++) {
       CompletedRun run =
           switch (runs.charAt(seedIndex - 1)) {
@@ -51,7 +51,7 @@ final class RunOutcomes {
         "plan",
         raft,
         Isolation.BOX,
-        AuditChoice.NONE,
+        AuditMode.NONE,
         RunLimits.DEFAULT,
         new StopRules(3, 3),
         List.of(parts));

@@ -6,10 +6,10 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import labkit.grader.GoldenEntries;
-import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RaftSetting;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.Plan.StopRules;
@@ -187,12 +187,12 @@ class ScorerTest {
 
   @Test
   void countsTheBetterOfTwoRafts() {
-    run(journal, RaftChoice.OWN, RAFT_TEST, SEEDS);
-    run(journal, RaftChoice.OWN, RSM_TEST, 10);
+    run(journal, RaftImplementation.OWN, RAFT_TEST, SEEDS);
+    run(journal, RaftImplementation.OWN, RSM_TEST, 10);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).status()).isEqualTo(Status.INCOMPLETE);
 
-    run(journal, RaftChoice.GIVEN, RSM_TEST, SEEDS);
+    run(journal, RaftImplementation.GIVEN, RSM_TEST, SEEDS);
     assertThat(result(twoParts(RaftSetting.BOTH), journal).tests().getLast().passed())
         .isEqualTo(SEEDS);
     assertThat(result(twoParts(RaftSetting.OWN), journal).tests().getLast().passed()).isEqualTo(10);
@@ -206,7 +206,7 @@ class ScorerTest {
     journal.add(RunFixtures.failed(RSM_TEST, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
     journal.add(
         RunFixtures.onRaft(
-            RaftChoice.GIVEN, RunFixtures.failed(RSM_TEST, 1, "expected 101 got 1")));
+            RaftImplementation.GIVEN, RunFixtures.failed(RSM_TEST, 1, "expected 101 got 1")));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .extracting(FailureGroup::reason)
@@ -215,8 +215,8 @@ class ScorerTest {
 
   @Test
   void skipsTheSecondRaftAfterPassingOnTheFirst() {
-    run(journal, RaftChoice.OWN, RAFT_TEST, SEEDS);
-    run(journal, RaftChoice.OWN, RSM_TEST, SEEDS);
+    run(journal, RaftImplementation.OWN, RAFT_TEST, SEEDS);
+    run(journal, RaftImplementation.OWN, RSM_TEST, SEEDS);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).points()).hasValue(8);
   }
@@ -266,12 +266,12 @@ class ScorerTest {
 
   private static Plan plan(RaftSetting rafts, StopRules stops, LabPart... parts) {
     return new Plan(
-        "plan", rafts, Isolation.BOX, AuditChoice.NONE, RunLimits.DEFAULT, stops, List.of(parts));
+        "plan", rafts, Isolation.BOX, AuditMode.NONE, RunLimits.DEFAULT, stops, List.of(parts));
   }
 
   // ---- Runs and results
 
-  private static void run(RunJournal runs, RaftChoice raft, String test, int passed) {
+  private static void run(RunJournal runs, RaftImplementation raft, String test, int passed) {
     // Failures come last, because initial failures would stop the test early.
     for (int seedIndex = 1; seedIndex <= SEEDS; seedIndex++) {
       runs.add(
@@ -288,7 +288,7 @@ class ScorerTest {
     RunJournal runs = new RunJournal();
     List<PlannedTest> tests = plan.tests().toList();
     for (int i = 0; i < passed.length; i++) {
-      for (RaftChoice raft : plan.rafts(testList.lab(tests.get(i).name()))) {
+      for (RaftImplementation raft : plan.rafts(testList.lab(tests.get(i).name()))) {
         run(runs, raft, tests.get(i).name(), passed[i]);
       }
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.LabPart;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RaftSetting;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.reports.ClassReport;
@@ -98,7 +98,7 @@ class SkippedRunsTest {
       throws IOException {
     String torture = "TestTortureSubmits4A";
     LabPart part = part("4A", runs.test("TestBasic4A", "P"), runs.test(torture, own));
-    runs.add(RaftChoice.GIVEN, torture, given);
+    runs.add(RaftImplementation.GIVEN, torture, given);
 
     assertThat(runs.score(plan(RaftSetting.BOTH, part)).points()).hasValue(points);
   }

@@ -84,7 +84,7 @@ class TestListTest {
 
     TestList testList = new TestList(List.of(one, two));
 
-    assertThat(testList.problem("TestPut").orElseThrow())
+    assertThat(testList.problemWithName("TestPut").orElseThrow())
         .contains("TestPut")
         .contains("OneTest.java")
         .contains("TwoTest.java");

@@ -143,7 +143,7 @@ class ExportsTest {
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
   void failureMessagesCannotForgeAutolabScores(SubmissionResult result) {
-    Exports.autolab(result)
+    Exports.formatAutolab(result)
         .ifPresent(text -> {
           String last = text.lines().toList().getLast();
           JsonObject scores =
@@ -155,7 +155,7 @@ class ExportsTest {
                   assertThat(scores.get(part.name()).getAsDouble()).isEqualTo(part.points()));
           assertThat(text.lines().filter(line -> line.contains("scores"))).hasSize(1);
         });
-    assertThat(Exports.autolab(result).isPresent()).isEqualTo(result.points().isPresent());
+    assertThat(Exports.formatAutolab(result).isPresent()).isEqualTo(result.points().isPresent());
   }
 
   // ---- JUnit

@@ -39,7 +39,8 @@ class ReportWordingTest {
     GoldenFile.assertMatches(
         "exports",
         results().stream()
-            .map(result -> Exports.autolab(result).orElse(FeedbackText.status(result) + "\n"))
+            .map(result ->
+                Exports.formatAutolab(result).orElse(FeedbackText.describeStatus(result) + "\n"))
             .collect(Collectors.joining("\n")));
   }
 

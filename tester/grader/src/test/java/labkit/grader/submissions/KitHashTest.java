@@ -26,7 +26,7 @@ class KitHashTest {
     "scripts/raft/figure-8.play, true",
     "META-INF/services/labkit.cluster.ServerProcesses, true",
     "labkit/cluster/Cluster.class, true",
-    "labkit/grader/RunResults.class, true",
+    "labkit/grader/RunResultConverter.class, true",
     "labkit/grader/SubmissionRunner$RunRequest.class, true",
     "labkit/grader/submissions/ProcessLimits.class, true",
     "labkit/grader/marks/PartScorer.class, false",

@@ -15,7 +15,7 @@ import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
 import labkit.checker.KvInput;
 import labkit.cluster.clients.PlannedLosses.Loss;
-import labkit.events.Counted;
+import labkit.events.Plurals;
 
 /**
  * Checks what a clerk returns when messages are lost. A second client finds out whether each Put
@@ -118,7 +118,7 @@ public final class ClerkTrials {
     AtomicBoolean isExecuted = new AtomicBoolean();
     relay.begin(trial.losses, () -> interfere(trial.interference, put, isExecuted));
     Err err = clerk.put(put.key(), put.value(), put.version());
-    boolean isAnswered = relay.replies() > 0;
+    boolean isAnswered = relay.repliesReceived() > 0;
     relay.end();
     // hasRetried() waits for a retry that another thread may still send. Only ErrMaybe needs a
     // retry to justify it, so other results skip that wait.
@@ -176,7 +176,7 @@ public final class ClerkTrials {
   /** The true outcome is always allowed, and so is ErrMaybe if a retry may have been rejected. */
   private Set<Err> allowedResults(Case trial, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
-      return hasRetried && relay.isReplyMissed()
+      return hasRetried && relay.mayHaveMissedReply()
           ? EnumSet.of(Err.OK, Err.ErrMaybe)
           : EnumSet.of(Err.OK);
     }
@@ -187,7 +187,7 @@ public final class ClerkTrials {
   private static String describeLosses(List<Loss> losses, int requests) {
     if (losses.isEmpty()) {
       return "no messages were lost, and the clerk sent "
-          + Counted.of(requests, "request", "requests");
+          + Plurals.of(requests, "request", "requests");
     }
     return "the network lost "
         + IntStream.rangeClosed(1, losses.size())
@@ -209,7 +209,7 @@ public final class ClerkTrials {
     GetReply reply = clerk.get(key);
     relay.end();
     expect(
-        relay.replies() > 0,
+        relay.repliesReceived() > 0,
         "Get(\"%s\"): the clerk returned %s before any server had replied",
         key,
         RecordedStore.shown(reply));

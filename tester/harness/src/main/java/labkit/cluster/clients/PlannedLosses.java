@@ -33,9 +33,9 @@ public final class PlannedLosses implements RequestRelay {
   private final Deque<Loss> plan = new ArrayDeque<>();
   private @Nullable Runnable beforeRetry;
   private int requests;
-  private int replies;
+  private int repliesReceived;
   private int inFlight;
-  private boolean isReplyMissed;
+  private boolean mayHaveMissedReply;
   private String lastAnswered = "";
 
   /** Relays the requests that a client sends over these connections. */
@@ -55,8 +55,8 @@ public final class PlannedLosses implements RequestRelay {
     plan.addAll(losses);
     this.beforeRetry = beforeRetry;
     requests = 0;
-    replies = 0;
-    isReplyMissed = false;
+    repliesReceived = 0;
+    mayHaveMissedReply = false;
   }
 
   /** Ends the plan once the operation has returned, and waits for the relay to finish its work. */
@@ -91,13 +91,13 @@ public final class PlannedLosses implements RequestRelay {
    * Whether a request may have been executed without the client knowing: its reply was lost, or the
    * client did not wait for it before it sent the next one.
    */
-  public synchronized boolean isReplyMissed() {
-    return isReplyMissed;
+  public synchronized boolean mayHaveMissedReply() {
+    return mayHaveMissedReply;
   }
 
   /** How many replies the client has received since {@link #begin}. */
-  public synchronized int replies() {
-    return replies;
+  public synchronized int repliesReceived() {
+    return repliesReceived;
   }
 
   /** The server that sent the client's most recent reply. */
@@ -111,7 +111,7 @@ public final class PlannedLosses implements RequestRelay {
     CompletableFuture<?> relayStep;
     synchronized (this) {
       requests++;
-      isReplyMissed |= inFlight > 0;
+      mayHaveMissedReply |= inFlight > 0;
       inFlight++;
       loss = plan.poll();
       if (requests == 2 && beforeRetry != null) {
@@ -139,10 +139,10 @@ public final class PlannedLosses implements RequestRelay {
   private synchronized void onEnded(String server, boolean isAnswered, @Nullable Loss loss) {
     inFlight--;
     if (isAnswered) {
-      replies++;
+      repliesReceived++;
       lastAnswered = server;
     } else {
-      isReplyMissed |= loss != Loss.REQUEST;
+      mayHaveMissedReply |= loss != Loss.REQUEST;
     }
   }
 }

@@ -71,12 +71,12 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
       Err err = clerk.put(key, value, version);
       String put = RecordedStore.shown(new KvInput.Put(key, value, version));
       if (err == Err.ErrNoKey) {
-        throw clerk.wrongError(err, put);
+        throw clerk.failOnWrongError(err, put);
       }
       GetReply reply = clerk.get(key);
       if (reply.err() != Err.OK && err != Err.ErrMaybe) { // after ErrMaybe, the key may not exist
         String get = RecordedStore.shown(new KvInput.Get(key));
-        throw clerk.wrongError(reply.err(), "%s after %s: %s".formatted(get, put, err));
+        throw clerk.failOnWrongError(reply.err(), "%s after %s: %s".formatted(get, put, err));
       }
       if (err == Err.OK && reply.version() == version + 1) {
         checkValue(clerk, key, reply, value);

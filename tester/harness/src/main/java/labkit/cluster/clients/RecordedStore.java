@@ -62,7 +62,7 @@ public class RecordedStore implements VersionedStore {
           case OK -> new KvOutput.Found(reply.value(), reply.version());
           case ErrNoKey -> new KvOutput.NoKey();
           case ErrVersion, ErrMaybe, ErrWrongLeader, ErrWrongGroup ->
-              throw wrongError(err, shown(new KvInput.Get(key)));
+              throw failOnWrongError(err, shown(new KvInput.Get(key)));
         });
     cluster.countOperation();
     return reply;
@@ -82,7 +82,7 @@ public class RecordedStore implements VersionedStore {
           case ErrVersion -> new KvOutput.WrongVersion();
           case ErrMaybe -> new KvOutput.Maybe();
           case ErrWrongLeader, ErrWrongGroup ->
-              throw wrongError(err, shown(new KvInput.Put(key, value, version)));
+              throw failOnWrongError(err, shown(new KvInput.Put(key, value, version)));
         });
     cluster.countOperation();
     return err;
@@ -103,7 +103,7 @@ public class RecordedStore implements VersionedStore {
       }
       if (err == Err.ErrNoKey && version == 0) {
         // version 0 should create the key
-        throw wrongError(err, shown(new KvInput.Put(key, value, version)));
+        throw failOnWrongError(err, shown(new KvInput.Put(key, value, version)));
       }
       version = err == Err.ErrNoKey ? 0 : version + 1;
     }
@@ -130,7 +130,7 @@ public class RecordedStore implements VersionedStore {
   }
 
   /** Fails the test because the described call returned an error that it must not. */
-  public final CheckFailedError wrongError(Err err, String call) {
+  public final CheckFailedError failOnWrongError(Err err, String call) {
     throw CheckFailedError.fatal("Wrong error %s, returned by %s to client %d", err, call, client);
   }
 

@@ -32,7 +32,8 @@ public final class AllThreads {
   public static Stream<Thread> stream() {
     return Simulation.isRunning()
         ? Simulation.threads()
-        : INTERNALS.map(internals -> internals.threadsIn(internals.rootContainer))
+        : INTERNALS
+            .map(internals -> internals.threadsIn(internals.rootContainer))
             .orElseGet(() -> Thread.getAllStackTraces().keySet().stream());
   }
 
@@ -49,7 +50,7 @@ public final class AllThreads {
 
   /** The innermost line of user code, such as {@code " at Raft.java:120"}; empty if none. */
   public static String placeOf(Thread thread) {
-    return UserCode.innermostIn(thread.getStackTrace()).map(" at "::concat).orElse("");
+    return UserCode.innermostLine(thread.getStackTrace()).map(" at "::concat).orElse("");
   }
 
   /** Such as {@code raft-1-ticker at Raft.java:120, handler and 2 more at Rsm.java:88}. */

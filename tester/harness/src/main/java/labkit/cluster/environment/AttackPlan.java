@@ -16,6 +16,6 @@ public record AttackPlan(Violation violation, Next next) {
     /** It crashes, but the messages that it has sent still arrive. */
     CRASHES,
     /** It keeps running briefly, so that other servers hear from it. */
-    GOES_ON
+    KEEPS_RUNNING
   }
 }

@@ -26,25 +26,25 @@ public final class ClusterControl {
   }
 
   private final Set<Thread> controllingThreads = ConcurrentHashMap.newKeySet();
-  private volatile boolean isTaken;
+  private volatile boolean isTakenOver;
 
   /** Restricts control to the threads that have called this method. */
-  public void take() {
+  public void takeOver() {
     controllingThreads.add(Thread.currentThread());
-    isTaken = true;
+    isTakenOver = true;
   }
 
-  public boolean isTaken() {
-    return isTaken;
+  public boolean isTakenOver() {
+    return isTakenOver;
   }
 
-  public boolean isMine() {
-    return !isTaken || controllingThreads.contains(Thread.currentThread());
+  public boolean isHeldByCurrentThread() {
+    return !isTakenOver || controllingThreads.contains(Thread.currentThread());
   }
 
   /** Throws {@link LostError} if the calling thread has lost control. */
-  public void check() {
-    if (!isMine()) {
+  public void checkHeld() {
+    if (!isHeldByCurrentThread()) {
       throw new LostError();
     }
   }

@@ -74,18 +74,18 @@ public final class CrashPoints {
   }
 
   /** The number of messages that services have received from Raft. */
-  public int applied() {
+  public int appliedCount() {
     return appliedCount.get();
   }
 
   /** Reports that a server has reached a moment. */
-  public void happens(Moment moment, int server) {
+  public void onMoment(Moment moment, int server) {
     if (moment == Moment.APPLIED) {
       appliedCount.incrementAndGet();
     }
     Watch current = watch;
     if (current != null) {
-      current.happens(moment, server);
+      current.onMoment(moment, server);
     }
   }
 
@@ -136,7 +136,7 @@ public final class CrashPoints {
       }
     }
 
-    private void happens(Moment now, int server) {
+    private void onMoment(Moment now, int server) {
       if (now != moment || !servers.contains(server) || timesLeft.decrementAndGet() != 0) {
         return;
       }

@@ -33,15 +33,15 @@ final class LockWaits {
   private static final @Nullable Field LOCK_OWNER_FIELD = ownerField();
 
   private final Collection<OwnedThread> threads;
-  private final Optional<OpenRpcs> rpcs;
+  private final Optional<InFlightRpcs> rpcs;
 
-  private LockWaits(Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
+  private LockWaits(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
     this.threads = threads;
     this.rpcs = rpcs;
   }
 
   /** Builds the wait-for graph of the threads that are waiting without a timeout. */
-  static WaitGraph<OwnedThread> of(Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
+  static WaitGraph<OwnedThread> of(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
     LockWaits all = new LockWaits(threads, rpcs);
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {

@@ -17,7 +17,7 @@ import labrpc.NetworkObserver;
 public final class NetworkRecorder implements NetworkObserver {
 
   private final EventLog events;
-  private final Optional<OpenRpcs> inFlightRpcs;
+  private final Optional<InFlightRpcs> inFlightRpcs;
   private final CrashPoints crashPoints;
   private final FloodDetector floodDetector;
   private final OldRequests oldRequests = new OldRequests();
@@ -41,7 +41,7 @@ public final class NetworkRecorder implements NetworkObserver {
    */
   public NetworkRecorder(
       EventLog events,
-      Optional<OpenRpcs> inFlightRpcs,
+      Optional<InFlightRpcs> inFlightRpcs,
       CrashPoints crashPoints,
       Consumer<String> onFlood) {
     floodDetector = new FloodDetector(onFlood);
@@ -60,7 +60,7 @@ public final class NetworkRecorder implements NetworkObserver {
   }
 
   /** Registers the client or server that uses an endpoint. */
-  public void addEnd(String endName, Caller caller) {
+  public void addEndpoint(String endName, Caller caller) {
     callers.put(endName, caller);
   }
 
@@ -78,12 +78,13 @@ public final class NetworkRecorder implements NetworkObserver {
     record(() ->
         new Event.Sent(
             rpc, caller(endName), server(serverName), method, MessageJson.whole(request)));
-    oldRequests.sent(rpc, new OldRequests.OldRequest(endName, server(serverName), method, request));
+    oldRequests.onSent(
+        rpc, new OldRequests.OldRequest(endName, server(serverName), method, request));
     Caller from = caller(endName);
     requestWatcher.accept(
         new Request(rpc, from, server(serverName), method, request, endName, serverName));
     if (from.kind() == Caller.Kind.SERVER) {
-      crashPoints.happens(CrashPoints.Moment.SENT, from.number());
+      crashPoints.onMoment(CrashPoints.Moment.SENT, from.number());
     }
   }
 
@@ -97,8 +98,8 @@ public final class NetworkRecorder implements NetworkObserver {
   public void answered(long rpc, String serverName, byte[] reply) {
     inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
     record(() -> new Event.Answered(rpc, server(serverName), MessageJson.whole(reply)));
-    oldRequests.settled(rpc);
-    crashPoints.happens(CrashPoints.Moment.ANSWERED, server(serverName));
+    oldRequests.onSettled(rpc);
+    crashPoints.onMoment(CrashPoints.Moment.ANSWERED, server(serverName));
   }
 
   /** The network has redelivered a request. */
@@ -114,7 +115,7 @@ public final class NetworkRecorder implements NetworkObserver {
   @Override
   public void answeredAgain(long copyId, String serverName, byte[] reply) {
     events.add(new Event.Answered(copyId, server(serverName), MessageJson.whole(reply)));
-    oldRequests.answered(events.nowNanos(), reply);
+    oldRequests.onRedeliveryAnswered(events.nowNanos(), reply);
   }
 
   @Override
@@ -127,7 +128,7 @@ public final class NetworkRecorder implements NetworkObserver {
   public void lost(long rpc, String endName, Loss why) {
     inFlightRpcs.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
     record(() -> new Event.Lost(rpc, caller(endName), Event.Loss.valueOf(why.name())));
-    oldRequests.settled(rpc);
+    oldRequests.onSettled(rpc);
   }
 
   /** A network fault mode has been turned on or off. */
@@ -146,7 +147,7 @@ public final class NetworkRecorder implements NetworkObserver {
   private void detectFlood(Caller from, int to, String method) {
     if (from.kind() == Caller.Kind.SERVER) {
       floodDetector.onServerMessage(
-          events.nowNanos(), from.number(), to, method, crashPoints.applied());
+          events.nowNanos(), from.number(), to, method, crashPoints.appliedCount());
     } else {
       floodDetector.onClientRequest();
     }

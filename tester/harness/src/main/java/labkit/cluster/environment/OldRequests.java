@@ -36,18 +36,18 @@ public final class OldRequests {
   private final Map<Long, OldRequest> inFlight = new HashMap<>();
   private boolean isEnabled;
 
-  public synchronized void keep() {
+  public synchronized void startRecording() {
     isEnabled = true;
   }
 
-  public synchronized void sent(long rpc, OldRequest request) {
+  public synchronized void onSent(long rpc, OldRequest request) {
     if (isEnabled) {
       inFlight.put(rpc, request);
     }
   }
 
   /** Marks a request as answered or lost, which makes it eligible for redelivery. */
-  public synchronized void settled(long rpc) {
+  public synchronized void onSettled(long rpc) {
     OldRequest old = inFlight.remove(rpc);
     if (old == null) {
       return;
@@ -59,7 +59,7 @@ public final class OldRequests {
   }
 
   /** Records the reply to a redelivered request. */
-  public synchronized void answered(long nanos, byte[] reply) {
+  public synchronized void onRedeliveryAnswered(long nanos, byte[] reply) {
     if (isEnabled && replies.size() < CAPACITY) {
       replies.add(new Reply(nanos, new String(reply, UTF_8)));
     }
@@ -71,7 +71,7 @@ public final class OldRequests {
   }
 
   /** Picks a random old request. Picks the RPC method first, or heartbeats would dominate. */
-  public synchronized Optional<OldRequest> draw(int server, Random random) {
+  public synchronized Optional<OldRequest> pickRandom(int server, Random random) {
     List<OldRequest> candidates = requests.stream().filter(old -> old.server == server).toList();
     List<String> methods =
         List.copyOf(new TreeSet<>(candidates.stream().map(OldRequest::method).toList()));

@@ -30,12 +30,12 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
   }
 
   @Override
-  public String atLocation() {
+  public String locationSuffix() {
     return AllThreads.placeOf(thread);
   }
 
   @Override
   public String toString() {
-    return fullName() + atLocation();
+    return fullName() + locationSuffix();
   }
 }

@@ -21,5 +21,5 @@ public interface ProcessControl {
   Optional<String> threadLocations(Duration limit) throws InterruptedException, TimeoutException;
 
   /** Kills the process. Everything that it persisted is on its disk when this returns. */
-  void end();
+  void killProcess();
 }

@@ -49,12 +49,12 @@ public record RealTimeDeadlock(
 
   /** Finds the deadlocks among a test's threads, with cycles first. */
   public static List<RealTimeDeadlock> find(
-      Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
+      Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
     WaitGraph<OwnedThread> graph = LockWaits.of(threads, rpcs);
     List<RealTimeDeadlock> all = new ArrayList<>();
     graph.cycles().forEach(cycle -> all.add(cycle(cycle)));
     graph
-        .byHolder()
+        .waitsByHolder()
         .forEach((holder, waiting) -> {
           Wait<OwnedThread> last = graph.waits().get(holder);
           if (last != null && !last.resource().isLock()) {
@@ -78,7 +78,7 @@ public record RealTimeDeadlock(
   }
 
   private static RealTimeDeadlock cycle(List<Wait<OwnedThread>> cycle) {
-    Event.Warned found = WaitGraph.deadlock(cycle);
+    Event.Warned found = WaitGraph.describeDeadlock(cycle);
     return new RealTimeDeadlock(
         Kind.CYCLE,
         found.summary().text(),
@@ -94,7 +94,10 @@ public record RealTimeDeadlock(
         Kind.CHAIN,
         "%s waits for %s while holding a lock that blocks %d thread(s): %s"
             .formatted(
-                last.waiter(), last.resource().text, waiting.size(), WaitGraph.names(waiting)),
+                last.waiter(),
+                last.resource().text,
+                waiting.size(),
+                WaitGraph.describeWaiters(waiting)),
         List.of(),
         all);
   }
@@ -110,7 +113,7 @@ public record RealTimeDeadlock(
     List<OwnedThread> serverThreads =
         threads.stream()
             .filter(found -> found.owner().equals(wait.waiter().owner()))
-            .filter(found -> !found.atLocation().isEmpty())
+            .filter(found -> !found.locationSuffix().isEmpty())
             .toList();
     if (!waits.keySet().containsAll(serverThreads)) {
       return Optional.empty();
@@ -120,8 +123,8 @@ public record RealTimeDeadlock(
         all.stream().filter(other -> !other.resource().isLock()).toList();
     String suspects =
         others.isEmpty()
-            ? "all of them are waiting for monitors: " + WaitGraph.names(all)
-            : "it may be one of these: " + WaitGraph.names(others);
+            ? "all of them are waiting for monitors: " + WaitGraph.describeWaiters(all)
+            : "it may be one of these: " + WaitGraph.describeWaiters(others);
     return Optional.of(
         new RealTimeDeadlock(
             Kind.CHAIN,

@@ -99,7 +99,7 @@ final class Agreement {
     long end = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
     while (System.nanoTime() < end) {
       if (cluster.nCommitted(index) >= expectedServers
-          && cluster.applied.command(index).equals(command)) {
+          && cluster.appliedLog.command(index).equals(command)) {
         return true;
       }
       Thread.sleep(COMMIT_POLL);

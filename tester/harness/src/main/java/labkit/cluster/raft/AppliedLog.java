@@ -43,31 +43,31 @@ final class AppliedLog {
   private final Set<Class<?>> submittedClasses = new HashSet<>();
   private final int[] lastApplied;
 
-  private final AtomicInteger startCount = new AtomicInteger();
+  private final AtomicInteger submittedCount = new AtomicInteger();
 
   AppliedLog(int servers) {
     lastApplied = new int[servers];
   }
 
   /** Records that the test gave a server this command, so that it may be applied. */
-  synchronized void start(Object command) {
-    startCount.incrementAndGet();
+  synchronized void recordSubmitted(Object command) {
+    submittedCount.incrementAndGet();
     submitted.add(command);
     submittedClasses.add(command.getClass());
   }
 
   /** How many commands the test has submitted. No log can have more entries. */
-  int startCount() {
-    return startCount.get();
+  int submittedCount() {
+    return submittedCount.get();
   }
 
   /** A restarted server's service begins empty. */
-  synchronized void restart(int server) {
+  synchronized void onRestart(int server) {
     lastApplied[server] = 0;
   }
 
   /** Checks a command that a server's service has executed. */
-  synchronized void apply(ThreadOwner owner, int server, int index, @Nullable Object command) {
+  synchronized void checkApply(ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (owner.isGone()) {
       return;
     }
@@ -81,7 +81,7 @@ final class AppliedLog {
   }
 
   /** Checks a snapshot that a server's service has installed, given the commands in it. */
-  synchronized void install(
+  synchronized void checkSnapshot(
       ThreadOwner owner, int server, List<? extends @Nullable Object> commands) {
     if (owner.isGone()) {
       return;
@@ -125,7 +125,7 @@ final class AppliedLog {
   }
 
   /** How many servers have applied an index. */
-  synchronized int count(int index) {
+  synchronized int countServersThatApplied(int index) {
     return (int) Arrays.stream(lastApplied).filter(last -> last >= index).count();
   }
 

@@ -13,8 +13,8 @@ import labkit.cluster.environment.CrashPoints.Moment;
  */
 public class AttackRounds extends ClusterActions {
 
-  static final Duration ELECTION = Duration.ofMillis(1500);
-  static final Duration AGREEMENT = Duration.ofMillis(400);
+  static final Duration ELECTION_TIME = Duration.ofMillis(1500);
+  static final Duration AGREEMENT_TIME = Duration.ofMillis(400);
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(150);
 
   public AttackRounds(AttackTarget target, Duration time) {
@@ -67,13 +67,13 @@ public class AttackRounds extends ClusterActions {
     connectHalvesThrough(server, firstHalf, rest);
     holdReplies(others, server, Duration.ofMillis(1)); // its reply survives the crash
     if (!onceIn(3)) {
-      if (!awaitCrashPoint(server, ELECTION, servers()::crash)) {
+      if (!awaitCrashPoint(server, ELECTION_TIME, servers()::crash)) {
         servers().crash(server);
       }
       servers().start(server);
       connectHalvesThrough(server, firstHalf, rest);
     }
-    checkLeadersFor(ELECTION);
+    checkLeadersFor(ELECTION_TIME);
     holdReplies(others, server, Duration.ZERO);
   }
 
@@ -118,7 +118,7 @@ public class AttackRounds extends ClusterActions {
 
   /** Submits commands to a server, and waits briefly until {@code servers} servers apply them. */
   final void execute(int server, int commands, int servers) throws InterruptedException {
-    target.execute(server, commands, servers, AGREEMENT);
+    target.execute(server, commands, servers, AGREEMENT_TIME);
   }
 
   /** Uses a separate thread, because the server may be paused or crash during the call. */

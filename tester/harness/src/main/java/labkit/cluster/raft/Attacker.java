@@ -70,7 +70,7 @@ public final class Attacker extends AttackRounds {
               run.passAfterAttack();
               return attack;
             }));
-    resume[0] = SimulatedHost.stopCurrentHost();
+    resume[0] = SimulatedHost.suspendCurrentHost();
   }
 
   @Override
@@ -112,7 +112,7 @@ public final class Attacker extends AttackRounds {
     crashServer(resumeServer);
     servers().start(server);
     servers().star(server, others);
-    checkLeadersFor(ELECTION);
+    checkLeadersFor(ELECTION_TIME);
     commitWith(server);
   }
 
@@ -122,7 +122,7 @@ public final class Attacker extends AttackRounds {
 
   /** Crashes the server once its messages have arrived. Some plans let it run until then. */
   private void crashServer(Runnable resumeServer) throws InterruptedException {
-    if (serverFate == Next.GOES_ON) {
+    if (serverFate == Next.KEEPS_RUNNING) {
       resumeServer.run();
     }
     Thread.sleep(MESSAGE_DELAY);
@@ -149,7 +149,7 @@ public final class Attacker extends AttackRounds {
     for (int other : others) {
       List<Integer> rest = others.stream().filter(it -> it != other).toList();
       servers().star(other, rest);
-      if (leads(other, ELECTION)) {
+      if (leads(other, ELECTION_TIME)) {
         execute(other, 1, others.size());
         return;
       }
@@ -181,7 +181,7 @@ public final class Attacker extends AttackRounds {
     execute(leader, 3, majority.size());
     restartAllCrashed();
     servers().connectAll();
-    checkLeadersFor(AGREEMENT);
+    checkLeadersFor(AGREEMENT_TIME);
   }
 
   /** Ranks servers by term, with leaders highest. */
@@ -205,7 +205,7 @@ public final class Attacker extends AttackRounds {
     resume = null;
     events.onNextViolation(
         found -> found.rule().equals(violation.rule()) && found.servers().contains(watched),
-        () -> resume = SimulatedHost.stopCurrentHost());
+        () -> resume = SimulatedHost.suspendCurrentHost());
     for (long limit = System.nanoTime() + timeout.toNanos();
         resume == null && System.nanoTime() < limit; ) {
       Thread.sleep(POLL);

@@ -69,7 +69,7 @@ final class Election {
   }
 
   boolean isLeader() {
-    return network.messageKinds.observeRole(group, numberInGroup);
+    return network.messageKinds.pollIsLeader(group, numberInGroup);
   }
 
   private int term() {

@@ -85,6 +85,6 @@ public final class ForgetfulService {
 
   /** How many commands up to an index are still in memory, across all servers. */
   public int inMemoryUpTo(int index) {
-    return applied.countUpTo(index);
+    return applied.countRetainedUpTo(index);
   }
 }

@@ -44,11 +44,11 @@ final class MessageKinds {
   /** The method of the first request between servers, which must have been a vote request. */
   private volatile String voteMethod = "";
 
-  static RaftMessage read(Request request) {
+  static RaftMessage parse(Request request) {
     return RaftMessage.of(request.method(), MessageJson.whole(request.bytes()));
   }
 
-  void watch(List<? extends RaftGroup> raftGroups) {
+  void addGroups(List<? extends RaftGroup> raftGroups) {
     raftGroups.forEach(group -> groups.put(group.servers().number(), group));
   }
 
@@ -58,7 +58,7 @@ final class MessageKinds {
   }
 
   /** Asks a server whether it leads, and remembers the answer. */
-  boolean observeRole(RaftGroup group, int server) {
+  boolean pollIsLeader(RaftGroup group, int server) {
     boolean leads = group.state(server).filter(RaftState::isLeader).isPresent();
     isLeader.put(group.servers().id(server), leads);
     return leads;
@@ -68,7 +68,7 @@ final class MessageKinds {
   void refreshRole(Party sender) {
     RaftGroup group = sender.isClient() ? null : groups.get(ServerId.groupOf(sender.number()));
     if (group != null && !recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
-      boolean _ = observeRole(group, ServerId.numberOf(sender.number()));
+      boolean _ = pollIsLeader(group, ServerId.numberOf(sender.number()));
     }
   }
 
@@ -82,7 +82,7 @@ final class MessageKinds {
       if (recognizedKinds.isEmpty()) {
         voteMethod = request.method();
       }
-      recognizedKinds.add(read(request).kind);
+      recognizedKinds.add(parse(request).kind);
     }
   }
 
@@ -107,11 +107,11 @@ final class MessageKinds {
   /** Like {@link #matches}, but a pre-vote is not a RequestVote even if one method handles both. */
   boolean matchesExactly(String name, Request request) {
     return matches(name, request)
-        && !(read(request).isPreVote() && Kind.REQUEST_VOTE.paperName.equalsIgnoreCase(name));
+        && !(parse(request).isPreVote() && Kind.REQUEST_VOTE.paperName.equalsIgnoreCase(name));
   }
 
   private Kind kindOf(Request request) {
-    Kind kind = read(request).kind;
+    Kind kind = parse(request).kind;
     if (kind != Kind.OTHER) {
       return kind;
     }

@@ -65,13 +65,13 @@ public final class NetworkActions {
      * single peer could be a reply or a forwarded client request.
      */
     boolean isVoteRequest(Request request) {
-      RaftMessage message = MessageKinds.read(request);
+      RaftMessage message = MessageKinds.parse(request);
       if (message.kind == RaftMessage.Kind.OTHER) {
         receivers.add(request.to());
         return receivers.size() > 1;
       }
       return message.isPreVote()
-          || (message.isVote() && (!message.hasTerm() || message.term > term));
+          || (message.isRequestVote() && (!message.hasTerm() || message.term > term));
     }
   }
 
@@ -136,12 +136,12 @@ public final class NetworkActions {
   }
 
   /** Called before each action, because {@link ExpectCalled} looks only at later requests. */
-  void forgetCalls() {
+  void clearObservedRequests() {
     observedRequests.clear();
   }
 
   /** Undoes everything that the script did to the network, except partitions. */
-  void stopDisturbing() {
+  void removeFaults() {
     synchronized (this) {
       pendingFaults.clear();
     }

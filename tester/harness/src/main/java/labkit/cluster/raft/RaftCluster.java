@@ -237,7 +237,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
    * restart.
    */
   public int nCommitted(int index) {
-    return applied.count(index);
+    return appliedLog.countServersThatApplied(index);
   }
 
   /** Waits up to about 30 s for the given number of servers to apply the command at an index. */
@@ -252,7 +252,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
     long pauseMs = 10;
-    for (int poll = 0; poll < MAX_COMMIT_POLLS && applied.count(index) < expectedServers; poll++) {
+    for (int poll = 0;
+        poll < MAX_COMMIT_POLLS && appliedLog.countServersThatApplied(index) < expectedServers;
+        poll++) {
       Thread.sleep(pauseMs);
       pauseMs = Math.min(2 * pauseMs, 1280); // the course's exponential backoff
       if (servers().all().stream()
@@ -261,12 +263,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         return Optional.empty();
       }
     }
-    int servers = applied.count(index);
+    int servers = appliedLog.countServersThatApplied(index);
     if (servers < expectedServers) {
       throw CheckFailedError.fatal(
           "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);
     }
-    return Optional.of(applied.command(index));
+    return Optional.of(appliedLog.command(index));
   }
 
   /** Waits until the given number of servers have applied an index. Returns false on timeout. */

@@ -17,8 +17,8 @@ import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster.Started;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
-import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.Plurals;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Network;
@@ -42,7 +42,7 @@ abstract class RaftServers {
   private final ConcurrentMap<Integer, Integer> leaderOfTerm = new ConcurrentHashMap<>();
 
   private final Cluster cluster;
-  final AppliedLog applied;
+  final AppliedLog appliedLog;
 
   /**
    * @param snapshotPlan when the services take snapshots
@@ -57,14 +57,14 @@ abstract class RaftServers {
     this.factory = ServerPrograms.servers(RaftPeer.Factory.class, factory, size);
     this.snapshotPlan = snapshotPlan;
     this.commandDelay = commandDelay;
-    applied = new AppliedLog(size);
+    appliedLog = new AppliedLog(size);
     services = new AtomicReferenceArray<>(size);
     cluster = new Cluster(size, net, this::startServer);
   }
 
   private ServerFactory.Replica startServer(List<ClientEnd> peers, int me, Persister disk) {
     RaftService service =
-        new RaftService(factory, peers, me, disk, applied, snapshotPlan, commandDelay.apply(me));
+        new RaftService(factory, peers, me, disk, appliedLog, snapshotPlan, commandDelay.apply(me));
     services.set(me, service);
     RaftPeer raft = service.raft();
     return new ServerFactory.Replica(List.of(Service.of("Raft", raft)), raft, raft::kill);
@@ -145,7 +145,7 @@ abstract class RaftServers {
 
   /** What a server has applied since it started, in order. */
   public List<Object> appliedBy(int server) {
-    return applied.commandsUpTo(applied.lastApplied(server));
+    return appliedLog.commandsUpTo(appliedLog.lastApplied(server));
   }
 
   /**
@@ -188,7 +188,7 @@ abstract class RaftServers {
 
   /** Starts a command on a server. Returns empty if the server is not running or not the leader. */
   public Optional<Started> start(int server, Object command) {
-    applied.start(command);
+    appliedLog.recordSubmitted(command);
     return servers()
         .ask(server, () -> checkedStart(server, command))
         .filter(StartResult::isLeader)
@@ -206,10 +206,12 @@ abstract class RaftServers {
           "start() on server %d returned index %d, but the first index is 1",
           server, result.index());
     }
-    if (result.index() > applied.startCount()) {
+    if (result.index() > appliedLog.submittedCount()) {
       throw CheckFailedError.fatal(
           "start() on server %d returned index %d, but only %s submitted",
-          server, result.index(), Counted.of(applied.startCount(), "command was", "commands were"));
+          server,
+          result.index(),
+          Plurals.of(appliedLog.submittedCount(), "command was", "commands were"));
     }
     int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
     if (first != server) {

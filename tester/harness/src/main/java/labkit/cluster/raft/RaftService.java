@@ -56,7 +56,7 @@ final class RaftService {
     this.me = me;
     this.commandDelay = commandDelay;
     this.appliedLog = appliedLog;
-    appliedLog.restart(me);
+    appliedLog.onRestart(me);
     byte[] snapshot = disk.readSnapshot();
     if (snapshot.length > 0) {
       restore(snapshot);
@@ -111,7 +111,7 @@ final class RaftService {
         if (commandDelay.isPositive()) {
           Thread.sleep(commandDelay);
         }
-        appliedLog.apply(owner, me, index, command);
+        appliedLog.checkApply(owner, me, index, command);
         if (plan.isDue(me, index)) {
           takeSnapshot(index);
         }
@@ -138,7 +138,7 @@ final class RaftService {
       if (state == null || state.commands == null) {
         throw new IllegalArgumentException("it contains no commands");
       }
-      appliedLog.install(owner, me, state.commands);
+      appliedLog.checkSnapshot(owner, me, state.commands);
       return state.lastIncludedIndex;
     } catch (IllegalArgumentException e) {
       throw CheckFailedError.fatal("server %d cannot decode its snapshot: %s", me, e);

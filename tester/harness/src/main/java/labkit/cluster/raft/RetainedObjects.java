@@ -25,7 +25,7 @@ public final class RetainedObjects {
   }
 
   /** How many of the objects up to an index are still in memory. */
-  public int countUpTo(int index) {
+  public int countRetainedUpTo(int index) {
     System.gc();
     return (int)
         all.stream().filter(seen -> seen.index <= index && seen.object.get() != null).count();

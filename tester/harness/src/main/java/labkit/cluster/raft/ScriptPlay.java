@@ -94,7 +94,7 @@ public final class ScriptPlay {
       run.events().add(new Event.ScriptLine(line.number(), line.text()));
       run.setScriptLine(locationOf(line));
       if (line.role() == Role.ACTION) {
-        network.forgetCalls();
+        network.clearObservedRequests();
       }
       Optional<String> problem = perform(line, anyAction);
       if (problem.isPresent() && !line.mayFail()) {
@@ -186,7 +186,7 @@ public final class ScriptPlay {
   private void skip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
     run.step("the script could not set up its scenario; healing all faults");
-    network.stopDisturbing();
+    network.removeFaults();
     if (network.messageKinds.hasRaftGroups()) {
       run.prefixFailures(
           "%s: %s; then, with all faults healed, ".formatted(locationOf(line), problem));

@@ -48,7 +48,7 @@ public final class ServerActions {
   public ServerActions(List<? extends RaftGroup> raftGroups, NetworkActions network) {
     this.network = network;
     raftGroups.forEach(target -> groups.put(target.servers().number(), target));
-    network.messageKinds.watch(raftGroups);
+    network.messageKinds.addGroups(raftGroups);
   }
 
   /** Executes one script line. See {@link ScriptPlay.Performer}. */

@@ -51,7 +51,7 @@ final class NodeReports implements Reports {
   /** Fails the test immediately, because the process may hang instead of exiting. */
   @Override
   public void exits(String call, RemoteThrowable stack) {
-    blame("called " + call, stack.stackTrace());
+    failTestAndKill("called " + call, stack.stackTrace());
   }
 
   @Override
@@ -95,7 +95,7 @@ final class NodeReports implements Reports {
 
   // ---- Faults
 
-  void expectEnd() {
+  void expectExit() {
     isExitExpected = true;
   }
 
@@ -103,13 +103,13 @@ final class NodeReports implements Reports {
     if (isExitExpected) {
       return;
     }
-    OptionalInt status = process.awaitEnd();
-    if (status.isEmpty() || status.getAsInt() == Connection.DISCONNECTED) {
-      blame("closed its standard input or output, which the test needs");
+    OptionalInt status = process.awaitExit();
+    if (status.isEmpty() || status.getAsInt() == Connection.EXIT_DISCONNECTED) {
+      failTestAndKill("closed its standard input or output, which the test needs");
     } else {
       int code = status.getAsInt();
       // By convention, a status above 128 is 128 plus a signal number.
-      blame(
+      failTestAndKill(
           "exited unexpectedly: "
               + (code > 128 ? "killed by signal " + (code - 128) : "exit status " + code));
     }
@@ -121,10 +121,10 @@ final class NodeReports implements Reports {
    * @param what the rest of a sentence that begins with the node's name
    * @param stack where the fault occurred in the code under test, if known
    */
-  synchronized void blame(String what, StackTraceElement... stack) {
+  synchronized void failTestAndKill(String what, StackTraceElement... stack) {
     if (!isExitExpected && !owner.isGone()) {
       isExitExpected = true;
-      String locations = owner.testRun().places();
+      String locations = owner.testRun().testThreadLocations();
       String test = locations.isEmpty() ? "" : "; the test was" + locations;
       failTest.accept(new CheckFailedError(name + " " + what + lastLines() + test, stack));
     }

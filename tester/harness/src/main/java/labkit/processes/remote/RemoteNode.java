@@ -90,7 +90,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     this.name = name;
     this.process = process;
     reports = new NodeReports(owner, name, process, failures);
-    process.open(this::print, () -> reports.blame("is not reading its input"));
+    process.open(this::print, () -> reports.failTestAndKill("is not reading its input"));
     export(Reports.class, reports);
     owner.testRun().otherProcesses().add(this);
     reader = Thread.ofPlatform().daemon().name("reader of " + name).start(this::read);
@@ -171,7 +171,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       }
       return answer;
     } catch (BadFrameException e) {
-      reports.blame("sent " + e.getMessage());
+      reports.failTestAndKill("sent " + e.getMessage());
     } catch (ProcessGoneException _) {
       // Handled below.
     }
@@ -199,7 +199,7 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   /** Also checks that every blocked submit() returns after kill(). */
   private @Nullable Object callKill(int objectId, Method kill) throws InterruptedException {
-    reports.expectEnd();
+    reports.expectExit();
     Object answer = callOrFallBack(objectId, kill);
     long begin = System.nanoTime();
     while (pendingSubmits.get() > 0 && !hasRunFor(SUBMIT_RETURN_LIMIT, begin)) {
@@ -215,7 +215,7 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   @Override
   protected void onBadFrame(BadFrameException error) {
-    reports.blame("sent " + error.getMessage());
+    reports.failTestAndKill("sent " + error.getMessage());
   }
 
   // ---- ProcessControl
@@ -262,8 +262,8 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   /** Kills the process, reads its remaining frames, and releases any waiting callers. */
   @Override
-  public void end() {
-    reports.expectEnd();
+  public void killProcess() {
+    reports.expectExit();
     process.kill();
     boolean interrupted = Thread.interrupted();
     try {
@@ -296,7 +296,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       readAll(process.output());
       reports.onOutputClosed();
     } catch (BadFrameException e) {
-      reports.blame("sent " + e.getMessage());
+      reports.failTestAndKill("sent " + e.getMessage());
     } finally {
       synchronized (reports) { // let a fault be reported before its consequences
         close();

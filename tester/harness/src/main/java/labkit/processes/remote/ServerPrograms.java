@@ -55,7 +55,7 @@ public final class ServerPrograms {
   }
 
   static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
-    NodePool.shared().prepare(count + 1); // plus one for the clients
+    NodePool.shared().resize(count + 1); // plus one for the clients
     return proxy(factory, (_, method, arguments) -> start(factory, lambda, method, arguments));
   }
 
@@ -74,7 +74,7 @@ public final class ServerPrograms {
             ? startDebugged(mode().debugPort())
             : NodePool.shared().take();
     RemoteNode node = new RemoteNode(owner, owner.toString(), process, owner.testRun()::fail);
-    owner.setControl(node);
+    owner.setProcessControl(node);
     node.awaitReady();
     List<Object> argumentList = arguments == null ? List.of() : List.of(arguments);
     List<String> argumentClasses =
@@ -131,7 +131,7 @@ public final class ServerPrograms {
   /** Starts a process for clients, which ends with the test. */
   private static <F> F startClients(TestRun run, String name, Class<F> factory) {
     RemoteNode node = new RemoteNode(run, name, NodePool.shared().take(), run::fail);
-    run.atEnd(node::end);
+    run.atEnd(node::killProcess);
     node.awaitReady();
     return node.load(factory, FROM_TEST_CLASS, List.of(), false);
   }
@@ -146,7 +146,7 @@ public final class ServerPrograms {
 
   private static DistributedLock makeLock(VersionedStore store, String name) {
     VersionedStore clerk = store instanceof RecordedStore recorded ? recorded.unrecorded() : store;
-    if (!(Connection.of(clerk) instanceof RemoteNode node)) {
+    if (!(Connection.ofProxy(clerk) instanceof RemoteNode node)) {
       throw new IllegalArgumentException("this clerk does not belong to the test: " + store);
     }
     return node.load(DistributedLock.Factory.class, FROM_TEST_CLASS, List.of(), false)

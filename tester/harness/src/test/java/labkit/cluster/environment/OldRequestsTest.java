@@ -14,24 +14,24 @@ class OldRequestsTest {
   // If the duplicate arrived first, the clerk would be told that its executed Put had failed.
   @Test
   void neverRedeliversARequestThatIsStillInFlight() {
-    requests.keep();
-    requests.sent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
-    assertThat(requests.draw(0, new Random(1))).isEmpty();
+    requests.startRecording();
+    requests.onSent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
+    assertThat(requests.pickRandom(0, new Random(1))).isEmpty();
 
-    requests.settled(1);
-    assertThat(requests.draw(0, new Random(1)))
+    requests.onSettled(1);
+    assertThat(requests.pickRandom(0, new Random(1)))
         .hasValueSatisfying(old -> {
           assertThat(old.method()).isEqualTo("KvServer.put");
           assertThat(old.request()).isEqualTo(REQUEST);
         });
-    assertThat(requests.draw(1, new Random(1))).isEmpty();
+    assertThat(requests.pickRandom(1, new Random(1))).isEmpty();
   }
 
   @Test
   void ignoresRequestsSentBeforeKeep() {
-    requests.sent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
-    requests.keep();
-    requests.settled(1);
-    assertThat(requests.draw(0, new Random(1))).isEmpty();
+    requests.onSent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
+    requests.startRecording();
+    requests.onSettled(1);
+    assertThat(requests.pickRandom(0, new Random(1))).isEmpty();
   }
 }

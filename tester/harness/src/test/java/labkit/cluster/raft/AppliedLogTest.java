@@ -25,7 +25,7 @@ class AppliedLogTest {
 
   @BeforeEach
   void startCommands() {
-    List.of("a", "b", "c", "y", LONG).forEach(log::start);
+    List.of("a", "b", "c", "y", LONG).forEach(log::recordSubmitted);
   }
 
   private static ThreadOwner owner() {
@@ -34,12 +34,12 @@ class AppliedLogTest {
 
   @Test
   void countsTheServersThatHaveAppliedAnIndex() {
-    log.apply(owner(), 0, 1, "a");
-    log.apply(owner(), 0, 2, "b");
-    log.apply(owner(), 2, 1, "a");
-    assertThat(log.count(1)).isEqualTo(2);
-    assertThat(log.count(2)).isEqualTo(1);
-    assertThat(log.count(3)).isZero();
+    log.checkApply(owner(), 0, 1, "a");
+    log.checkApply(owner(), 0, 2, "b");
+    log.checkApply(owner(), 2, 1, "a");
+    assertThat(log.countServersThatApplied(1)).isEqualTo(2);
+    assertThat(log.countServersThatApplied(2)).isEqualTo(1);
+    assertThat(log.countServersThatApplied(3)).isZero();
     assertThat(log.command(2)).isEqualTo("b");
     assertThat(log.commandsUpTo(2)).containsExactly("a", "b");
   }
@@ -65,16 +65,16 @@ class AppliedLogTest {
 
   /** The failure message if a server applies this command. */
   private String applyFailure(int server, int index, @Nullable Object command) {
-    return Outcome.of(() -> log.apply(owner(), server, index, command)).message();
+    return Outcome.of(() -> log.checkApply(owner(), server, index, command)).message();
   }
 
   private String installFailure(int server, String command) {
-    return Outcome.of(() -> log.install(owner(), server, List.of(command))).message();
+    return Outcome.of(() -> log.checkSnapshot(owner(), server, List.of(command))).message();
   }
 
   @Test
   void rejectsAGapAndACommandAppliedTwice() {
-    log.apply(owner(), 1, 1, "a");
+    log.checkApply(owner(), 1, 1, "a");
     assertThat(applyFailure(1, 3, "c"))
         .isEqualTo("server 1 apply out of order, expected index 2, got 3");
     assertThat(applyFailure(1, 1, "a"))
@@ -83,17 +83,17 @@ class AppliedLogTest {
 
   @Test
   void rejectsAConflictingCommandEvenAfterARestart() {
-    log.apply(owner(), 0, 1, "a");
+    log.checkApply(owner(), 0, 1, "a");
     GOLDEN.assertMatches("conflict", applyFailure(2, 1, "b"));
-    log.restart(0);
-    assertThat(log.count(1)).isZero();
+    log.onRestart(0);
+    assertThat(log.countServersThatApplied(1)).isZero();
     GOLDEN.assertMatches("conflict across a restart", applyFailure(0, 1, "b"));
   }
 
   @Test
   void rejectsAnObjectThatIsEqualToEverything() {
     GOLDEN.assertMatches("foreign object", applyFailure(0, 1, new EqualToAll()));
-    log.apply(owner(), 0, 1, "a");
+    log.checkApply(owner(), 0, 1, "a");
     GOLDEN.assertMatches("foreign object in conflict", applyFailure(1, 1, new EqualToAll()));
   }
 
@@ -105,33 +105,33 @@ class AppliedLogTest {
 
   @Test
   void rejectsAStaleOrConflictingSnapshot() {
-    log.apply(owner(), 0, 1, "a");
-    log.apply(owner(), 0, 2, "b");
+    log.checkApply(owner(), 0, 1, "a");
+    log.checkApply(owner(), 0, 2, "b");
     GOLDEN.assertMatches("older snapshot", installFailure(0, "a"));
     GOLDEN.assertMatches("conflicting snapshot", installFailure(1, "b"));
   }
 
   @Test
   void shortensLongCommandsInMessages() {
-    log.apply(owner(), 0, 1, LONG);
+    log.checkApply(owner(), 0, 1, LONG);
     assertThat(applyFailure(1, 1, "y")).contains("\"y\"", "\"" + "x".repeat(20) + "...\"");
   }
 
   @Test
   void continuesAfterASnapshot() {
-    log.apply(owner(), 0, 1, "a");
-    log.apply(owner(), 0, 2, "b");
-    log.install(owner(), 1, List.of("a", "b"));
-    log.apply(owner(), 1, 3, "c");
-    assertThat(log.count(2)).isEqualTo(2);
-    assertThat(log.count(3)).isEqualTo(1);
+    log.checkApply(owner(), 0, 1, "a");
+    log.checkApply(owner(), 0, 2, "b");
+    log.checkSnapshot(owner(), 1, List.of("a", "b"));
+    log.checkApply(owner(), 1, 3, "c");
+    assertThat(log.countServersThatApplied(2)).isEqualTo(2);
+    assertThat(log.countServersThatApplied(3)).isEqualTo(1);
   }
 
   @Test
   void ignoresAppliesAfterACrash() {
     ThreadOwner crashed = IdleServers.crashed();
-    log.apply(crashed, 0, 5, "whatever");
-    log.install(crashed, 0, List.of("whatever"));
-    assertThat(log.count(1)).isZero();
+    log.checkApply(crashed, 0, 5, "whatever");
+    log.checkSnapshot(crashed, 0, List.of("whatever"));
+    assertThat(log.countServersThatApplied(1)).isZero();
   }
 }

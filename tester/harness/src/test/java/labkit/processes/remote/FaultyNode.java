@@ -63,7 +63,7 @@ final class FaultyNode {
     byte[] part =
         random.nextInt(10) < VALID_IN_TEN ? validReply(called.split("\\(", 2)[0]) : randomReply();
     Kind kind = random.nextInt(20) == 0 ? Kind.THREW : Kind.ANSWER;
-    Frame answer = new Frame(kind, call.number(), Collections.singletonList(part));
+    Frame answer = new Frame(kind, call.callId(), Collections.singletonList(part));
     try {
       toTest.write(answer.toBytes());
       toTest.flush();

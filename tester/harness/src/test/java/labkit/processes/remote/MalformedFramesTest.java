@@ -84,7 +84,7 @@ class MalformedFramesTest {
     await("seed " + seed).pollInterval(POLL).until(() -> !failures.isEmpty());
 
     assertThat(failures).allSatisfy(MalformedFramesTest::assertBlamesTheNode);
-    node.end();
+    node.killProcess();
     asking.join(10_000);
     service.join(10_000);
     assertThat(service.isAlive()).as("seed %d", seed).isFalse();

@@ -70,7 +70,7 @@ class MalformedRepliesTest {
         .as("seed %d", seed)
         .allSatisfy(failure -> assertThat(failure).hasMessageStartingWith("lies sent "));
     faulty.end();
-    node.end();
+    node.killProcess();
     return faulty.answers();
   }
 

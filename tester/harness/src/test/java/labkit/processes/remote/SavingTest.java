@@ -50,12 +50,12 @@ class SavingTest {
         "kills",
         RunSettings.withSeed(1),
         () -> {
-          NodePool.shared().prepare(3);
+          NodePool.shared().resize(3);
           for (int kill = 0; kill < kills; kill++) {
             saveAndKill();
           }
         });
-    NodePool.shared().prepare(0);
+    NodePool.shared().resize(0);
   }
 
   private void saveAndKill() throws Exception {
@@ -71,7 +71,7 @@ class SavingTest {
     await().until(() -> returned() > 0);
     Thread.sleep(random.nextInt(MAX_LIFETIME_MS), random.nextInt(1_000_000));
 
-    node.end();
+    node.killProcess();
 
     int returned = returned();
     assertThat(failures).isEmpty();

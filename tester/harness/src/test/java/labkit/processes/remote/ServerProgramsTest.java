@@ -14,7 +14,7 @@ import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Replica;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.processes.NodePool;
 import labrpc.ClientEnd;
 import labrpc.json.Json;
@@ -50,7 +50,8 @@ class ServerProgramsTest {
 
   /** Saves a number, crashes the server, and asks it again. Returns what the test has printed. */
   private String crash(ServerFactory servers) {
-    RunSettings settings = new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(Which.SERVERS));
+    RunSettings settings =
+        new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.of(Which.SERVERS));
     Outcome outcome =
         Outcome.of(
             settings,
@@ -63,7 +64,7 @@ class ServerProgramsTest {
               cluster.servers().start(0);
               answers.add(end.call("Server.ask", new Start(0), Started.class).orElseThrow());
             });
-    NodePool.shared().prepare(0);
+    NodePool.shared().resize(0);
     assertThat(outcome.failure()).isEmpty();
     return outcome.output();
   }

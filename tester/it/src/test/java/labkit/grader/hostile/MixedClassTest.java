@@ -108,7 +108,7 @@ class MixedClassTest {
             .collect(Collectors.toMap(SubmissionResult::id, Function.identity()));
     Map<String, SubmissionResult> byFolder = new TreeMap<>();
     for (Submission entry : Submission.readAll(submissions)) {
-      byFolder.put(entry.source().getFileName().toString(), byId.get(entry.id()));
+      byFolder.put(entry.origin().getFileName().toString(), byId.get(entry.id()));
     }
     return byFolder;
   }

@@ -58,8 +58,8 @@ class AutogradersTest {
     calls = folder.resolve("calls");
   }
 
-  private Path write(Autograders.Host host, Path to) throws IOException {
-    Autograders.write(
+  private Path write(AutograderPackager.Host host, Path to) throws IOException {
+    AutograderPackager.write(
         host,
         List.of(),
         "lab4",
@@ -88,7 +88,7 @@ class AutogradersTest {
   /** Creates Gradescope's layout: /autograder/source, submission and results. */
   private Path setUpGradescope() throws IOException {
     Path autograder = folder.resolve("autograder");
-    Path source = write(Autograders.Host.GRADESCOPE, autograder.resolve("source"));
+    Path source = write(AutograderPackager.Host.GRADESCOPE, autograder.resolve("source"));
     Files.copy(source.resolve("run_autograder"), folder.resolve(RUN_AUTOGRADER));
     Files.writeString(source.resolve("kit/build/grade"), MOCK_GRADER);
     Path raft = Files.createDirectories(autograder.resolve("submission/raft"));
@@ -100,13 +100,13 @@ class AutogradersTest {
 
   @ParameterizedTest
   @EnumSource
-  void everyShippedJarHasItsLicenseInTheNotices(Autograders.Host host) throws IOException {
+  void everyShippedJarHasItsLicenseInTheNotices(AutograderPackager.Host host) throws IOException {
     List<Path> libraries =
         Stream.of(Files.readString(Path.of("target", "kit.classpath")).strip().split(":"))
             .map(Path::of)
             .toList();
     Path to = folder.resolve("export");
-    Autograders.write(
+    AutograderPackager.write(
         host,
         libraries,
         "lab4",
@@ -166,7 +166,7 @@ class AutogradersTest {
 
   @Test
   void prairieLearnScriptAcceptsAZipOrLooseFiles() throws Exception {
-    Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
+    Path grader = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
     Files.writeString(grader.resolve("kit/build/grade"), MOCK_GRADER);
     Path grade = folder.resolve("grade");
     Files.createDirectories(grade.resolve("student/raft"));
@@ -182,7 +182,7 @@ class AutogradersTest {
 
   @Test
   void prairieLearnQuestionNamesItsGrader() throws IOException {
-    Path question = write(Autograders.Host.PRAIRIELEARN, folder.resolve("q"));
+    Path question = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
     JsonObject info =
         JsonParser.parseString(Files.readString(question.resolve("info.json"))).getAsJsonObject();
     assertThat(info.keySet()).contains("uuid", "title", "topic", "type", "gradingMethod");
@@ -194,28 +194,28 @@ class AutogradersTest {
 
   @Test
   void prairieLearnQuestionKeepsItsUuidWhenThePlanChanges() throws IOException {
-    Path one = write(Autograders.Host.PRAIRIELEARN, folder.resolve("one"));
+    Path one = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("one"));
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab4\", \"seeds\": 7}");
-    Path other = write(Autograders.Host.PRAIRIELEARN, folder.resolve("other"));
+    Path other = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("other"));
     assertThat(other.resolve("info.json")).hasSameTextualContentAs(one.resolve("info.json"));
   }
 
   /** Early versions derived the UUID differently, and a course may have edited its question. */
   @Test
   void reexportKeepsThePrairieLearnQuestion() throws IOException {
-    Path to = write(Autograders.Host.PRAIRIELEARN, folder.resolve("q"));
+    Path to = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
     Files.writeString(to.resolve("question.html"), "ours");
     Files.writeString(to.resolve("kit/stale"), "");
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab5\"}");
-    write(Autograders.Host.PRAIRIELEARN, to);
+    write(AutograderPackager.Host.PRAIRIELEARN, to);
     assertThat(to.resolve("info.json")).hasContent("{\"uuid\": \"old\", \"title\": \"Ours\"}");
     assertThat(to.resolve("question.html")).hasContent("ours");
     assertThat(to.resolve("plan.json")).hasContent("{\"name\":\"lab5\"}");
     assertThat(to.resolve("kit/stale")).doesNotExist();
     Files.writeString(to.resolve("notes"), "");
     assertThatIOException()
-        .isThrownBy(() -> write(Autograders.Host.PRAIRIELEARN, to))
+        .isThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to))
         .withMessageStartingWith(to + " ");
   }
 
@@ -225,14 +225,14 @@ class AutogradersTest {
     setUpGradescope();
     run(RUN_AUTOGRADER);
     assertThat(Files.readAllLines(calls)).contains("run").doesNotContain("--jobs");
-    Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
+    Path grader = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("grader"));
     assertThat(Files.readString(grader.resolve("grade.sh"))).doesNotContain("--jobs", "nproc");
   }
 
   @Test
   void zipHasExecutableScriptsAPrivateKeyAndNoStrayFiles() throws IOException {
     Path zip = folder.resolve("autograder.zip");
-    Autograders.zip(write(Autograders.Host.GRADESCOPE, folder.resolve("g")), zip);
+    AutograderPackager.zip(write(AutograderPackager.Host.GRADESCOPE, folder.resolve("g")), zip);
     try (ZipFile read = ZipFile.builder().setPath(zip).get()) {
       assertThat(read.getEntry("setup.sh").getUnixMode() & 0777).isEqualTo(0755);
       assertThat(read.getEntry("run_autograder").getUnixMode() & 0777).isEqualTo(0755);
@@ -247,9 +247,9 @@ class AutogradersTest {
 
   @Test
   void refusesToExportIntoANonEmptyFolder() throws IOException {
-    Path to = write(Autograders.Host.GRADESCOPE, folder.resolve("g"));
+    Path to = write(AutograderPackager.Host.GRADESCOPE, folder.resolve("g"));
     assertThatIOException()
-        .isThrownBy(() -> write(Autograders.Host.GRADESCOPE, to))
+        .isThrownBy(() -> write(AutograderPackager.Host.GRADESCOPE, to))
         .withMessageStartingWith(to + " ");
   }
 }

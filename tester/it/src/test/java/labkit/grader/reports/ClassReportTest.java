@@ -30,7 +30,7 @@ class ClassReportTest {
 
   private ClassView view() throws IOException {
     ClassResults all = ClassResults.read(out);
-    return new ClassView(all, new SubmittedCode(all), new ReplayCommands(all));
+    return new ClassView(all, new MissingParts(all), new ReplayCommands(all));
   }
 
   /** Writes all pages, and returns one of them. */

@@ -65,7 +65,7 @@ class BubblewrapSandboxTest {
           "echo x > /tmp/a && echo x > /dev/shm/a && echo x > target/a && env | grep -c =";
       Process process =
           sandbox.start(
-              List.of("/bin/sh", "-c", line), List.of(), List.of(), ProcessLimits.ofCompiler());
+              List.of("/bin/sh", "-c", line), List.of(), List.of(), ProcessLimits.forCompiler());
       assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
           .isEqualTo("4\n");
       assertThat(process.waitFor()).isZero();

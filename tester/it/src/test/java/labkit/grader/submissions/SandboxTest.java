@@ -48,7 +48,7 @@ class SandboxTest {
   }
 
   private static Output run(Sandbox sandbox, String line) throws Exception {
-    return run(sandbox, ProcessLimits.ofCompiler(), line);
+    return run(sandbox, ProcessLimits.forCompiler(), line);
   }
 
   // ---- What it can change
@@ -62,7 +62,7 @@ class SandboxTest {
           run(
               sandbox,
               folder,
-              ProcessLimits.ofCompiler(),
+              ProcessLimits.forCompiler(),
               List.of(),
               "echo hello > '" + folder + "/own'");
       assertThat(output.err()).isEmpty();
@@ -116,7 +116,7 @@ class SandboxTest {
           run(
               sandbox,
               sandbox.newFolder(),
-              ProcessLimits.ofCompiler(),
+              ProcessLimits.forCompiler(),
               List.of(given.getParent()),
               "cat '" + given + "'; cat < build/jvm.args > /dev/null");
       assertThat(output).isEqualTo(new Output(0, "given", ""));
@@ -201,7 +201,7 @@ class SandboxTest {
               List.of("/bin/sh", "-c", "trap '' TERM INT; sleep 1000; sleep 1000"),
               List.of(sandbox.newFolder()),
               List.of(),
-              ProcessLimits.ofCompiler());
+              ProcessLimits.forCompiler());
       sandbox.terminate(process);
       assertThat(process.isAlive()).isFalse();
     }
@@ -217,7 +217,7 @@ class SandboxTest {
       for (int i = 0; i < 50; i++) {
         Process process =
             sandbox.start(
-                List.of("/bin/sleep", marker), List.of(), List.of(), ProcessLimits.ofCompiler());
+                List.of("/bin/sleep", marker), List.of(), List.of(), ProcessLimits.forCompiler());
         Thread.sleep(0, 100_000 * (i % 10));
         sandbox.terminate(process);
       }
@@ -277,7 +277,7 @@ class SandboxTest {
                   "raft.RaftTest"),
               List.of(sandbox.newFolder()),
               classes,
-              ProcessLimits.ofWorker(1024));
+              ProcessLimits.forWorker(1024));
       process.getOutputStream().close();
       String out = text(process.getInputStream());
       String err = text(process.getErrorStream());

@@ -9,7 +9,7 @@ import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.processes.NodePool;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -24,7 +24,7 @@ class ClerkProcessTest {
     TestRun.execute(
         "kvraft.KvRaftTest",
         "clerks",
-        new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(Which.SERVERS)),
+        new RunSettings(1, Set.of(), TraceLevel.FULL, ProcessMode.of(Which.SERVERS)),
         () -> {
           TestRun run = TestRun.current();
           KvClerk.Factory _ = ServerPrograms.clientsOfOneProcess(KvClerk.Factory.class, Clerk::new);
@@ -35,6 +35,6 @@ class ClerkProcessTest {
                 .startsWith("clients: ");
           }
         });
-    NodePool.shared().prepare(0);
+    NodePool.shared().resize(0);
   }
 }

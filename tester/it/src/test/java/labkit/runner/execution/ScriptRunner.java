@@ -8,11 +8,11 @@ import labkit.cluster.RunSettings;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 import labkit.simulator.SimulationOptions;
 
 /**
@@ -56,7 +56,7 @@ public final class ScriptRunner {
     executor =
         new SimulatedTestExecutor(
             testClass,
-            SimulationOptions.DEFAULT.with(AllowedChoices.NONE, ChoiceRecorder.NONE),
+            SimulationOptions.DEFAULT.with(AllowedChoices.NONE, ChoiceRecordingLevel.NONE),
             SimulatedTestExecutor.Runs.ONCE);
   }
 
@@ -67,7 +67,7 @@ public final class ScriptRunner {
    */
   public ScriptRun run(ScriptFile script) throws ScriptException {
     ScriptSupport.requireSupported(script, testClass);
-    RunSettings settings = RunSettings.withSeed(1).with(Traces.KEPT).with(Optional.of(script));
+    RunSettings settings = RunSettings.withSeed(1).with(TraceLevel.FULL).with(Optional.of(script));
     RecordedRun.forget();
     TestOutcome outcome = executor.execute(script.testName(), settings);
     RecordedRun recording =

@@ -47,7 +47,7 @@ final class BackgroundMonitors implements EventListener {
 
   static void install() {
     // STEADY: real-time tests inject no long pauses, so monitors with timeouts can run.
-    EventLog.watchWith(() ->
+    EventLog.setListenerFactory(() ->
         new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY, RunNotes::add)));
   }
 

@@ -11,13 +11,18 @@ import org.apache.commons.lang3.StringUtils;
  * Why a test failed or a run was aborted.
  *
  * @param reason one line, without the kind's prefix
- * @param place the file and line in the user's code; empty if there is none
+ * @param location the file and line in the user's code; empty if there is none
  * @param lines the full report, at most one screenful
- * @param firstWrong the first invariant violation, in a few words; empty if none is known
+ * @param firstViolation the first invariant violation, in a few words; empty if none is known
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
  */
 public record Failure(
-    Kind kind, String reason, String place, List<String> lines, String firstWrong, Cause cause) {
+    Kind kind,
+    String reason,
+    String location,
+    List<String> lines,
+    String firstViolation,
+    Cause cause) {
 
   /** The kind of failure, which determines the message's prefix. */
   public enum Kind {
@@ -55,7 +60,7 @@ public record Failure(
   }
 
   public Failure withLines(List<String> newLines) {
-    return new Failure(kind, reason, place, newLines, firstWrong, cause);
+    return new Failure(kind, reason, location, newLines, firstViolation, cause);
   }
 
   /**
@@ -81,15 +86,16 @@ public record Failure(
         .limit(1)
         .forEach(difference -> violationLines.add(INDENT + "also: " + difference.text()));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
-    return new Failure(kind, reason, place, newLines, first.title(), cause);
+    return new Failure(kind, reason, location, newLines, first.title(), cause);
   }
 
   /** A one-line summary, which includes the source location where that helps. */
   public String summary() {
     return switch (kind) {
       case FATAL, RACE, STANDSTILL, STOPPED -> shortened(kind.prefix + reason);
-      case ASSERTION -> shortened(place.isEmpty() ? reason : place + ": " + reason);
-      case PANIC -> shortened(kind.prefix + reason) + (place.isEmpty() ? "" : " (" + place + ")");
+      case ASSERTION -> shortened(location.isEmpty() ? reason : location + ": " + reason);
+      case PANIC ->
+          shortened(kind.prefix + reason) + (location.isEmpty() ? "" : " (" + location + ")");
     };
   }
 
@@ -101,7 +107,7 @@ public record Failure(
    * The short form for a multi-seed report: the first violation if one is known, and the summary.
    */
   public List<String> headlines() {
-    return firstWrong.isEmpty() ? List.of(summary()) : List.of(firstWrong, summary());
+    return firstViolation.isEmpty() ? List.of(summary()) : List.of(firstViolation, summary());
   }
 
   /**

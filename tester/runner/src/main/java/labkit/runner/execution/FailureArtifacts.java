@@ -8,10 +8,10 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.RecordedRun;
 import labkit.report.FailureSummary;
+import labkit.report.PlaygroundPage;
 import labkit.report.RunFiles;
-import labkit.report.RunPage;
 import labkit.simulator.Simulation;
-import labkit.timeline.EventFormatter.Messages;
+import labkit.timeline.EventFormatter.MessageDetail;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ScriptCommand;
 import labkit.timeline.SimilarRun;
@@ -22,28 +22,29 @@ import org.jspecify.annotations.Nullable;
  * timeline, an HTML visualization of the run. An error here is reported in one line and never
  * changes the verdict.
  *
- * @param drawn which runs get a timeline
- * @param file the timeline's file; null for one file per test
- * @param messages how fully the log shows RPCs that are not in the Raft paper
+ * @param timelinePolicy which runs get a timeline
+ * @param timelineFile the timeline's file; null for one file per test
+ * @param rpcDetail how fully the log shows RPCs that are not in the Raft paper
  */
-public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages messages) {
+public record FailureArtifacts(
+    TimelinePolicy timelinePolicy, @Nullable String timelineFile, MessageDetail rpcDetail) {
 
-  public enum Timelines {
+  public enum TimelinePolicy {
     ALL,
     FAILED,
     NONE,
     /** Every run, but only as JSON for the playground. */
-    DATA
+    PLAYGROUND_JSON
   }
 
   public static final FailureArtifacts DEFAULT =
-      new FailureArtifacts(Timelines.FAILED, null, Messages.SHORT);
+      new FailureArtifacts(TimelinePolicy.FAILED, null, MessageDetail.SHORT);
 
   public static final FailureArtifacts NONE =
-      new FailureArtifacts(Timelines.NONE, null, Messages.SHORT);
+      new FailureArtifacts(TimelinePolicy.NONE, null, MessageDetail.SHORT);
 
   public boolean includesPassingRuns() {
-    return drawn == Timelines.ALL || drawn == Timelines.DATA;
+    return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
 
   /**
@@ -51,7 +52,7 @@ public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages 
    *
    * @param linesAlreadyPrinted the length of the failure's report, with which this shares a screen
    */
-  public List<String> summary(int linesAlreadyPrinted) {
+  public List<String> serverStateLines(int linesAlreadyPrinted) {
     try {
       return recording().map(run -> FailureSummary.of(run, linesAlreadyPrinted)).orElse(List.of());
     } catch (RuntimeException e) {
@@ -73,31 +74,34 @@ public record FailureArtifacts(Timelines drawn, @Nullable String file, Messages 
     boolean hasFailed =
         summary.result() == RunSummary.Result.FAILED
             || summary.result() == RunSummary.Result.INTERRUPTED;
-    boolean isWanted = includesPassingRuns() || (drawn == Timelines.FAILED && hasFailed);
+    boolean isWanted =
+        includesPassingRuns() || (timelinePolicy == TimelinePolicy.FAILED && hasFailed);
     Optional<RecordedRun> recording = recording();
     // Simulated threads can't do this kind of I/O.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
       return List.of();
     }
     try {
-      if (drawn == Timelines.DATA) {
-        RunPage.writeData(recording.get(), summary, Path.of(Objects.requireNonNull(file)));
+      if (timelinePolicy == TimelinePolicy.PLAYGROUND_JSON) {
+        PlaygroundPage.writeData(
+            recording.get(), summary, Path.of(Objects.requireNonNull(timelineFile)));
         return List.of();
       }
-      RunFiles.Place destination =
-          new RunFiles.Place(RunFiles.FOLDER, Optional.ofNullable(file).map(Path::of));
-      RunFiles.Files files =
-          RunFiles.write(recording.get(), summary, destination, messages, similarRun);
+      RunFiles.Destination destination =
+          new RunFiles.Destination(
+              RunFiles.FOLDER, Optional.ofNullable(timelineFile).map(Path::of));
+      RunFiles.WrittenFiles files =
+          RunFiles.write(recording.get(), summary, destination, rpcDetail, similarRun);
       List<String> lines = new ArrayList<>();
       lines.add("info: wrote history visualization to " + files.page());
       lines.add(
           "info: wrote the log to %s and a Perfetto trace to %s"
               .formatted(files.log(), files.trace()));
-      ScriptCommand scriptCommand = summary.scripts();
+      ScriptCommand scriptCommand = summary.scriptCommand();
       if (scriptCommand != null && files.script().isPresent()) {
         lines.add(
             "info: saved this scenario as a script; run it with: "
-                + scriptCommand.run(files.script().get()));
+                + scriptCommand.runCommand(files.script().get()));
       }
       return lines;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {

@@ -53,7 +53,7 @@ public final class FailureText {
 
   private static Failure ofCheck(Kind kind, CheckFailedError check) {
     List<String> places =
-        framesWithSource(check).map(frame -> INDENT + UserCode.place(frame)).toList();
+        framesWithSource(check).map(frame -> INDENT + UserCode.describeLocation(frame)).toList();
     return new Failure(
         kind,
         firstLine(message(check)),
@@ -123,7 +123,7 @@ public final class FailureText {
   }
 
   private static String firstPlace(Throwable thrown) {
-    return framesWithSource(thrown).findFirst().map(UserCode::place).orElse("");
+    return framesWithSource(thrown).findFirst().map(UserCode::describeLocation).orElse("");
   }
 
   /**
@@ -134,7 +134,7 @@ public final class FailureText {
     String where = firstPlace(thrown);
     String file = StringUtils.substringBefore(where, ":") + ":";
     return framesWithSource(thrown)
-        .map(UserCode::place)
+        .map(UserCode::describeLocation)
         .filter(place -> !place.startsWith(file))
         .findFirst()
         .map(caller -> where + ", called at " + caller)
@@ -159,7 +159,7 @@ public final class FailureText {
 
   /** The user's stack frames, preferring those whose source files the user has. */
   private static Stream<StackTraceElement> framesWithSource(Throwable thrown) {
-    return UserCode.withSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
+    return UserCode.preferFramesWithSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
   }
 
   private static List<String> truncate(List<String> lines) {

@@ -34,7 +34,7 @@ public final class IdeFailureListener implements TestExecutionListener {
     Failure failure =
         FailureText.of(result.getThrowable().orElseGet(() -> new AssertionError("failed")))
             .explainedBy(violations);
-    FailureArtifacts.DEFAULT.summary(failure.lines().size()).forEach(System.out::println);
+    FailureArtifacts.DEFAULT.serverStateLines(failure.lines().size()).forEach(System.out::println);
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, failure.reason(), failure.lines(), "", false);
     FailureArtifacts.DEFAULT.write(summary, Optional.empty()).forEach(System.out::println);

@@ -18,11 +18,11 @@ public final class ScriptSupport {
     if (!testClass.isAnnotationPresent(RunsScripts.class)) {
       throw new ScriptException(testClass.getName() + " does not support scripts");
     }
-    Script _ = Script.parse(file, formsOf(testClass));
+    Script _ = Script.parse(file, grammarOf(testClass));
   }
 
   /** The script syntax that a test class supports. */
-  public static Grammar formsOf(Class<?> testClass) {
+  public static Grammar grammarOf(Class<?> testClass) {
     return Grammar.of(testClass.getPackageName(), action -> isSupported(action, testClass));
   }
 

@@ -41,7 +41,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   private boolean isPrepared;
   private @Nullable Throwable initializationFailure;
-  private volatile boolean isRepetition;
+  private volatile boolean isSilentRerun;
 
   /** Whether the running test's script pauses a server. */
   private volatile boolean scriptHasPause;
@@ -50,7 +50,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::addMonitorNote));
+    EventLog.setListenerFactory(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
   /**
@@ -106,8 +106,8 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   @Override
-  public boolean isRepetition() {
-    return isRepetition;
+  public boolean isSilentRerun() {
+    return isSilentRerun;
   }
 
   // Initializes the test classes, only once: if that fails, no test can ever run in this JVM.
@@ -127,7 +127,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   /** Whether all classes that the tests need could be initialized. */
-  public boolean canRepeat() {
+  public boolean canRerun() {
     return isPrepared && initializationFailure == null;
   }
 
@@ -135,7 +135,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   public Simulation.Outcome rerun(
       String test, RunSettings settings, SimulationOptions rerunOptions) {
     Class<?> type = ownerOf(test);
-    isRepetition = true;
+    isSilentRerun = true;
     try {
       Simulation.Outcome run =
           Simulation.run(
@@ -143,7 +143,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
       addNotes(run);
       return run;
     } finally {
-      isRepetition = false;
+      isSilentRerun = false;
     }
   }
 
@@ -202,21 +202,21 @@ public final class SimulatedTestExecutor implements TestExecutor {
   /** Reruns the test, which finds more races now that the racy locations are known. */
   private Simulation.Outcome withMoreRaces(
       long seed, SimulationOptions runOptions, Simulation.Outcome run, Simulation.Body body) {
-    isRepetition = true;
-    Simulation.Outcome again = Simulation.runAgain(seed, runOptions, run, body);
-    isRepetition = false;
+    isSilentRerun = true;
+    Simulation.Outcome again = Simulation.rerunForRaceStacks(seed, runOptions, run, body);
+    isSilentRerun = false;
     return again.hash() == run.hash() ? again : run;
   }
 
   private Simulation.Outcome simulateTwice(
       long seed, SimulationOptions runOptions, Simulation.Body body) {
-    isRepetition = true;
+    isSilentRerun = true;
     boolean[] isFirstRun = {true};
     return Simulation.runTwice(
         seed,
         runOptions,
         () -> {
-          isRepetition = isFirstRun[0]; // only the second run prints its output
+          isSilentRerun = isFirstRun[0]; // only the second run prints its output
           isFirstRun[0] = false;
           body.run();
         });

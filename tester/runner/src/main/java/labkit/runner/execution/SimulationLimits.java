@@ -35,7 +35,7 @@ final class SimulationLimits {
   private SimulationLimits() {}
 
   /** The first reason why a class, or a class that it includes, cannot be simulated. */
-  static Optional<String> firstViolation(Class<?> testClass) {
+  static Optional<String> firstObstacle(Class<?> testClass) {
     List<LoadedTest> tests = TestFinder.load(testClass);
     return TestFinder.withIncluded(testClass).stream()
         .flatMap(

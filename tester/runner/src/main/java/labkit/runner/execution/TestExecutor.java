@@ -19,7 +19,7 @@ public interface TestExecutor {
    * Whether the current run is an internal rerun, whose output is not printed: to record traces, to
    * minimize a failure, or to check determinism.
    */
-  default boolean isRepetition() {
+  default boolean isSilentRerun() {
     return false;
   }
 }

@@ -157,6 +157,6 @@ public final class TestFinder {
 
   /** Why a test class cannot be simulated; empty if it can. */
   public static Optional<String> whyNotSimulated(Class<?> testClass) {
-    return SimulationLimits.firstViolation(testClass);
+    return SimulationLimits.firstObstacle(testClass);
   }
 }

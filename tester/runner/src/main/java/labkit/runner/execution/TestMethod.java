@@ -6,11 +6,11 @@ import org.jspecify.annotations.Nullable;
  * A test, as a worker process describes it to its parent.
  *
  * @param packageName the package of its class
- * @param disabled why it is disabled; null if it is enabled
+ * @param disabledReason why it is disabled; null if it is enabled
  * @param measuresSpeed whether it is tagged {@code speed}, so that no other test may run beside it
  */
 public record TestMethod(
-    String packageName, String name, @Nullable String disabled, boolean measuresSpeed) {
+    String packageName, String name, @Nullable String disabledReason, boolean measuresSpeed) {
 
   public TestMethod(String packageName, String name, @Nullable String disabled) {
     this(packageName, name, disabled, false);

@@ -7,13 +7,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * The raw outcome of one run of a test.
  *
- * @param skipped why the test is disabled or does not apply to this solution; otherwise null
+ * @param skipReason why the test is disabled or does not apply to this solution; otherwise null
  * @param failure what the test, its setup or another thread threw; otherwise null
  * @param time how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time, or if the run was not deterministic
  */
 public record TestOutcome(
-    @Nullable String skipped, @Nullable Throwable failure, Duration time, @Nullable Long hash) {
+    @Nullable String skipReason, @Nullable Throwable failure, Duration time, @Nullable Long hash) {
 
   /** Marks the outcome as skipped if a reason is present, unless the test failed. */
   public TestOutcome skippedIf(Optional<String> reason) {

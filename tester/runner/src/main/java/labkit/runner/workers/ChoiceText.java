@@ -67,8 +67,8 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
         text.affectsMessage
             ? effect
                 + ": "
-                + (choice.about().isEmpty() ? choice.who() : describeRpc.apply(choice.about()))
-            : choice.who()
+                + (choice.rpc().isEmpty() ? choice.chooserName() : describeRpc.apply(choice.rpc()))
+            : choice.chooserName()
                 + " "
                 + effect
                 + (choice.place().isEmpty() ? "" : " at " + choice.place());

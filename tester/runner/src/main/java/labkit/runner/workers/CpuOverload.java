@@ -52,13 +52,13 @@ final class CpuOverload {
    * Whether overload could make a correct solution fail in this way. Overload never excuses an
    * exception, a deadlock, wrong data, excessive storage use, or a definite invariant violation.
    */
-  static boolean mayBeTiming(Failure failure, @Nullable EventLog log) {
+  static boolean mayBeCausedByLoad(Failure failure, @Nullable EventLog log) {
     boolean isCheck =
         failure.kind() == Failure.Kind.FATAL || failure.kind() == Failure.Kind.ASSERTION;
     return isCheck
         && (log == null
-            || (!log.isFailureHarm(Harm.DATA)
-                && !log.isFailureHarm(Harm.SPACE)
+            || (!log.failureDemonstrates(Harm.DATA)
+                && !log.failureDemonstrates(Harm.SPACE)
                 && log.explanation().stream().noneMatch(Violation::isSure)));
   }
 

@@ -14,7 +14,7 @@ import labkit.runner.workers.FailureExplanation.Kind;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 
 /**
  * Finds the few injected faults and delays ("choices") that a simulated failure needs. It first
@@ -46,22 +46,22 @@ public final class FailureMinimizer {
   public interface TestRerun {
 
     /** A run that reaches the limit, in virtual time, counts as passed. */
-    Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit);
+    Result run(long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit);
   }
 
   /**
    * The result of a rerun.
    *
-   * @param failure a key that is equal for the same kind of failure; empty if the run passed
+   * @param failureKey a key that is equal for the same kind of failure; empty if the run passed
    * @param switches the run's cost in thread switches, scaled up if the run used a lot of CPU time
-   * @param adverse the faults and delays that were injected
+   * @param injected the faults and delays that were injected
    */
   public record Result(
-      Optional<String> failure, Duration time, long switches, List<AdverseChoice> adverse) {
+      Optional<String> failureKey, Duration time, long switches, List<AdverseChoice> injected) {
 
     Set<ChoiceKind> kinds() {
       Set<ChoiceKind> kinds = EnumSet.noneOf(ChoiceKind.class);
-      adverse.forEach(choice -> kinds.add(choice.kind()));
+      injected.forEach(choice -> kinds.add(choice.kind()));
       return kinds;
     }
   }
@@ -106,8 +106,8 @@ public final class FailureMinimizer {
   }
 
   static FailureExplanation minimize(TestRerun test, long seed, Budget budget) {
-    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDS, NO_LIMIT);
-    return original.failure().isEmpty()
+    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecordingLevel.IDS, NO_LIMIT);
+    return original.failureKey().isEmpty()
         ? FailureExplanation.of(
             Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
         : new FailureMinimizer(test, seed, budget, original).explain();
@@ -122,7 +122,7 @@ public final class FailureMinimizer {
       start = tryNearbySeeds();
     }
     StartingPoint from = start.orElseGet(() -> new StartingPoint(seed, original));
-    if (from.result.adverse().isEmpty()) {
+    if (from.result.injected().isEmpty()) {
       return explainNothingInjected(from.seed);
     }
     if (budget.equals(Budget.QUICK) && !canAfford(minRunsNeeded(from.result))) {
@@ -137,7 +137,7 @@ public final class FailureMinimizer {
 
   /** The runs needed to bisect the choices twice. With fewer, a search is not worth starting. */
   private static int minRunsNeeded(Result failing) {
-    return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.adverse().size()));
+    return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.injected().size()));
   }
 
   private record StartingPoint(long seed, Result result) {}
@@ -146,7 +146,7 @@ public final class FailureMinimizer {
     return original.kinds().stream()
         .takeWhile(_ -> !isBudgetSpent())
         .flatMap(kind -> reproduce(runSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
-        .min(Comparator.comparingInt(result -> result.adverse().size()))
+        .min(Comparator.comparingInt(result -> result.injected().size()))
         .map(result -> new StartingPoint(runSeed, result));
   }
 
@@ -169,8 +169,8 @@ public final class FailureMinimizer {
   private List<AdverseChoice> reduce(StartingPoint from) {
     ListReduction<AdverseChoice> choices =
         new ListReduction<>(
-            from.result.adverse(),
-            subset -> reproduce(from.seed, allowOnly(subset)).map(Result::adverse),
+            from.result.injected(),
+            subset -> reproduce(from.seed, allowOnly(subset)).map(Result::injected),
             this::isBudgetSpent);
     choices.removeGroups(AdverseChoice::kind);
     choices.removeSuffix();
@@ -199,8 +199,8 @@ public final class FailureMinimizer {
     long failing =
         LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
             .takeWhile(_ -> !isBudgetSpent())
-            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecorder.IDS, NO_LIMIT))
-            .filter(result -> result.failure().isPresent())
+            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecordingLevel.IDS, NO_LIMIT))
+            .filter(result -> result.failureKey().isPresent())
             .count();
     if (isBudgetSpent()) {
       return List.of();
@@ -214,7 +214,8 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explainChoices(long runSeed, List<AdverseChoice> smallest) {
-    Optional<Result> described = reproduce(runSeed, allowOnly(smallest), ChoiceRecorder.DETAILS);
+    Optional<Result> described =
+        reproduce(runSeed, allowOnly(smallest), ChoiceRecordingLevel.DETAILS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
           Kind.NONDETERMINISTIC,
@@ -223,11 +224,11 @@ public final class FailureMinimizer {
           seed,
           "");
     }
-    List<AdverseChoice> choices = described.get().adverse();
+    List<AdverseChoice> choices = described.get().injected();
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
     String count =
-        String.format(Locale.ROOT, "%,d of %,d events", choices.size(), original.adverse().size());
+        String.format(Locale.ROOT, "%,d of %,d events", choices.size(), original.injected().size());
     if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED)) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
@@ -277,19 +278,19 @@ public final class FailureMinimizer {
 
   /** Reruns with only these choices allowed; empty unless it fails like the original. */
   private Optional<Result> reproduce(long runSeed, AllowedChoices allowed) {
-    return reproduce(runSeed, allowed, ChoiceRecorder.IDS);
+    return reproduce(runSeed, allowed, ChoiceRecordingLevel.IDS);
   }
 
   private Optional<Result> reproduce(
-      long runSeed, AllowedChoices allowed, ChoiceRecorder recorder) {
+      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recorder) {
     long nanos =
         Math.max(MIN_TIME_LIMIT.toNanos(), (long) (original.time().toNanos() * TIME_LIMIT_FACTOR));
     return Optional.of(run(runSeed, allowed, recorder, Duration.ofNanos(nanos)))
-        .filter(it -> it.failure().equals(original.failure()));
+        .filter(it -> it.failureKey().equals(original.failureKey()));
   }
 
   private Result run(
-      long runSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
     Result result = test.run(runSeed, allowed, recorder, limit);
     runs++;
     switches += result.switches();

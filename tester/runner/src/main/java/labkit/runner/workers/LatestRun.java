@@ -14,9 +14,9 @@ import labkit.runner.execution.FailureText;
  * state, so code that reruns a test saves it first, and restores it if the report should still
  * describe the original run.
  *
- * @param explanation the kit's notes about the failure
+ * @param notes the kit's notes about the failure
  */
-record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
+record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
 
   static LatestRun save() {
     return new LatestRun(RecordedRun.latest(), TestOutput.explanation());
@@ -24,7 +24,7 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
 
   void restore() {
     recording.ifPresent(RecordedRun::begin);
-    TestOutput.replaceExplanation(explanation);
+    TestOutput.replaceExplanation(notes);
   }
 
   static Optional<EventLog> log() {
@@ -41,7 +41,7 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
   }
 
   /** Describes what the run threw, together with its first invariant violation. */
-  static Failure failure(Throwable thrown) {
+  static Failure describeFailure(Throwable thrown) {
     return FailureText.of(thrown).explainedBy(explainingViolations());
   }
 }

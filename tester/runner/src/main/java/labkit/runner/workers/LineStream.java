@@ -55,7 +55,7 @@ final class LineStream extends OutputStream {
     line.write(bytes, start, end - start);
   }
 
-  synchronized void endLine() {
+  synchronized void flushPartialLine() {
     if (line.size() > 0) {
       emitLine();
     }

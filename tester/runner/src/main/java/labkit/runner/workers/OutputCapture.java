@@ -34,8 +34,8 @@ final class OutputCapture {
   }
 
   void flush() {
-    out.endLine();
-    err.endLine();
+    out.flushPartialLine();
+    err.flushPartialLine();
   }
 
   void accept(String line) {

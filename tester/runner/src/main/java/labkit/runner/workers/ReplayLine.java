@@ -13,17 +13,17 @@ import org.jspecify.annotations.Nullable;
  * @param program how the user invokes the kit, such as {@code make}
  * @param target the variables that select the solution, and the lab; null if the runner was started
  *     directly
- * @param scripts how to run a script on the same solution; null if the lab has no scripts
+ * @param scriptCommand how to run a script on the same solution; null if the lab has no scripts
  * @param variables {@code NAME=value} pairs that precede the seed
- * @param run the flags that select the test
+ * @param runFlags the flags that select the test
  */
 public record ReplayLine(
     String program,
     @Nullable String target,
-    @Nullable ScriptCommand scripts,
+    @Nullable ScriptCommand scriptCommand,
     String testClass,
     List<String> variables,
-    String run) {
+    String runFlags) {
 
   public ReplayLine {
     variables = List.copyOf(variables);
@@ -39,20 +39,21 @@ public record ReplayLine(
    *
    * @param only the ONLY value, which restricts the injected faults; omitted if empty
    */
-  public String with(long seed, String only) {
-    return with(only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
+  public String forSeed(long seed, String only) {
+    return withVariables(
+        only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
   }
 
   /** The command with these extra variables instead of a seed. */
-  public String with(List<String> extraVariables) {
+  public String withVariables(List<String> extraVariables) {
     List<String> all = new ArrayList<>(variables);
     all.addAll(extraVariables);
     return target == null
-        ? "labkit.runner.Main " + testClass + asFlags(all) + " " + run
+        ? "labkit.runner.Main " + testClass + asFlags(all) + " " + runFlags
         : program
             + " "
             + String.join(" ", all)
-            + (run.isEmpty() ? " " : " RUN=\"" + run + "\" ")
+            + (runFlags.isEmpty() ? " " : " RUN=\"" + runFlags + "\" ")
             + target;
   }
 

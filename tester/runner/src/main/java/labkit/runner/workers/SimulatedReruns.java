@@ -25,19 +25,19 @@ import labkit.events.RecordedRun;
 import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.TestOutput;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.FailureMinimizer.Budget;
-import labkit.runner.workers.TaskResult.NeededChoices;
-import labkit.runner.workers.WorkerSetup.Monitors;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.TaskResult.MinimizedFailure;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.script.ScriptFile;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.SimilarRun;
@@ -48,13 +48,13 @@ import org.apache.commons.lang3.StringUtils;
  * minimize its failure. A failure report must describe a single run, so each method leaves that run
  * as the {@link LatestRun}.
  *
- * @param failure extracts the failure, if any, from a rerun's outcome
+ * @param failureExtractor extracts the failure, if any, from a rerun's outcome
  */
 record SimulatedReruns(
     SimulatedTestExecutor executor,
     WorkerSetup setup,
     Task task,
-    Function<Simulation.Outcome, Optional<Throwable>> failure) {
+    Function<Simulation.Outcome, Optional<Throwable>> failureExtractor) {
 
   private static final int MAX_ATTACKS = 4;
 
@@ -74,7 +74,7 @@ record SimulatedReruns(
   }
 
   private Optional<Throwable> failureOf(RunSettings settings, SimulationOptions options) {
-    return failure.apply(executor.rerun(task.test(), settings, options));
+    return failureExtractor.apply(executor.rerun(task.test(), settings, options));
   }
 
   /**
@@ -83,17 +83,17 @@ record SimulatedReruns(
    *
    * @return what the rerun threw, or {@code thrown} if the rerun diverged
    */
-  Throwable withTraces(TestOutcome first, Throwable thrown) {
+  Throwable rerunWithTraces(TestOutcome first, Throwable thrown) {
     LatestRun before = LatestRun.save();
     Simulation.Outcome run =
-        executor.rerun(task.test(), setup.settings(task, Traces.KEPT), options());
-    Optional<Throwable> again = failure.apply(run);
+        executor.rerun(task.test(), setup.settings(task, TraceLevel.FULL), options());
+    Optional<Throwable> again = failureExtractor.apply(run);
     if (Objects.equals(first.hash(), run.hash())) {
       return again.orElse(thrown);
     }
     before.restore();
     TestOutput.replaceExplanation(
-        Stream.concat(before.explanation().stream(), Stream.of(NONDETERMINISM_NOTE)).toList());
+        Stream.concat(before.notes().stream(), Stream.of(NONDETERMINISM_NOTE)).toList());
     return thrown;
   }
 
@@ -104,7 +104,8 @@ record SimulatedReruns(
    * persistence is not required until 3C, so users' scripts and the tests of 3A and 3B spare a
    * solution that does not persist its state.
    */
-  static List<Violation> attackable(String test, boolean isUserScript, List<Violation> violations) {
+  static List<Violation> attackableViolations(
+      String test, boolean isUserScript, List<Violation> violations) {
     return (isUserScript || BEFORE_3C.matcher(test).matches())
             && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
@@ -116,7 +117,7 @@ record SimulatedReruns(
    * moment of the violation. The test fails only if clients then see a wrong result, because a
    * correct solution may work differently than the monitor expects.
    *
-   * @param violations the {@link #attackable} ones
+   * @param violations the {@link #attackableViolations} ones
    * @return a note about the outcome
    */
   String attack(List<Violation> violations, TaskReport report) {
@@ -124,8 +125,8 @@ record SimulatedReruns(
     for (AttackPlan attack : attacks(violations)) {
       Optional<Throwable> thrown =
           failureOf(setup.settings(task, setup.traces()).with(attack), options());
-      if (thrown.orElse(null) instanceof CheckFailedError check && check.isUnsafe()) {
-        report.fail(LatestRun.failure(check));
+      if (thrown.orElse(null) instanceof CheckFailedError check && check.isSafetyViolation()) {
+        report.fail(LatestRun.describeFailure(check));
         return String.format(
             Locale.ROOT,
             "note: the test passed, but failed when rerun with a targeted fault injected"
@@ -165,18 +166,18 @@ record SimulatedReruns(
   // ---- Minimization
 
   /** Minimizes the injected faults and delays, or the lines of a script. */
-  void search(Search search, TaskReport report) {
+  void minimize(Minimization search, TaskReport report) {
     LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
-    if (search == Search.ASKED && script.isPresent()) {
+    if (search == Minimization.THOROUGH && script.isPresent()) {
       new ScriptMinimizer(this::groupingKeyOf)
           .minimize(script.get())
-          .map(lines -> new NeededChoices(lines, task.seed(), ""))
+          .map(lines -> new MinimizedFailure(lines, task.seed(), ""))
           .ifPresent(needed -> report.setMinimized(needed, Optional.empty()));
       before.restore();
       return;
     }
-    Budget budget = search == Search.ASKED ? Budget.THOROUGH : Budget.QUICK;
+    Budget budget = search == Minimization.THOROUGH ? Budget.THOROUGH : Budget.QUICK;
     FailureExplanation explanation = FailureMinimizer.minimize(this::rerun, task.seed(), budget);
     if (explanation.only().isEmpty()
         && explanation.seed() == task.seed()) { // no simpler run was found
@@ -191,23 +192,26 @@ record SimulatedReruns(
       return;
     }
     if (similarRun.isPresent()) {
-      LatestRun.log().orElseThrow().setTriggerTime(explanation.choices().getLast().nanos());
+      LatestRun.log().orElseThrow().setTriggeringFaultTime(explanation.choices().getLast().nanos());
     }
-    report.fail(LatestRun.failure(thrown.get()));
+    report.fail(LatestRun.describeFailure(thrown.get()));
     report.setMinimized(describeMinimization(explanation), similarRun);
   }
 
   /** Runs a script, and returns its failure's grouping key; empty if it passes. */
   private Optional<String> groupingKeyOf(ScriptFile other) {
     RunSettings settings =
-        new RunSettings(task.seed(), Set.of(), Traces.WATCHED).with(Optional.of(other));
-    return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).groupingKey());
+        new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(other));
+    return failureOf(settings, options())
+        .map(thrown -> LatestRun.describeFailure(thrown).groupingKey());
   }
 
   private Optional<Throwable> rerunInFull(long seed, String only) {
     return failureOf(
-        new RunSettings(seed, Set.of(), Traces.KEPT).with(setup.script(task.test())),
-        only.isEmpty() ? options() : options().with(ChoiceList.parse(only), ChoiceRecorder.NONE));
+        new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
+        only.isEmpty()
+            ? options()
+            : options().with(ChoiceList.parse(only), ChoiceRecordingLevel.NONE));
   }
 
   /**
@@ -227,7 +231,7 @@ record SimulatedReruns(
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));
   }
 
-  private static NeededChoices describeMinimization(FailureExplanation explanation) {
+  private static MinimizedFailure describeMinimization(FailureExplanation explanation) {
     Map<String, String> rpcDescriptions = new HashMap<>();
     for (RecordedEvent entry : LatestRun.log().map(EventLog::entries).orElse(List.of())) {
       if (entry.event() instanceof Event.Sent sent) {
@@ -236,16 +240,17 @@ record SimulatedReruns(
             "%s from %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
       }
     }
-    return new NeededChoices(
+    return new MinimizedFailure(
         explanation.lines(name -> rpcDescriptions.getOrDefault(name, name)),
         explanation.seed(),
         explanation.only());
   }
 
   private FailureMinimizer.Result rerun(
-      long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
     Duration cappedLimit = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
-    Traces traces = setup.monitors() == Monitors.STRICT ? Traces.WATCHED : Traces.NONE;
+    TraceLevel traces =
+        setup.monitorMode() == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
     RunSettings settings =
         new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, cappedLimit)
             .with(setup.script(task.test()));
@@ -255,7 +260,7 @@ record SimulatedReruns(
     long switches = effectiveSwitches(run.switches(), cpuNanos() - begin);
     // In similar failures the details after a semicolon may differ.
     Optional<String> kind =
-        failure
+        failureExtractor
             .apply(run)
             .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
     return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import labkit.events.EventLog;
 import labkit.events.TestOutput;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.events.Violation;
 import labkit.events.WorkDone;
 import labkit.runner.execution.Failure;
@@ -19,7 +19,7 @@ import labkit.runner.execution.TestOutcome;
 import labkit.runner.execution.ThreadDump;
 import labkit.runner.workers.TaskResult.Details;
 import labkit.runner.workers.TaskResult.Kind;
-import labkit.runner.workers.TaskResult.NeededChoices;
+import labkit.runner.workers.TaskResult.MinimizedFailure;
 import labkit.timeline.RunSummary;
 import labkit.timeline.RunSummary.Result;
 import labkit.timeline.SimilarRun;
@@ -43,7 +43,7 @@ final class TaskReport {
   private final List<String> warnings = new ArrayList<>();
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
-  private @Nullable NeededChoices minimized;
+  private @Nullable MinimizedFailure minimized;
   private Optional<SimilarRun> similarRun = Optional.empty();
   private volatile @Nullable SavedFailure saved;
 
@@ -74,12 +74,12 @@ final class TaskReport {
   }
 
   /** Keeps the latest run's failure, in case the task is aborted during a rerun. */
-  void save(Failure cause) {
+  void saveFailure(Failure cause) {
     saved = new SavedFailure(cause, LatestRun.save());
   }
 
   /** Records the result of minimization, and a similar passing run if one was found. */
-  void setMinimized(NeededChoices needed, Optional<SimilarRun> passing) {
+  void setMinimized(MinimizedFailure needed, Optional<SimilarRun> passing) {
     minimized = needed;
     similarRun = passing;
   }
@@ -90,12 +90,12 @@ final class TaskReport {
     if (failure != null) {
       kind = Kind.FAILED;
       details = details(failure);
-    } else if (outcome.skipped() == null) {
+    } else if (outcome.skipReason() == null) {
       kind = Kind.PASSED;
       details =
           Details.of(List.of(), writeArtifacts(summary(Result.PASSED, "", List.of(), replay())));
     } else if (LatestRun.log().flatMap(EventLog::skipReason).isPresent()) {
-      String cause = "does not apply: " + outcome.skipped();
+      String cause = "does not apply: " + outcome.skipReason();
       details =
           Details.of(
               List.of(), writeArtifacts(summary(Result.SKIPPED, cause, List.of(), replay())));
@@ -103,7 +103,7 @@ final class TaskReport {
     return new TaskResult(
         task.number(),
         kind,
-        kind == Kind.SKIPPED ? outcome.skipped() : null,
+        kind == Kind.SKIPPED ? outcome.skipReason() : null,
         failure,
         outcome.time().toNanos(),
         outcome.hash() == null ? null : Long.toHexString(outcome.hash()),
@@ -117,14 +117,15 @@ final class TaskReport {
     String replay = replay();
     if (minimized != null) {
       lines.addAll(minimized.lines());
-      replay = task.replay().with(minimized.seed(), minimized.only());
+      replay = task.replay().forSeed(minimized.seed(), minimized.only());
     }
     List<String> explanation = TestOutput.explanation();
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
     boolean isSlow = overload != null && overload.explains(cause);
     boolean mayBeTiming =
-        setup.simulation() == null && CpuOverload.mayBeTiming(cause, LatestRun.log().orElse(null));
+        setup.simulation() == null
+            && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
     return new Details(explanation, minimized, serverStateLines(lines), files, isSlow, mayBeTiming);
   }
 
@@ -173,34 +174,36 @@ final class TaskReport {
     SavedFailure kept = saved;
     if (kept != null) {
       kept.run.restore();
-      return abortedResult(stop.why(), Result.FAILED, kept.failure, kept.run.explanation());
+      return abortedResult(stop.reason(), Result.FAILED, kept.failure, kept.run.notes());
     }
-    Failure cause = reason(stop, toString());
+    Failure cause = describeStop(stop, toString());
     Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
     return abortedResult(cause, result, cause, List.of());
   }
 
   /** The reason for the stop, plus the running test and a thread dump if requested. */
-  static Failure reason(Worker.Stop stop, String running) {
-    List<String> lines = new ArrayList<>(stop.why().lines());
-    if (stop.wantsThreads()) {
+  static Failure describeStop(Worker.Stop stop, String running) {
+    List<String> lines = new ArrayList<>(stop.reason().lines());
+    if (stop.wantsThreadDump()) {
       lines.add("running: " + running);
       lines.addAll(ThreadDump.take());
     }
-    return stop.why().withLines(lines);
+    return stop.reason().withLines(lines);
   }
 
   private TaskResult abortedResult(
       Failure cause, Result result, Failure shown, List<String> explanation) {
     List<String> files = writeArtifacts(summary(result, shown.reason(), shown.lines(), replay()));
-    return TaskResult.ended(task.number(), cause)
+    return TaskResult.workerExited(task.number(), cause)
         .withDetails(new Details(explanation, null, serverStateLines(shown.lines()), files, false));
   }
 
   // ---- Artifacts of the latest run
 
   private List<String> serverStateLines(List<String> printed) {
-    return setup.traces() == Traces.KEPT ? setup.artifacts().summary(printed.size()) : List.of();
+    return setup.traces() == TraceLevel.FULL
+        ? setup.artifacts().serverStateLines(printed.size())
+        : List.of();
   }
 
   private List<String> writeArtifacts(RunSummary summary) {
@@ -209,12 +212,12 @@ final class TaskReport {
 
   private RunSummary summary(Result result, String reason, List<String> lines, String replay) {
     return new RunSummary(
-        result, reason, lines, replay, setup.simulation() != null, task.replay().scripts());
+        result, reason, lines, replay, setup.simulation() != null, task.replay().scriptCommand());
   }
 
   private String replay() {
     String only = setup.simulation() == null ? "" : setup.simulation().only();
-    return task.replay().with(task.seed(), only);
+    return task.replay().forSeed(task.seed(), only);
   }
 
   /** Such as {@code TestBasic4A (1.20s)}. */

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * The result of a {@link Task}.
  *
  * @param task the task's number; 0 if the result belongs to no particular task
- * @param skipped why it was skipped; otherwise null
+ * @param skipReason why it was skipped; otherwise null
  * @param failure why it failed; otherwise null
  * @param nanos how long it took; virtual time in simulation
  * @param hash a digest of the simulated run; null in real time
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public record TaskResult(
     long task,
     Kind kind,
-    @Nullable String skipped,
+    @Nullable String skipReason,
     @Nullable Failure failure,
     long nanos,
     @Nullable String hash,
@@ -34,27 +34,29 @@ public record TaskResult(
     SKIPPED,
     FAILED,
     /** The task failed, and its worker exited or died. */
-    ENDED
+    WORKER_EXITED
   }
 
   /**
    * The rest of a failure report.
    *
-   * @param explanation the kit's notes on a simulated run, printed above the failure
-   * @param choices the result of minimization; null if it did not run or the failure did not recur
-   * @param summary the servers' state and the last events, printed below the failure
-   * @param files lines that say where the timeline is
-   * @param isSlow whether it failed because the CPU was busy, which simulation cannot reproduce
-   * @param mayBeTiming whether a correct solution that is starved of CPU could have failed in the
-   *     same way
+   * @param notes the kit's notes on a simulated run, printed above the failure
+   * @param minimized the result of minimization; null if it did not run or the failure did not
+   *     recur
+   * @param serverStateLines the servers' state and the last events, printed below the failure
+   * @param fileLines lines that say where the timeline is
+   * @param wasSlowedByLoad whether it failed because the CPU was busy, which simulation cannot
+   *     reproduce
+   * @param mayBeCausedByLoad whether a correct solution that is starved of CPU could have failed in
+   *     the same way
    */
   public record Details(
-      List<String> explanation,
-      @Nullable NeededChoices choices,
-      List<String> summary,
-      List<String> files,
-      boolean isSlow,
-      boolean mayBeTiming) {
+      List<String> notes,
+      @Nullable MinimizedFailure minimized,
+      List<String> serverStateLines,
+      List<String> fileLines,
+      boolean wasSlowedByLoad,
+      boolean mayBeCausedByLoad) {
 
     static final Details NONE = Details.of(List.of(), List.of());
 
@@ -64,7 +66,7 @@ public record TaskResult(
 
     public Details(
         List<String> explanation,
-        @Nullable NeededChoices choices,
+        @Nullable MinimizedFailure choices,
         List<String> summary,
         List<String> files,
         boolean isSlow) {
@@ -72,9 +74,9 @@ public record TaskResult(
     }
 
     public Details {
-      explanation = List.copyOf(explanation);
-      summary = List.copyOf(summary);
-      files = List.copyOf(files);
+      notes = List.copyOf(notes);
+      serverStateLines = List.copyOf(serverStateLines);
+      fileLines = List.copyOf(fileLines);
     }
   }
 
@@ -85,9 +87,9 @@ public record TaskResult(
    * @param seed the seed of the run that shows the failure
    * @param only the ONLY value that restricts that run's faults; empty to inject everything
    */
-  public record NeededChoices(List<String> lines, long seed, String only) {
+  public record MinimizedFailure(List<String> lines, long seed, String only) {
 
-    public NeededChoices {
+    public MinimizedFailure {
       lines = List.copyOf(lines);
     }
   }
@@ -103,12 +105,12 @@ public record TaskResult(
   }
 
   /** The result of a task whose worker has died. */
-  public static TaskResult ended(long task, Failure failure) {
-    return of(task, Kind.ENDED, null, failure, 0);
+  public static TaskResult workerExited(long task, Failure failure) {
+    return of(task, Kind.WORKER_EXITED, null, failure, 0);
   }
 
   TaskResult withDetails(Details newDetails) {
-    return new TaskResult(task, kind, skipped, failure, nanos, hash, warnings, work, newDetails);
+    return new TaskResult(task, kind, skipReason, failure, nanos, hash, warnings, work, newDetails);
   }
 
   public TaskResult failedWith(Failure other) {
@@ -116,11 +118,11 @@ public record TaskResult(
   }
 
   public boolean isFailure() {
-    return kind == Kind.FAILED || kind == Kind.ENDED;
+    return kind == Kind.FAILED || kind == Kind.WORKER_EXITED;
   }
 
   /** Whether a result that was parsed from JSON has all the fields that its kind requires. */
-  boolean isComplete() {
+  boolean isWellFormed() {
     return kind != null
         && work != null
         && details != null

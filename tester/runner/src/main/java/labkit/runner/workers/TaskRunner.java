@@ -11,17 +11,17 @@ import java.util.function.Consumer;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.events.Violation;
-import labkit.report.ScriptText;
+import labkit.report.ScriptTranscript;
 import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureArtifacts.Timelines;
+import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
-import labkit.runner.workers.WorkerSetup.Monitors;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
@@ -71,9 +71,9 @@ final class TaskRunner {
   }
 
   private void captureOutput() {
-    if (setup.artifacts().drawn() == Timelines.DATA) {
+    if (setup.artifacts().timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
       output.install(_ -> {}); // the playground displays the kit's output itself
-    } else if (setup.traces() == Traces.KEPT) {
+    } else if (setup.traces() == TraceLevel.FULL) {
       output.install(this::print);
     } else {
       System.setOut(new PrintStream(OutputStream.nullOutputStream()));
@@ -82,7 +82,7 @@ final class TaskRunner {
   }
 
   private void print(String line) {
-    if (!executor.isRepetition() && !isRetrying) {
+    if (!executor.isSilentRerun() && !isRetrying) {
       out.accept(WorkerMessage.printed(line));
     }
   }
@@ -97,20 +97,20 @@ final class TaskRunner {
     TestOutcome outcome = execute(task);
     Throwable thrown = orUncaught(outcome.failure());
     Optional<SimulatedReruns> reruns =
-        executor instanceof SimulatedTestExecutor simulated && simulated.canRepeat()
+        executor instanceof SimulatedTestExecutor simulated && simulated.canRerun()
             ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
             : Optional.empty();
     if (thrown != null && setup.rerunsForTraces() && reruns.isPresent()) {
       announceRerun(report, FailureText.of(thrown), "rerunning it to record a full trace");
-      thrown = reruns.get().withTraces(outcome, thrown);
+      thrown = reruns.get().rerunWithTraces(outcome, thrown);
     }
-    if (setup.topics().contains(SCRIPT_TOPIC) && setup.traces() == Traces.KEPT) {
-      RecordedRun.latest().map(ScriptText::of).ifPresent(lines -> lines.forEach(this::print));
+    if (setup.topics().contains(SCRIPT_TOPIC) && setup.traces() == TraceLevel.FULL) {
+      RecordedRun.latest().map(ScriptTranscript::of).ifPresent(lines -> lines.forEach(this::print));
     }
     report.collectStatistics();
     if (thrown != null) {
       fail(report, explain(task, outcome, thrown), reruns);
-    } else if (outcome.skipped() == null) {
+    } else if (outcome.skipReason() == null) {
       judgeViolations(task, report, reruns);
     }
     TaskResult result = report.result(outcome);
@@ -121,7 +121,7 @@ final class TaskRunner {
   private TestOutcome execute(Task task) {
     // If a failure will be rerun with full traces, a cheap partial recording is enough for now.
     RunSettings settings =
-        setup.settings(task, setup.rerunsForTraces() ? Traces.SKETCHED : setup.traces());
+        setup.settings(task, setup.rerunsForTraces() ? TraceLevel.EVENTS_ONLY : setup.traces());
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && isRetryable(task.test())) {
       outcome = retryWithOtherSeeds(task.test(), settings);
@@ -145,7 +145,7 @@ final class TaskRunner {
     WorkerSetup.SimulationSetup simulation = setup.simulation();
     return simulation != null
         && simulation.only().isEmpty()
-        && simulation.races() == WorkerSetup.Races.IGNORED
+        && simulation.raceDetection() == WorkerSetup.RaceDetection.OFF
         && executor.playsStrictScript(test);
   }
 
@@ -178,16 +178,17 @@ final class TaskRunner {
    * many seeds, the simulation is rerun with them.
    */
   private Failure explain(Task task, TestOutcome outcome, Throwable thrown) {
-    if (setup.traces() != Traces.NONE) {
-      return LatestRun.failure(thrown);
+    if (setup.traces() != TraceLevel.NONE) {
+      return LatestRun.describeFailure(thrown);
     }
     if (outcome.hash() == null) {
       return FailureText.of(thrown);
     }
-    TestOutcome again = executor.execute(task.test(), setup.settings(task, Traces.WATCHED));
+    TestOutcome again =
+        executor.execute(task.test(), setup.settings(task, TraceLevel.MONITORS_ONLY));
     Throwable thrownAgain = orUncaught(again.failure());
     return outcome.hash().equals(again.hash())
-        ? LatestRun.failure(thrownAgain == null ? thrown : thrownAgain)
+        ? LatestRun.describeFailure(thrownAgain == null ? thrown : thrownAgain)
         : FailureText.of(thrown);
   }
 
@@ -200,9 +201,10 @@ final class TaskRunner {
     Throwable strict = strictFailure(violations);
     if (strict != null) {
       fail(report, FailureText.of(strict).explainedBy(violations), reruns);
-    } else if (setup.monitors() == Monitors.ATTACK && reruns.isPresent()) {
+    } else if (setup.monitorMode() == MonitorMode.ATTACK && reruns.isPresent()) {
       boolean isScript = setup.script(task.test()).isPresent();
-      List<Violation> attackable = SimulatedReruns.attackable(task.test(), isScript, violations);
+      List<Violation> attackable =
+          SimulatedReruns.attackableViolations(task.test(), isScript, violations);
       if (!attackable.isEmpty()) {
         print(reruns.get().attack(attackable, report));
       }
@@ -212,7 +214,7 @@ final class TaskRunner {
   /** The failure for a definite violation under {@code -monitors strict}; otherwise null. */
   private @Nullable Throwable strictFailure(List<Violation> violations) {
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
-    return setup.monitors() == Monitors.STRICT && isSure
+    return setup.monitorMode() == MonitorMode.STRICT && isSure
         ? FailureText.withoutStack(
             "the test would have passed, but -monitors strict fails it for this violation: "
                 + violations.getFirst().headline(),
@@ -227,34 +229,37 @@ final class TaskRunner {
 
   private void fail(TaskReport report, Failure failure, Optional<SimulatedReruns> reruns) {
     report.fail(failure);
-    Search search = setup.simulation() == null ? Search.NONE : setup.simulation().search();
-    if (search != Search.NONE) {
+    Minimization search =
+        setup.simulation() == null ? Minimization.NONE : setup.simulation().minimization();
+    if (search != Minimization.NONE) {
       announceRerun(
           report, failure, "searching for the faults and delays that trigger the failure");
-      reruns.ifPresent(all -> all.search(search, report));
+      reruns.ifPresent(all -> all.minimize(search, report));
     }
   }
 
   /** Saves the failure, and tells the parent process why the task is not finished yet. */
   private void announceRerun(TaskReport report, Failure failure, String activity) {
-    report.save(failure);
-    out.accept(WorkerMessage.doing(activity));
+    report.saveFailure(failure);
+    out.accept(WorkerMessage.activity(activity));
   }
 
   /** Prints the most urgent information about a stopped task, then builds its result. */
   TaskResult abort(Worker.Stop stop, Consumer<String> immediateOutput) {
     TaskReport report = running;
     if (report == null) {
-      return TaskResult.ended(0, TaskReport.reason(stop, "no test"));
+      return TaskResult.workerExited(0, TaskReport.describeStop(stop, "no test"));
     }
-    if (setup.traces() == Traces.KEPT) {
-      report.immediateLines(stop.why()).forEach(immediateOutput);
+    if (setup.traces() == TraceLevel.FULL) {
+      report.immediateLines(stop.reason()).forEach(immediateOutput);
     }
     return report.abort(stop);
   }
 
   /** The end of a sentence, such as {@code during TestBasic4A (1.20s)}; empty in a sweep. */
   String duringClause() {
-    return setup.traces() == Traces.KEPT ? " during " + Objects.toString(running, "no test") : "";
+    return setup.traces() == TraceLevel.FULL
+        ? " during " + Objects.toString(running, "no test")
+        : "";
   }
 }

@@ -66,7 +66,7 @@ public final class Worker implements AutoCloseable {
   /** A line of JSON that asks a worker to run a task, or to stop its test and report. */
   record Request(@Nullable Task task, @Nullable Stop stop) {}
 
-  record Stop(Failure why, boolean wantsThreads) {}
+  record Stop(Failure reason, boolean wantsThreadDump) {}
 
   private static final Gson GSON = new Gson();
   private static final int TOKEN_LENGTH = 24;
@@ -215,13 +215,13 @@ public final class Worker implements AutoCloseable {
   }
 
   private TaskResult validate(Task task, TaskResult result) {
-    hasEnded = result.kind() == TaskResult.Kind.ENDED;
+    hasEnded = result.kind() == TaskResult.Kind.WORKER_EXITED;
     if (result.task() == task.number() || (hasEnded && result.task() == 0)) {
       return result;
     }
     hasEnded = true;
     close();
-    return TaskResult.ended(
+    return TaskResult.workerExited(
         task.number(),
         Failure.of(Failure.Kind.PANIC, "the test process returned a result for the wrong run"));
   }
@@ -258,8 +258,8 @@ public final class Worker implements AutoCloseable {
         if (message.failure() != null) {
           listener.failedOutsideTests(message.failure());
         }
-        if (message.doing() != null) {
-          activity = message.doing();
+        if (message.activity() != null) {
+          activity = message.activity();
         }
         if (message.isKeepAlive()) {
           listener.stillRunning(activity);

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.cluster.ProcessMode.Which;
-import labkit.runner.workers.WorkerSetup.Races;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Simulation;
 
 /** Builds the command lines that start workers. */
@@ -27,11 +27,11 @@ public final class WorkerCommand {
   private WorkerCommand() {}
 
   /** For the only worker of an interactive command. */
-  public static List<String> single(
+  public static List<String> forSingleWorker(
       WorkerSetup setup, String classPath, List<String> extraOptions) {
     List<String> flags = new ArrayList<>();
     if (setup.simulation() != null) {
-      flags.addAll(simulationFlags(setup.simulation().races()));
+      flags.addAll(simulationFlags(setup.simulation().raceDetection()));
       // This worker keeps events for the timeline. With a smaller young generation, the collector
       // would copy them repeatedly.
       flags.add("-Xmn300m");
@@ -48,19 +48,19 @@ public final class WorkerCommand {
   }
 
   /** For one of several real-time workers. */
-  public static List<String> parallel(WorkerSetup setup, String classPath) {
-    List<String> command = single(setup, classPath, List.of());
+  public static List<String> forParallelWorker(WorkerSetup setup, String classPath) {
+    List<String> command = forSingleWorker(setup, classPath, List.of());
     command.add(command.indexOf("-cp"), QUICK_COMPILER);
     return command;
   }
 
   /** For one of several workers that simulate many seeds. */
-  public static List<String> forSweep(Races races, String classPath) {
+  public static List<String> forSweep(RaceDetection races, String classPath) {
     return forSweep(races, classPath, SWEEP_HEAP_MB);
   }
 
   /** For a sweep worker with a custom heap limit. */
-  public static List<String> forSweep(Races races, String classPath, int heapMb) {
+  public static List<String> forSweep(RaceDetection races, String classPath, int heapMb) {
     List<String> flags = simulationFlags(races);
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
@@ -68,7 +68,7 @@ public final class WorkerCommand {
   }
 
   /** For a real-time worker whose servers run as separate processes. */
-  public static List<String> withProcesses(String classPath, String serverLaunchOption) {
+  public static List<String> forProcessMode(String classPath, String serverLaunchOption) {
     return command(
         List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption), classPath);
   }
@@ -80,12 +80,12 @@ public final class WorkerCommand {
     return tuned;
   }
 
-  private static List<String> simulationFlags(Races races) {
+  private static List<String> simulationFlags(RaceDetection races) {
     List<String> flags = new ArrayList<>(List.of(argumentFile("sim.args")));
-    if (races != Races.IGNORED) {
+    if (races != RaceDetection.OFF) {
       flags.add("-D" + Simulation.RACES_PROPERTY + "=true");
     }
-    if (races == Races.SHOWN) {
+    if (races == RaceDetection.WITH_STALE_READS) {
       flags.add("-D" + Simulation.STALE_PROPERTY + "=true");
     }
     return flags;

@@ -92,7 +92,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     TaskRunner taskRunner = new TaskRunner(setup, executor, this::write);
     runner = taskRunner;
     if (setup.simulation() != null) {
-      Duration timeout = Duration.ofMillis(setup.simulation().patienceMillis());
+      Duration timeout = Duration.ofMillis(setup.simulation().hangTimeoutMillis());
       Watchdog.start(
           timeout,
           hang -> abort(FailureText.ofProcessExit(String.valueOf(hang.getMessage()), hang)));
@@ -120,9 +120,9 @@ public final class WorkerMain implements ExitDetector.Listener {
           "-sim: this JVM is not set up for simulation; start it with @build/sim.args");
     }
     Optional<String> problem =
-        (simulation.races() == WorkerSetup.Races.IGNORED
+        (simulation.raceDetection() == WorkerSetup.RaceDetection.OFF
                 ? Optional.<String>empty()
-                : Simulation.whyNoRaces().map(reason -> "-race: " + reason))
+                : Simulation.raceDetectionOffReason().map(reason -> "-race: " + reason))
             .or(() -> TestFinder.whyNotSimulated(testClass));
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
@@ -233,7 +233,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     TaskResult result =
         Simulation.whileHalted(() ->
             taskRunner == null
-                ? TaskResult.ended(0, stop.why())
+                ? TaskResult.workerExited(0, stop.reason())
                 : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
       send(WorkerMessage.result(result));

@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param refusal why the worker cannot run these tests
  * @param printed a line of output
  * @param failure a failure outside any test
- * @param doing what the worker is about to do after a test failure
+ * @param activity what the worker is about to do after a test failure
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,
     @Nullable String refusal,
     @Nullable String printed,
     @Nullable Failure failure,
-    @Nullable String doing,
+    @Nullable String activity,
     @Nullable TaskResult result) {
 
   private static final Gson GSON = new Gson();
@@ -48,7 +48,7 @@ record WorkerMessage(
     return new WorkerMessage(null, null, null, null, null, result);
   }
 
-  static WorkerMessage doing(String activity) {
+  static WorkerMessage activity(String activity) {
     return new WorkerMessage(null, null, null, null, activity, null);
   }
 
@@ -65,7 +65,7 @@ record WorkerMessage(
     try {
       WorkerMessage message = GSON.fromJson(json, WorkerMessage.class);
       boolean isComplete =
-          message != null && (message.result == null || message.result.isComplete());
+          message != null && (message.result == null || message.result.isWellFormed());
       return isComplete ? message : null;
     } catch (RuntimeException _) { // Gson and the record constructors throw various exceptions
       return null;

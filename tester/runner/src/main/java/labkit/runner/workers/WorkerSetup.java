@@ -9,20 +9,20 @@ import java.util.Set;
 import labkit.Lab;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.script.ScriptFile;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 import labkit.simulator.Fault;
 import labkit.simulator.SimulationOptions;
-import labkit.timeline.EventFormatter.Messages;
+import labkit.timeline.EventFormatter.MessageDetail;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Which tests a worker runs, and how. It is sent to the worker as JSON.
  *
- * @param monitors what to do about invariant violations
+ * @param monitorMode what to do about invariant violations
  * @param traces how much of each run to record
  * @param topics which of the solution's trace messages to print
  * @param simulation null to run in real time
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record WorkerSetup(
     String testClass,
-    Monitors monitors,
-    Traces traces,
+    MonitorMode monitorMode,
+    TraceLevel traces,
     Set<String> topics,
     FailureArtifacts artifacts,
     ProcessMode processes,
@@ -43,7 +43,7 @@ public record WorkerSetup(
   }
 
   /** What to do when a monitor reports an invariant violation. */
-  public enum Monitors {
+  public enum MonitorMode {
     /** Violations only explain failures. */
     EXPLAIN,
     /**
@@ -58,7 +58,7 @@ public record WorkerSetup(
      * Torture tests and scripts target bugs that violate an invariant far more often than they
      * cause visible harm, so they use the violations to decide when to inject a fault.
      */
-    public static Monitors defaultFor(String testClass) {
+    public static MonitorMode defaultFor(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
@@ -66,65 +66,71 @@ public record WorkerSetup(
     /**
      * A sweep over many seeds records as little as possible, since any run can be repeated in full.
      */
-    public Traces sweepTraces() {
-      return this == EXPLAIN ? Traces.NONE : Traces.WATCHED;
+    public TraceLevel sweepTraces() {
+      return this == EXPLAIN ? TraceLevel.NONE : TraceLevel.MONITORS_ONLY;
     }
   }
 
   /**
    * How tests are simulated.
    *
-   * @param patienceMillis the real time without progress after which a run counts as hung
+   * @param hangTimeoutMillis the real time without progress after which a run counts as hung
    * @param only which faults and delays may be injected (see {@link ChoiceList})
-   * @param search whether to minimize failures
+   * @param minimization whether to minimize failures
    */
   public record SimulationSetup(
-      Set<Fault> faults, Races races, Runs runs, long patienceMillis, String only, Search search) {
+      Set<Fault> faults,
+      RaceDetection raceDetection,
+      Runs runs,
+      long hangTimeoutMillis,
+      String only,
+      Minimization minimization) {
 
     /** Runs each test once, with no extra faults, race detection or minimization. */
     public static SimulationSetup defaults(Duration timeout) {
       return new SimulationSetup(
-          Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), "", Search.NONE);
+          Set.of(), RaceDetection.OFF, Runs.ONCE, timeout.toMillis(), "", Minimization.NONE);
     }
 
-    public SimulationSetup with(Races newRaces, String newOnly, Search newSearch) {
-      return new SimulationSetup(faults, newRaces, runs, patienceMillis, newOnly, newSearch);
+    public SimulationSetup with(RaceDetection newRaces, String newOnly, Minimization newSearch) {
+      return new SimulationSetup(faults, newRaces, runs, hangTimeoutMillis, newOnly, newSearch);
     }
 
-    private SimulationSetup withoutSearch(Runs newRuns) {
-      return new SimulationSetup(faults, races, newRuns, patienceMillis, only, Search.NONE);
+    private SimulationSetup withoutMinimization(Runs newRuns) {
+      return new SimulationSetup(
+          faults, raceDetection, newRuns, hangTimeoutMillis, only, Minimization.NONE);
     }
 
     SimulationOptions options() {
       return new SimulationOptions(faults)
-          .with(ChoiceList.parse(only), ChoiceRecorder.NONE)
+          .with(ChoiceList.parse(only), ChoiceRecordingLevel.NONE)
           .with(
-              races == Races.IGNORED
+              raceDetection == RaceDetection.OFF
                   ? SimulationOptions.Preemption.STANDARD
                   : SimulationOptions.Preemption.BEFORE_UNLOCKED_ACCESS);
     }
   }
 
   /** How hard to search for the fewest injected faults and delays that cause a failure. */
-  public enum Search {
+  public enum Minimization {
     NONE,
     /** A quick search, which gives up on long runs. */
     IF_CHEAP,
     /** A thorough search, which the user requests with {@code why}. */
-    ASKED
+    THOROUGH
   }
 
   /** Whether the simulator detects data races. */
-  public enum Races {
-    IGNORED,
-    LOOKED_FOR,
+  public enum RaceDetection {
+    OFF,
+    ON,
     /** Races are detected, and racy reads may return stale values. */
-    SHOWN
+    WITH_STALE_READS
   }
 
   /** For a worker that simulates many runs and reports only their results. */
   public static WorkerSetup forSweep(String testClass, SimulationSetup simulation) {
-    Monitors monitors = Monitors.defaultFor(testClass);
+    MonitorMode monitors = MonitorMode.defaultFor(testClass);
     return new WorkerSetup(
         testClass,
         monitors,
@@ -138,7 +144,7 @@ public record WorkerSetup(
 
   public WorkerSetup withScripts(List<ScriptFile> newScripts) {
     return new WorkerSetup(
-        testClass, monitors, traces, topics, artifacts, processes, simulation, newScripts);
+        testClass, monitorMode, traces, topics, artifacts, processes, simulation, newScripts);
   }
 
   /** The script with this test name; empty if the test is an ordinary method. */
@@ -146,7 +152,7 @@ public record WorkerSetup(
     return scripts.stream().filter(script -> script.testName().equals(test)).findFirst();
   }
 
-  RunSettings settings(Task task, Traces runTraces) {
+  RunSettings settings(Task task, TraceLevel runTraces) {
     return new RunSettings(task.seed(), topics, runTraces, processes)
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
@@ -160,28 +166,31 @@ public record WorkerSetup(
   public WorkerSetup forPlayground(Path timelineFile, Duration timeout) {
     return new WorkerSetup(
         testClass,
-        Monitors.EXPLAIN,
-        Traces.KEPT,
+        MonitorMode.EXPLAIN,
+        TraceLevel.FULL,
         topics,
         new FailureArtifacts(
-            FailureArtifacts.Timelines.DATA, timelineFile.toString(), Messages.SHORT),
+            FailureArtifacts.TimelinePolicy.PLAYGROUND_JSON,
+            timelineFile.toString(),
+            MessageDetail.SHORT),
         ProcessMode.NONE,
-        SimulationSetup.defaults(timeout).with(Races.IGNORED, ChoiceList.NONE, Search.NONE),
+        SimulationSetup.defaults(timeout)
+            .with(RaceDetection.OFF, ChoiceList.NONE, Minimization.NONE),
         List.of());
   }
 
   /** A copy that skips traces, timelines and minimization. */
   public WorkerSetup resultsOnly() {
     SimulationSetup current = Objects.requireNonNull(simulation);
-    return forSweep(testClass, current.withoutSearch(current.runs)).withScripts(scripts);
+    return forSweep(testClass, current.withoutMinimization(current.runs)).withScripts(scripts);
   }
 
   /** For a real-time worker that runs each server and clerk as a separate process. */
-  public static WorkerSetup withProcesses(String testClass) {
+  public static WorkerSetup forProcessMode(String testClass) {
     return new WorkerSetup(
         testClass,
-        Monitors.EXPLAIN,
-        Traces.NONE,
+        MonitorMode.EXPLAIN,
+        TraceLevel.NONE,
         Set.of(),
         FailureArtifacts.NONE,
         ProcessMode.of(ProcessMode.Which.ALL),
@@ -190,26 +199,26 @@ public record WorkerSetup(
   }
 
   /** For a second worker that repeats each run, so that the hashes can be compared. */
-  public WorkerSetup forComparison() {
+  public WorkerSetup forDeterminismCheck() {
     SimulationSetup current = Objects.requireNonNull(simulation);
     return new WorkerSetup(
         testClass,
-        monitors,
-        Traces.NONE,
+        monitorMode,
+        TraceLevel.NONE,
         topics,
         FailureArtifacts.NONE,
         processes,
-        current.withoutSearch(Runs.ONCE),
+        current.withoutMinimization(Runs.ONCE),
         scripts);
   }
 
   /** Whether to skip full tracing at first, and rerun a test with it only if it fails. */
   boolean rerunsForTraces() {
-    return traces == Traces.KEPT
+    return traces == TraceLevel.FULL
         && simulation != null
         && simulation.runs == Runs.ONCE
-        && simulation.races == Races.IGNORED
-        && monitors == Monitors.EXPLAIN
+        && simulation.raceDetection == RaceDetection.OFF
+        && monitorMode == MonitorMode.EXPLAIN
         && !artifacts.includesPassingRuns();
   }
 }

@@ -44,12 +44,13 @@ class CpuOverloadTest {
   void overloadMayExplainAMissedDeadlineButNoCrashDeadlockOrWrongData() {
     EventLog log = new EventLog(() -> 0);
     Failure check = Failure.of(Failure.Kind.FATAL, "a check failed");
-    assertThat(CpuOverload.mayBeTiming(check, log)).isTrue();
-    assertThat(CpuOverload.mayBeTiming(Failure.of(Failure.Kind.PANIC, ""), log)).isFalse();
-    assertThat(CpuOverload.mayBeTiming(Failure.of(Failure.Kind.STANDSTILL, ""), log)).isFalse();
+    assertThat(CpuOverload.mayBeCausedByLoad(check, log)).isTrue();
+    assertThat(CpuOverload.mayBeCausedByLoad(Failure.of(Failure.Kind.PANIC, ""), log)).isFalse();
+    assertThat(CpuOverload.mayBeCausedByLoad(Failure.of(Failure.Kind.STANDSTILL, ""), log))
+        .isFalse();
 
     log.setFailureHarm(Harm.DATA);
-    assertThat(CpuOverload.mayBeTiming(check, log)).isFalse();
+    assertThat(CpuOverload.mayBeCausedByLoad(check, log)).isFalse();
   }
 
   private static RecordedEvent at(long seconds, Event event) {

@@ -18,7 +18,7 @@ import labkit.runner.workers.FailureMinimizer.Result;
 import labkit.runner.workers.FailureMinimizer.TestRerun;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -92,10 +92,13 @@ class FailureMinimizerTest {
 
     Result replayed =
         test.run(
-            why.seed(), ChoiceList.parse(why.only()), ChoiceRecorder.IDS, Duration.ofSeconds(2));
+            why.seed(),
+            ChoiceList.parse(why.only()),
+            ChoiceRecordingLevel.IDS,
+            Duration.ofSeconds(2));
 
-    assertThat(replayed.failure()).contains("it failed");
-    assertThat(replayed.adverse()).hasSize(3);
+    assertThat(replayed.failureKey()).contains("it failed");
+    assertThat(replayed.injected()).hasSize(3);
   }
 
   @Test
@@ -137,12 +140,12 @@ class FailureMinimizerTest {
     TestRerun test =
         (seed, allowed, notes, limit) -> {
           Result result = inner.run(seed, allowed, notes, limit);
-          boolean isOther = result.failure().isEmpty();
+          boolean isOther = result.failureKey().isEmpty();
           return new Result(
               Optional.of(isOther ? "another failure" : "it failed"),
               result.time(),
               result.switches(),
-              result.adverse());
+              result.injected());
         };
 
     assertThat(ids(FailureMinimizer.minimize(test, SEED, Budget.THOROUGH)))

@@ -14,7 +14,7 @@ import labkit.runner.workers.FailureMinimizer.TestRerun;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.ChoiceRecordingLevel;
 
 /** A stand-in for a failing test, with numbered choices and a known condition for failing. */
 final class FakeFailingTest implements TestRerun {
@@ -63,7 +63,8 @@ final class FakeFailingTest implements TestRerun {
   }
 
   @Override
-  public Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+  public Result run(
+      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
     runs++;
     Set<Integer> adverse = new HashSet<>();
     List<AdverseChoice> taken = new ArrayList<>();

@@ -28,8 +28,8 @@ class LineStreamTest {
   void emitsUnterminatedLineOnRequest() {
     out.print("no end");
 
-    stream.endLine();
-    stream.endLine();
+    stream.flushPartialLine();
+    stream.flushPartialLine();
 
     assertThat(lines).containsExactly("no end");
   }

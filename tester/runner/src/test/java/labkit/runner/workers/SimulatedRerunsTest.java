@@ -25,11 +25,12 @@ class SimulatedRerunsTest {
   void skipsAttacksBefore3CIfStateIsNotPersisted(String rule) {
     Violation unsaved = violation(rule, Certainty.SURE);
     for (String test : List.of("TestTortureStarts3B", "TestTortureLag3B", "TestTorture3A")) {
-      assertThat(SimulatedReruns.attackable(test, false, List.of(unsaved, WRONG_VOTE))).isEmpty();
+      assertThat(SimulatedReruns.attackableViolations(test, false, List.of(unsaved, WRONG_VOTE)))
+          .isEmpty();
     }
-    assertThat(SimulatedReruns.attackable("late-vote", true, List.of(unsaved))).isEmpty();
+    assertThat(SimulatedReruns.attackableViolations("late-vote", true, List.of(unsaved))).isEmpty();
     for (String test : List.of("TestTortureMix3C", "TestTortureVotes", "TestTorturePuts4B")) {
-      assertThat(SimulatedReruns.attackable(test, false, List.of(unsaved)))
+      assertThat(SimulatedReruns.attackableViolations(test, false, List.of(unsaved)))
           .containsExactly(unsaved);
     }
   }
@@ -43,7 +44,7 @@ class SimulatedRerunsTest {
   @Test
   void attacksOnlyCertainViolations() {
     assertThat(
-            SimulatedReruns.attackable(
+            SimulatedReruns.attackableViolations(
                 "TestTortureStarts3B", false, List.of(WRONG_VOTE, SUSPICION)))
         .containsExactly(WRONG_VOTE);
   }

@@ -11,14 +11,14 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
 import labkit.events.TestOutput;
-import labkit.events.Traces;
+import labkit.events.TraceLevel;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
-import labkit.runner.workers.WorkerSetup.Monitors;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.Minimization;
+import labkit.runner.workers.WorkerSetup.MonitorMode;
+import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -29,12 +29,13 @@ class TaskRunnerTest {
   private static final WorkerSetup SETUP =
       new WorkerSetup(
           "some.Tests",
-          Monitors.EXPLAIN,
-          Traces.KEPT,
+          MonitorMode.EXPLAIN,
+          TraceLevel.FULL,
           Set.of(),
           FailureArtifacts.NONE,
           ProcessMode.NONE,
-          SimulationSetup.defaults(Duration.ofSeconds(1)).with(Races.IGNORED, "", Search.IF_CHEAP),
+          SimulationSetup.defaults(Duration.ofSeconds(1))
+              .with(RaceDetection.OFF, "", Minimization.IF_CHEAP),
           List.of());
 
   private static final Failure INTERRUPT = Failure.of(Failure.Kind.STOPPED, "signal: interrupt");
@@ -62,7 +63,7 @@ class TaskRunnerTest {
   }
 
   private void stopSearch(WorkerMessage message) {
-    if (message.doing() != null) {
+    if (message.activity() != null) {
       TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), printed::add);
       printed.addAll(result.requireFailure().lines());
     }

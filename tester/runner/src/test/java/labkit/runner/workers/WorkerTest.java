@@ -85,7 +85,7 @@ class WorkerTest {
   void rejectsResultForAnotherTask() throws Exception {
     try (Worker worker = worker(READY + passed(7) + passed(2))) {
       TaskResult result = worker.run(task(1)).orElseThrow();
-      assertThat(result.kind()).isEqualTo(TaskResult.Kind.ENDED);
+      assertThat(result.kind()).isEqualTo(TaskResult.Kind.WORKER_EXITED);
       assertThat(result.requireFailure().kind()).isEqualTo(Failure.Kind.PANIC);
       assertThat(worker.hasEnded()).isTrue();
     }
@@ -95,7 +95,7 @@ class WorkerTest {
   void rejectsResultSentInAdvance() throws Exception {
     try (Worker worker = worker(READY + passed(1) + sendResult(1) + "read task; sleep 100")) {
       assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
-      assertThat(worker.run(task(2)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.ENDED);
+      assertThat(worker.run(task(2)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.WORKER_EXITED);
     }
   }
 

@@ -12,6 +12,6 @@ public record Access(Kind kind, AccessSite site, AccessContext context) {
   }
 
   static Access of(Kind kind, int siteId, @Nullable AccessContext context) {
-    return new Access(kind, AccessSite.of(siteId), Objects.requireNonNull(context));
+    return new Access(kind, AccessSite.byId(siteId), Objects.requireNonNull(context));
   }
 }

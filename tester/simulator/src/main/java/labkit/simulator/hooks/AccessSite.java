@@ -30,7 +30,7 @@ public record AccessSite(String field, String file, int line, String type, Strin
     return new AccessSite(field, file, otherLine, type, method);
   }
 
-  static AccessSite of(int id) {
+  static AccessSite byId(int id) {
     synchronized (BY_ID) {
       return BY_ID.get(id);
     }

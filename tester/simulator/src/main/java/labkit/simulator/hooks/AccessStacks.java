@@ -37,7 +37,7 @@ final class AccessStacks {
       return;
     }
     List<Capture> atSite =
-        captured.get(new Key(AccessSite.of(site), thread.heldLocks.actor.number()));
+        captured.get(new Key(AccessSite.byId(site), thread.heldLocks.actor.number()));
     if (atSite != null) {
       atSite.removeIf(previous -> previous.variable == variable);
       atSite.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.actor)));
@@ -46,7 +46,7 @@ final class AccessStacks {
 
   /** The stack of the latest matching access; null unless an earlier run had a race there. */
   @SuppressWarnings("ReferenceEquality")
-  DataRace.@Nullable Stack of(Object variable, Access access) {
+  DataRace.@Nullable Stack stackOf(Object variable, Access access) {
     for (Capture capture : captured.getOrDefault(Key.of(access), List.of())) {
       if (capture.variable == variable) {
         return capture.stack;

@@ -25,7 +25,7 @@ public final class ArrayHooks {
   private static void access(Access.Kind kind, @Nullable Object array, int index, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && array != null && index >= 0 && index < Array.getLength(array)) {
-      VariableState element = thread.detector.objects.of(array).indexed().element(index);
+      VariableState element = thread.detector.shadows.getOrCreate(array).indexed().element(index);
       thread.maybeYieldBefore(element);
       element.access(kind, thread, site, array, index);
     }
@@ -65,7 +65,7 @@ public final class ArrayHooks {
   private static void accessAll(Access.Kind kind, @Nullable Object array, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && array != null && array.getClass().isArray()) {
-      IndexedElements elements = thread.detector.objects.of(array).indexed();
+      IndexedElements elements = thread.detector.shadows.getOrCreate(array).indexed();
       thread.maybeYieldBefore(elements.shared());
       elements.accessAll(kind, thread, site, array);
     }

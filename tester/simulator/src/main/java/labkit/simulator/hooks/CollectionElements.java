@@ -14,7 +14,7 @@ final class CollectionElements {
   private final ConcurrentAccesses bulkReads = new ConcurrentAccesses();
 
   /** One element's history. The key must be a JDK value type, so that no user code runs. */
-  VariableState of(Object key) {
+  VariableState variableFor(Object key) {
     // Not computeIfAbsent: linking its lambda would reenter the hooks.
     VariableState found = byKey.get(key);
     if (found == null) {

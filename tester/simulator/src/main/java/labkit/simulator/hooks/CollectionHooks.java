@@ -27,12 +27,12 @@ public final class CollectionHooks {
       ArrayHooks.readArray(object, site);
       return;
     }
-    ShadowState shadow = thread.detector.objects.of(backing);
-    Object monitor = TrackedCollections.enter(thread, object, backing);
+    ShadowState shadow = thread.detector.shadows.getOrCreate(backing);
+    Object monitor = TrackedCollections.enterMonitor(thread, object, backing);
     thread.maybeYieldBefore(shadow.structure());
     shadow.elements().access(Access.Kind.READ, thread, site, backing);
     shadow.structure().read(thread, site, backing, VariableState.NO_INDEX);
-    TrackedCollections.leave(thread, monitor);
+    TrackedCollections.exitMonitor(thread, monitor);
   }
 
   /** Before a call that depends only on the structure, such as {@code size()}. */
@@ -45,10 +45,10 @@ public final class CollectionHooks {
     ThreadState thread = RaceDetector.running;
     Object backing = backingCollection(object);
     if (thread != null && object != null && backing != null) {
-      Object monitor = TrackedCollections.enter(thread, object, backing);
-      VariableState structure = thread.detector.objects.of(backing).structure();
+      Object monitor = TrackedCollections.enterMonitor(thread, object, backing);
+      VariableState structure = thread.detector.shadows.getOrCreate(backing).structure();
       structure.write(thread, site, backing, VariableState.NO_INDEX);
-      TrackedCollections.leave(thread, monitor);
+      TrackedCollections.exitMonitor(thread, monitor);
     }
   }
 
@@ -119,14 +119,14 @@ public final class CollectionHooks {
     ThreadState thread = RaceDetector.running;
     Object backing = backingCollection(object);
     if (thread != null && object != null && backing != null) {
-      ShadowState shadow = thread.detector.objects.of(backing);
-      Object monitor = TrackedCollections.enter(thread, object, backing);
+      ShadowState shadow = thread.detector.shadows.getOrCreate(backing);
+      Object monitor = TrackedCollections.enterMonitor(thread, object, backing);
       thread.maybeYieldBefore(shadow.structure());
       shadow.structure().read(thread, site, backing, VariableState.NO_INDEX);
       if (key != null && object == backing) {
         accessElement(thread, shadow, backing, key, site, kind);
       }
-      TrackedCollections.leave(thread, monitor);
+      TrackedCollections.exitMonitor(thread, monitor);
     }
   }
 
@@ -144,8 +144,11 @@ public final class CollectionHooks {
         return;
       }
       shadow.indexed().element(i).access(kind, thread, site, backing, i);
-    } else if (TrackedCollections.isValue(key)) {
-      shadow.elements().of(key).access(kind, thread, site, backing, VariableState.NO_INDEX);
+    } else if (TrackedCollections.isJdkValue(key)) {
+      shadow
+          .elements()
+          .variableFor(key)
+          .access(kind, thread, site, backing, VariableState.NO_INDEX);
     } else {
       return;
     }
@@ -162,8 +165,8 @@ public final class CollectionHooks {
     if (TrackedCollections.isTracked(object)) {
       return object;
     }
-    ShadowState shadow = RaceDetector.current().objects.find(object);
-    Object backing = shadow == null ? null : shadow.viewOf();
+    ShadowState shadow = RaceDetector.current().shadows.find(object);
+    Object backing = shadow == null ? null : shadow.backingCollection();
     return backing != null && TrackedCollections.isTracked(backing) ? backing : null;
   }
 
@@ -178,7 +181,7 @@ public final class CollectionHooks {
     }
     Object backing = backingCollection(source);
     if (backing != null && !TrackedCollections.isTracked(view)) {
-      RaceDetector.current().objects.of(view).setViewOf(backing);
+      RaceDetector.current().shadows.getOrCreate(view).setBackingCollection(backing);
     }
   }
 

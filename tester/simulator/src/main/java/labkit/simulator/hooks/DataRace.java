@@ -8,10 +8,10 @@ import java.util.Optional;
  * happens-before.
  *
  * @param variable the variable's name, such as {@code Raft.log}, or empty
- * @param owner the simple class name of the array or collection; empty for a field
+ * @param containerType the simple class name of the array or collection; empty for a field
  * @param index the element's index, or -1 if the variable is not an indexed element
  */
-public record DataRace(String variable, String owner, int index, Side first, Side second) {
+public record DataRace(String variable, String containerType, int index, Side first, Side second) {
 
   /**
    * One of the two accesses.
@@ -34,18 +34,18 @@ public record DataRace(String variable, String owner, int index, Side first, Sid
   }
 
   /** Identifies a race by its field and its two source locations, in either order. */
-  public record Pair(String field, String one, String other) {
+  public record Key(String field, String firstPlace, String secondPlace) {
 
-    static Pair of(Access first, Access second) {
+    static Key of(Access first, Access second) {
       String one = first.site().place();
       String other = second.site().place();
       String field = second.site().field();
-      return one.compareTo(other) <= 0 ? new Pair(field, one, other) : new Pair(field, other, one);
+      return one.compareTo(other) <= 0 ? new Key(field, one, other) : new Key(field, other, one);
     }
   }
 
   /** The key by which races are deduplicated. */
-  public Pair pair() {
-    return Pair.of(first.access, second.access);
+  public Key key() {
+    return Key.of(first.access, second.access);
   }
 }

@@ -30,7 +30,7 @@ public final class FieldHooks {
   /** Before a read of a plain (non-volatile) field. */
   public static void readField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && !variable.isReadIn(thread.epoch)) {
+    if (thread != null && variable != null && !variable.canSkipRead(thread.epoch)) {
       thread.maybeYieldBefore(variable);
       variable.read(thread, site, null, VariableState.NO_INDEX);
     }
@@ -39,7 +39,7 @@ public final class FieldHooks {
   /** Before a write to a plain field. */
   public static void writeField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && !variable.isOnlyWrittenIn(thread.epoch)) {
+    if (thread != null && variable != null && !variable.canSkipWrite(thread.epoch)) {
       thread.maybeYieldBefore(variable);
       variable.write(thread, site, null, VariableState.NO_INDEX);
     }
@@ -50,9 +50,9 @@ public final class FieldHooks {
    *
    * @param object the receiver; null for a static field
    */
-  public static void volatileRead(@Nullable VariableState variable, @Nullable Object object) {
+  public static void afterVolatileRead(@Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && thread.ignoreDepth == 0) {
+    if (thread != null && variable != null && thread.ignoreEdgesDepth == 0) {
       thread.acquire(variable.sync(thread));
       if (areHandlesUsed) {
         afterHandleRead(object);
@@ -61,9 +61,10 @@ public final class FieldHooks {
   }
 
   /** Before a volatile write. */
-  public static void volatileWrite(@Nullable VariableState variable, @Nullable Object object) {
+  public static void beforeVolatileWrite(
+      @Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && variable != null && thread.ignoreDepth == 0) {
+    if (thread != null && variable != null && thread.ignoreEdgesDepth == 0) {
       thread.release(variable.sync(thread));
       if (areHandlesUsed) {
         beforeHandleWrite(object);
@@ -88,7 +89,7 @@ public final class FieldHooks {
   public static void nameAfterField(@Nullable Object value, String field) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && value != null) {
-      ObjectNames.assignName(thread.detector.objects, value, field);
+      ObjectNames.assignName(thread.detector.shadows, value, field);
     }
   }
 

@@ -13,7 +13,7 @@ public final class HappensBeforeHooks {
   /** The running thread; null if it is ignoring edges or the caller is not simulated. */
   private static @Nullable ThreadState edgeRecordingThread() {
     ThreadState thread = RaceDetector.running;
-    return thread != null && thread.ignoreDepth == 0 && Thread.currentThread().isVirtual()
+    return thread != null && thread.ignoreEdgesDepth == 0 && Thread.currentThread().isVirtual()
         ? thread
         : null;
   }
@@ -27,7 +27,7 @@ public final class HappensBeforeHooks {
     if (thread.currentMap != null) {
       MapHooks.reacquire(thread);
     }
-    ShadowState shadow = thread.detector.objects.find(object);
+    ShadowState shadow = thread.detector.shadows.find(object);
     SyncObject sync = shadow == null ? null : shadow.syncOrNull();
     if (sync != null) {
       thread.acquire(sync);
@@ -38,7 +38,7 @@ public final class HappensBeforeHooks {
   public static void release(@Nullable Object object) {
     ThreadState thread = edgeRecordingThread();
     if (thread != null && object != null) {
-      thread.release(thread.detector.objects.of(object).sync());
+      thread.release(thread.detector.shadows.getOrCreate(object).sync());
     }
   }
 
@@ -53,8 +53,9 @@ public final class HappensBeforeHooks {
   public static void acquireWriteLock(Object lock) {
     acquire(lock);
     ThreadState thread = edgeRecordingThread();
-    ShadowState shadow = thread == null ? null : thread.detector.objects.find(lock);
-    SyncObject readers = shadow == null ? null : shadow.syncs().get(MapHooks.SpecialKey.READERS);
+    ShadowState shadow = thread == null ? null : thread.detector.shadows.find(lock);
+    SyncObject readers =
+        shadow == null ? null : shadow.syncsByKey().get(MapHooks.SpecialKey.READERS);
     if (thread != null && readers != null) {
       thread.acquire(readers);
     }
@@ -64,7 +65,7 @@ public final class HappensBeforeHooks {
   public static void releaseReadLock(Object lock) {
     ThreadState thread = edgeRecordingThread();
     if (thread != null) {
-      thread.release(thread.detector.objects.of(lock).syncOf(MapHooks.SpecialKey.READERS));
+      thread.release(thread.detector.shadows.getOrCreate(lock).syncOf(MapHooks.SpecialKey.READERS));
     }
   }
 
@@ -77,14 +78,14 @@ public final class HappensBeforeHooks {
   public static void ignoreEdges() {
     ThreadState thread = RaceDetector.running;
     if (thread != null && Thread.currentThread().isVirtual()) {
-      thread.ignoreDepth++;
+      thread.ignoreEdgesDepth++;
     }
   }
 
   public static void stopIgnoringEdges() {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && thread.ignoreDepth > 0 && Thread.currentThread().isVirtual()) {
-      thread.ignoreDepth--;
+    if (thread != null && thread.ignoreEdgesDepth > 0 && Thread.currentThread().isVirtual()) {
+      thread.ignoreEdgesDepth--;
     }
   }
 
@@ -99,15 +100,15 @@ public final class HappensBeforeHooks {
     if (thread == null || !Thread.currentThread().isVirtual()) {
       return 0;
     }
-    int savedIgnoreDepth = thread.ignoreDepth;
-    thread.ignoreDepth = 0;
+    int savedIgnoreDepth = thread.ignoreEdgesDepth;
+    thread.ignoreEdgesDepth = 0;
     return savedIgnoreDepth;
   }
 
   public static void exitToString(int savedIgnoreDepth) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && Thread.currentThread().isVirtual()) {
-      thread.ignoreDepth = savedIgnoreDepth;
+      thread.ignoreEdgesDepth = savedIgnoreDepth;
     }
   }
 
@@ -145,7 +146,7 @@ public final class HappensBeforeHooks {
   public static void onCatch(Throwable thrown) {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.ignoreDepth = 0;
+      thread.ignoreEdgesDepth = 0;
       thread.initializerDepth = InitializerHooks.initializerDepth();
       thread.currentMap = null;
       if (thrown instanceof InterruptedException) {
@@ -182,14 +183,14 @@ public final class HappensBeforeHooks {
   public static void beginOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.isOptimistic = true;
+      thread.isInOptimisticRead = true;
     }
   }
 
   public static void endOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
-      thread.isOptimistic = false;
+      thread.isInOptimisticRead = false;
     }
   }
 }

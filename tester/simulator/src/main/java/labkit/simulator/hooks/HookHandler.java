@@ -21,7 +21,7 @@ public abstract class HookHandler {
    * A test library such as Mockito is about to read the clock. Its loops take no virtual time, so a
    * loop that waits for a deadline would never end.
    */
-  public void beforeToolReadsClock() {}
+  public void beforeTestLibraryReadsClock() {}
 
   /** A seeded random number in a simulation, and zero otherwise. */
   public long randomLong() {
@@ -34,13 +34,13 @@ public abstract class HookHandler {
   public void onBackEdge() {}
 
   /** Before an operation that may observe other threads' writes. */
-  public void maybeYield() {}
+  public void maybeYieldBeforeSync() {}
 
   /** A preemption point only if the thread holds no lock. */
   public void maybeYieldIfUnlocked() {}
 
   /** After an operation that other threads may observe. */
-  public void maybeYieldAfter() {}
+  public void maybeYieldAfterSync() {}
 
   /** Before a thread that holds no lock accesses a variable that another thread has used. */
   public void maybeYieldBeforeSharedAccess() {}
@@ -107,7 +107,7 @@ public abstract class HookHandler {
   }
 
   /** Runs a delayed task in place of the common pool, and returns it. Null outside a simulation. */
-  public @Nullable ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
+  public @Nullable ScheduledFuture<?> runDelayedOrNull(ScheduledFuture<?> task) {
     return null;
   }
 

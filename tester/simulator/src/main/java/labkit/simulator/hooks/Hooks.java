@@ -69,8 +69,8 @@ public final class Hooks {
     return active().nanoTime();
   }
 
-  public static void beforeToolReadsClock() {
-    active().beforeToolReadsClock();
+  public static void beforeTestLibraryReadsClock() {
+    active().beforeTestLibraryReadsClock();
   }
 
   public static long currentTimeMillis() {
@@ -80,7 +80,7 @@ public final class Hooks {
   }
 
   /** For java.time: the nanoseconds since {@code offsetSeconds} after the epoch. */
-  public static long nanosSince(long offsetSeconds, long realNanos) {
+  public static long nanoTimeAdjustment(long offsetSeconds, long realNanos) {
     return isActive()
         ? (SIMULATED_WALL_CLOCK_BASE_MS / 1000 - offsetSeconds) * NANOS_PER_S + nanoTime()
         : realNanos;
@@ -152,16 +152,16 @@ public final class Hooks {
     active().onBackEdge();
   }
 
-  public static void maybeYield() {
-    active().maybeYield();
+  public static void maybeYieldBeforeSync() {
+    active().maybeYieldBeforeSync();
   }
 
   public static void maybeYieldIfUnlocked() {
     active().maybeYieldIfUnlocked();
   }
 
-  public static void maybeYieldAfter() {
-    active().maybeYieldAfter();
+  public static void maybeYieldAfterSync() {
+    active().maybeYieldAfterSync();
   }
 
   // ---- Threads
@@ -223,8 +223,8 @@ public final class Hooks {
     return tryRunAsync(task::quietlyInvoke) ? task : null;
   }
 
-  public static @Nullable ScheduledFuture<?> tryRunDelayed(ScheduledFuture<?> task) {
-    return active().tryRunDelayed(task);
+  public static @Nullable ScheduledFuture<?> runDelayedOrNull(ScheduledFuture<?> task) {
+    return active().runDelayedOrNull(task);
   }
 
   // Parallel streams stay sequential, because they would run on the common pool's real threads.
@@ -258,7 +258,7 @@ public final class Hooks {
   /**
    * Replaces Cleaner.register, so that the action runs only on request. Null outside a simulation.
    */
-  public static Cleaner.@Nullable Cleanable cleanable(Runnable action) {
+  public static Cleaner.@Nullable Cleanable newCleanable(Runnable action) {
     return isActive() ? new OnceCleanable(action) : null;
   }
 

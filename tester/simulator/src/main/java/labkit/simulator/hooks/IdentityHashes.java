@@ -128,7 +128,7 @@ public final class IdentityHashes {
   private static void assignHash(Object object) {
     RaceDetector detector = RaceDetector.current;
     // The race detector may have stored an ID where the hash goes; see ShadowTable.
-    boolean hasShadowId = detector != null && detector.objects.hasId(object);
+    boolean hasShadowId = detector != null && detector.shadows.hasId(object);
     if (MarkWord.hasHash(object) && !hasShadowId) {
       return;
     }
@@ -138,7 +138,7 @@ public final class IdentityHashes {
     countsByClassName.put(name, count);
     int hash = Math.max(1, (seedOffset + name.hashCode() + count * MULTIPLIER) & Integer.MAX_VALUE);
     if (hasShadowId) {
-      RaceDetector.current().objects.replaceIdWithHash(object, hash);
+      RaceDetector.current().shadows.replaceIdWithHash(object, hash);
     } else {
       MarkWord.setHash(object, hash);
     }

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 public final class InitializerHooks {
 
   /** The name of the method that reruns a class's static initializer. */
-  public static final String RESET = "$simulator$reset";
+  public static final String RESET_METHOD_NAME = "$simulator$reset";
 
   /** A class, and the runs in which its initializer last started and last completed. */
   private static final class Entry {
@@ -82,7 +82,7 @@ public final class InitializerHooks {
    * Initializes a class if this run has not yet done so. Called before each use of its static
    * fields, static methods or constructors.
    */
-  public static void useClass(int id) {
+  public static void ensureInitialized(int id) {
     Entry entry = byId[id];
     if (entry.completedInRun != currentRun && (entry.startedInRun == 0 || Hooks.isActive())) {
       initialize(entry);
@@ -98,15 +98,15 @@ public final class InitializerHooks {
     Class<?> type = Class.forName(name, initialize, loader);
     Entry entry = initialize ? find(name) : null;
     if (entry != null && ClassLoader.getSystemClassLoader().equals(type.getClassLoader())) {
-      useClass(entry.id);
+      ensureInitialized(entry.id);
     }
     return type;
   }
 
   /**
    * Stands in for a class's static initializer. If rewritten code triggered it, this does nothing:
-   * that code calls {@link #useClass} next, where the initializer is free to block. For any other
-   * trigger, such as reflection, it runs the initializer now.
+   * that code calls {@link #ensureInitialized} next, where the initializer is free to block. For
+   * any other trigger, such as reflection, it runs the initializer now.
    */
   public static void onFirstUse(int id) {
     if (!StackWalker.getInstance()
@@ -118,7 +118,7 @@ public final class InitializerHooks {
                 .limit(1)
                 .anyMatch(caller ->
                     caller.equals(InitializerHooks.class.getName()) || find(caller) != null))) {
-      useClass(id);
+      ensureInitialized(id);
     }
   }
 
@@ -177,7 +177,7 @@ public final class InitializerHooks {
     try {
       Class<?> type = Class.forName(entry.name, true, ClassLoader.getSystemClassLoader());
       return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
-          .findStatic(type, RESET, noArguments);
+          .findStatic(type, RESET_METHOD_NAME, noArguments);
     } catch (ReflectiveOperationException _) { // the class has no static state
       return MethodHandles.empty(noArguments);
     }

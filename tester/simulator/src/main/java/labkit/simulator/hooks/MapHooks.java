@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MapHooks {
 
-  /** Entries in {@link ShadowState#syncs} that are not map keys. */
+  /** Entries in {@link ShadowState#syncsByKey} that are not map keys. */
   enum SpecialKey {
     /** Stands for every key. Also used for keys with a user-defined hashCode(). */
     ALL,
@@ -35,8 +35,10 @@ public final class MapHooks {
     if (object == null || !detector.hasMapViews) {
       return null;
     }
-    ShadowState shadow = detector.objects.find(object);
-    return shadow != null && shadow.viewOf() instanceof ConcurrentMap<?, ?> map ? map : null;
+    ShadowState shadow = detector.shadows.find(object);
+    return shadow != null && shadow.backingCollection() instanceof ConcurrentMap<?, ?> map
+        ? map
+        : null;
   }
 
   /** The key to synchronize on: the call's key where that is safe to hash, otherwise all keys. */
@@ -46,14 +48,14 @@ public final class MapHooks {
     return isByKey
             && map instanceof ConcurrentHashMap
             && key != null
-            && TrackedCollections.isValue(key)
+            && TrackedCollections.isJdkValue(key)
         ? key
         : SpecialKey.ALL;
   }
 
   public static void beforeMapRead(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
-    if (thread != null && thread.ignoreDepth == 0 && backingMap(object) != null) {
+    if (thread != null && thread.ignoreEdgesDepth == 0 && backingMap(object) != null) {
       thread.currentMap = object;
       thread.currentMapKey = key;
       reacquire(thread);
@@ -70,9 +72,9 @@ public final class MapHooks {
   /** Returns false, and does nothing, unless the object is backed by a concurrent map. */
   private static boolean release(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
-    Object map = thread == null || thread.ignoreDepth > 0 ? null : backingMap(object);
+    Object map = thread == null || thread.ignoreEdgesDepth > 0 ? null : backingMap(object);
     if (thread != null && map != null) {
-      thread.release(thread.detector.objects.of(map).syncOf(syncKeyOf(object, map, key)));
+      thread.release(thread.detector.shadows.getOrCreate(map).syncOf(syncKeyOf(object, map, key)));
     }
     return map != null;
   }
@@ -86,36 +88,36 @@ public final class MapHooks {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.currentMap = null;
-      if (thread.ignoreDepth == 0) {
+      if (thread.ignoreEdgesDepth == 0) {
         acquire(thread, object, key);
       }
     }
   }
 
   /** After a call such as {@code compute}, whose callback's effects must be released too. */
-  public static void afterMapFunction(@Nullable Object object, @Nullable Object key) {
+  public static void afterMapCompute(@Nullable Object object, @Nullable Object key) {
     afterMapCall(object, key);
     release(object, key);
   }
 
   private static void acquire(ThreadState thread, @Nullable Object object, @Nullable Object key) {
     Object map = backingMap(object);
-    ShadowState shadow = map == null ? null : RaceDetector.current().objects.find(map);
+    ShadowState shadow = map == null ? null : RaceDetector.current().shadows.find(map);
     if (map == null || shadow == null) {
       return;
     }
     Object syncKey = syncKeyOf(object, map, key);
     if (syncKey == SpecialKey.ALL) {
-      for (SyncObject sync : shadow.syncs().values()) {
+      for (SyncObject sync : shadow.syncsByKey().values()) {
         thread.acquire(sync);
       }
       return;
     }
-    SyncObject keySync = shadow.syncs().get(syncKey);
+    SyncObject keySync = shadow.syncsByKey().get(syncKey);
     if (keySync != null) {
       thread.acquire(keySync);
     }
-    SyncObject allKeysSync = shadow.syncs().get(SpecialKey.ALL);
+    SyncObject allKeysSync = shadow.syncsByKey().get(SpecialKey.ALL);
     if (allKeysSync != null) {
       thread.acquire(allKeysSync);
     }
@@ -124,9 +126,9 @@ public final class MapHooks {
   /** Records a view of a concurrent map. Returns false if the source is not backed by one. */
   static boolean recordView(Object view, Object source) {
     Object map = backingMap(source);
-    if (map != null && backingMap(view) == null && !TrackedCollections.isValue(view)) {
+    if (map != null && backingMap(view) == null && !TrackedCollections.isJdkValue(view)) {
       RaceDetector.current().hasMapViews = true;
-      RaceDetector.current().objects.of(view).setViewOf(map);
+      RaceDetector.current().shadows.getOrCreate(view).setBackingCollection(map);
     }
     return map != null;
   }

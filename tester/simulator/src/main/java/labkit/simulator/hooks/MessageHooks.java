@@ -52,7 +52,7 @@ public final class MessageHooks {
   }
 
   private static void readRecursively(@Nullable Object object, int site, int depth) {
-    if (object == null || depth > MAX_DEPTH || TrackedCollections.isValue(object)) {
+    if (object == null || depth > MAX_DEPTH || TrackedCollections.isJdkValue(object)) {
       return;
     }
     CollectionHooks.readAll(object, site);

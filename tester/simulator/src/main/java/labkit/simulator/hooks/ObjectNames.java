@@ -29,18 +29,18 @@ public final class ObjectNames {
   static void assignName(ShadowTable objects, Object value, String field) {
     Object synchronizer = synchronizerOf(value);
     if (synchronizer != null) {
-      nameIfUnnamed(objects.of(synchronizer), field);
+      nameIfUnnamed(objects.getOrCreate(synchronizer), field);
     } else if (TrackedCollections.isSynchronizedWrapper(value)) {
-      ShadowState wrapper = objects.of(value);
+      ShadowState wrapper = objects.getOrCreate(value);
       nameIfUnnamed(wrapper, field);
-      Object wrapped = wrapper.viewOf();
+      Object wrapped = wrapper.backingCollection();
       if (wrapped != null) {
-        nameIfUnnamed(objects.of(wrapped), field);
+        nameIfUnnamed(objects.getOrCreate(wrapped), field);
       }
     } else if (value.getClass() == Object.class
         || value.getClass().isArray()
         || TrackedCollections.isTracked(value)) {
-      nameIfUnnamed(objects.of(value), field);
+      nameIfUnnamed(objects.getOrCreate(value), field);
     }
   }
 

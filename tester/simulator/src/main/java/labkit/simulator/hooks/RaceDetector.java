@@ -52,9 +52,9 @@ public final class RaceDetector {
           VariableState.class);
 
   /** This run's sequence number within the JVM. */
-  final int run = ++runCount;
+  final int runNumber = ++runCount;
 
-  final ShadowTable objects = new ShadowTable();
+  final ShadowTable shadows = new ShadowTable();
 
   final AccessStacks stacks;
 
@@ -65,9 +65,9 @@ public final class RaceDetector {
   int slotCount;
 
   /** Dead threads whose slots have not been reused yet, oldest first. */
-  final Deque<ThreadState> dead = new ArrayDeque<>();
+  final Deque<ThreadState> deadThreads = new ArrayDeque<>();
 
-  private final Map<DataRace.Pair, DataRace> races = new LinkedHashMap<>();
+  private final Map<DataRace.Key, DataRace> races = new LinkedHashMap<>();
 
   private RaceDetector(List<DataRace> knownRaces) {
     stacks = new AccessStacks(knownRaces);
@@ -111,7 +111,7 @@ public final class RaceDetector {
     Object[] objects = {new Object(), new int[1], new Object()};
     ShadowState[] entries = new ShadowState[objects.length];
     for (int i = 0; i < objects.length; i++) {
-      entries[i] = table.of(objects[i]);
+      entries[i] = table.getOrCreate(objects[i]);
     }
     System.gc(); // moves the objects
     for (int i = 0; i < objects.length; i++) {
@@ -130,7 +130,7 @@ public final class RaceDetector {
    */
   public static void beginRun(List<DataRace> knownRaces) {
     if (current != null) {
-      current.objects.clear();
+      current.shadows.clear();
     }
     current = new RaceDetector(knownRaces);
     running = null;
@@ -172,7 +172,7 @@ public final class RaceDetector {
    * can hide a race with a very old access, but never invents one.
    */
   @Nullable ThreadState takeReusableSlot() {
-    return dead.size() > SLOT_REUSE_DELAY ? dead.removeFirst() : null;
+    return deadThreads.size() > SLOT_REUSE_DELAY ? deadThreads.removeFirst() : null;
   }
 
   public static void setRunning(@Nullable ThreadState thread) {
@@ -193,7 +193,7 @@ public final class RaceDetector {
         && other != null
         && thread != other
         && other.isDead()
-        && thread.ignoreDepth == 0) {
+        && thread.ignoreEdgesDepth == 0) {
       thread.join(other);
     }
   }
@@ -202,7 +202,7 @@ public final class RaceDetector {
    * Releases the running thread's clock after it has constructed a server. Handlers acquire the
    * result in {@link #onHandlerStart}.
    */
-  public static SyncObject publish() {
+  public static SyncObject publishConstruction() {
     SyncObject sync = new SyncObject();
     ThreadState thread = running;
     if (thread != null) {
@@ -219,14 +219,14 @@ public final class RaceDetector {
     ThreadState thread = running;
     if (thread != null) {
       thread.resetClock();
-      acquirePublished(published);
+      acquireConstruction(published);
     }
   }
 
   /**
    * Orders the running thread after a server's construction, when it moves to that server's host.
    */
-  public static void acquirePublished(@Nullable SyncObject published) {
+  public static void acquireConstruction(@Nullable SyncObject published) {
     ThreadState thread = running;
     if (thread != null && published != null) {
       thread.acquire(published);
@@ -243,15 +243,15 @@ public final class RaceDetector {
     ThreadState thread = running;
     running = null; // ignore the accesses made while reporting
     try {
-      DataRace.Pair pair = DataRace.Pair.of(first, second);
+      DataRace.Key pair = DataRace.Key.of(first, second);
       if (!races.containsKey(pair)) {
         races.put(
             pair,
             new DataRace(
-                container == null ? second.site().field() : objects.nameOf(container),
+                container == null ? second.site().field() : shadows.nameOf(container),
                 container == null ? "" : container.getClass().getSimpleName(),
                 index,
-                side(first, stacks.of(variable, first)),
+                side(first, stacks.stackOf(variable, first)),
                 side(second, DataRace.Stack.now(second.context().actor()))));
       }
     } finally {
@@ -263,7 +263,7 @@ public final class RaceDetector {
     List<String> locks =
         Arrays.stream(access.context().locks())
             .filter(HeldLocks::isUserLock)
-            .map(lock -> ObjectNames.describeLock(lock, objects.nameOf(lock)))
+            .map(lock -> ObjectNames.describeLock(lock, shadows.nameOf(lock)))
             .toList();
     return new DataRace.Side(access, locks, Optional.ofNullable(stack));
   }

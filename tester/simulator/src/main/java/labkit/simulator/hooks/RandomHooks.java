@@ -57,12 +57,12 @@ public final class RandomHooks {
   }
 
   /** Fixes the iteration order of immutable sets and maps, which the JDK randomizes at startup. */
-  public static long salt() {
+  public static long immutableCollectionSalt() {
     return 0x9E37_79B9L;
   }
 
   /** Replaces the JDK's random choice of the direction in which those sets and maps iterate. */
-  public static boolean isReversed() {
+  public static boolean isImmutableCollectionReversed() {
     return false;
   }
 

@@ -31,18 +31,18 @@ final class ShadowState extends WeakReference<Object> {
 
   private @Nullable IndexedElements indexed;
   private @Nullable SyncObject sync;
-  private @Nullable Map<Object, SyncObject> syncs;
+  private @Nullable Map<Object, SyncObject> syncsByKey;
 
   ShadowState(Object object) {
     super(object);
   }
 
   /** The backing collection; null if the object is not a view. */
-  @Nullable Object viewOf() {
+  @Nullable Object backingCollection() {
     return viewed == null ? null : viewed.get();
   }
 
-  void setViewOf(Object collection) {
+  void setBackingCollection(Object collection) {
     viewed = new WeakReference<>(collection);
   }
 
@@ -59,19 +59,19 @@ final class ShadowState extends WeakReference<Object> {
   }
 
   /** For a concurrent map: one sync object per key. */
-  Map<Object, SyncObject> syncs() {
-    if (syncs == null) {
-      syncs = new HashMap<>();
+  Map<Object, SyncObject> syncsByKey() {
+    if (syncsByKey == null) {
+      syncsByKey = new HashMap<>();
     }
-    return syncs;
+    return syncsByKey;
   }
 
   SyncObject syncOf(Object key) {
     // Not computeIfAbsent: linking its lambda would reenter the hooks.
-    SyncObject found = syncs().get(key);
+    SyncObject found = syncsByKey().get(key);
     if (found == null) {
       found = new SyncObject();
-      syncs().put(key, found);
+      syncsByKey().put(key, found);
     }
     return found;
   }

@@ -54,7 +54,7 @@ final class ShadowTable {
   }
 
   /** Creates the entry if necessary. */
-  ShadowState of(Object object) {
+  ShadowState getOrCreate(Object object) {
     ShadowState found = find(object);
     return found != null ? found : add(object);
   }

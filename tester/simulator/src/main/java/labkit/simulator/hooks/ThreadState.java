@@ -37,13 +37,13 @@ public final class ThreadState {
   private @Nullable SyncObject interrupts;
 
   /** While positive, the thread's synchronization creates no happens-before edges. */
-  int ignoreDepth;
+  int ignoreEdgesDepth;
 
   /** While positive, the thread is in a static initializer, whose accesses cannot race. */
   int initializerDepth;
 
   /** Whether the thread is in an optimistic read of a StampedLock. */
-  boolean isOptimistic;
+  boolean isInOptimisticRead;
 
   /** The concurrent map that the thread is calling, if any. */
   @Nullable Object currentMap;
@@ -52,7 +52,7 @@ public final class ThreadState {
 
   ThreadState(RaceDetector detector, HeldLocks heldLocks) {
     this.detector = detector;
-    runBits = (long) detector.run << RUN_SHIFT; // the run's high bits overflow harmlessly
+    runBits = (long) detector.runNumber << RUN_SHIFT; // the run's high bits overflow harmlessly
     this.heldLocks = heldLocks;
     ThreadState predecessor = detector.takeReusableSlot();
     slot = predecessor == null ? detector.slotCount++ : predecessor.slot;
@@ -96,7 +96,7 @@ public final class ThreadState {
    * lock, and its race would go unnoticed.
    */
   void maybeYieldBefore(VariableState variable) {
-    if (ignoreDepth == 0 && heldLocks.isEmpty() && variable.isShared(this)) {
+    if (ignoreEdgesDepth == 0 && heldLocks.isEmpty() && variable.isShared(this)) {
       Hooks.active().maybeYieldBeforeSharedAccess();
     }
   }
@@ -185,7 +185,7 @@ public final class ThreadState {
   void markDead() {
     if (!isDead) {
       isDead = true;
-      detector.dead.addLast(this);
+      detector.deadThreads.addLast(this);
     }
   }
 }

@@ -80,7 +80,7 @@ final class TrackedCollections {
   }
 
   /** Whether a key's hashCode() and equals() are the JDK's, and so are safe to call. */
-  static boolean isValue(Object key) {
+  static boolean isJdkValue(Object key) {
     return key instanceof String
         || key instanceof Number && isJdkObject(key)
         || key instanceof Character
@@ -110,9 +110,9 @@ final class TrackedCollections {
    * Tells the race detector about the monitor that a synchronized collection is about to take.
    *
    * @param backing the collection that the object is, wraps or is a view of
-   * @return the monitor to pass to {@link #leave}; null if the object is not synchronized
+   * @return the monitor to pass to {@link #exitMonitor}; null if the object is not synchronized
    */
-  static @Nullable Object enter(ThreadState thread, Object object, Object backing) {
+  static @Nullable Object enterMonitor(ThreadState thread, Object object, Object backing) {
     Object monitor = monitorOf(object, backing);
     if (monitor != null) {
       HappensBeforeHooks.acquire(monitor);
@@ -121,7 +121,7 @@ final class TrackedCollections {
     return monitor;
   }
 
-  static void leave(ThreadState thread, @Nullable Object monitor) {
+  static void exitMonitor(ThreadState thread, @Nullable Object monitor) {
     if (monitor != null) {
       thread.heldLocks.remove(monitor);
       HappensBeforeHooks.release(monitor);

@@ -49,8 +49,8 @@ public final class VariableState {
   }
 
   private void resetIfNewRun(ThreadState thread) {
-    if (run != thread.detector.run) {
-      run = thread.detector.run;
+    if (run != thread.detector.runNumber) {
+      run = thread.detector.runNumber;
       writeEpoch = 0;
       readEpoch = 0;
       writer = null;
@@ -79,11 +79,11 @@ public final class VariableState {
   }
 
   /** Whether a read can be skipped, because an access in the same epoch is already recorded. */
-  boolean isReadIn(long epoch) {
+  boolean canSkipRead(long epoch) {
     return readEpoch == epoch || writeEpoch == epoch;
   }
 
-  boolean isOnlyWrittenIn(long epoch) {
+  boolean canSkipWrite(long epoch) {
     return writeEpoch == epoch && readEpoch == 0 && concurrentReads == null;
   }
 
@@ -104,7 +104,7 @@ public final class VariableState {
   void read(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;
-    if (isReadIn(epoch) || thread.isOptimistic || thread.initializerDepth > 0) {
+    if (canSkipRead(epoch) || thread.isInOptimisticRead || thread.initializerDepth > 0) {
       return;
     }
     if (concurrentReads != null && concurrentReads.contains(epoch)) {
@@ -138,7 +138,7 @@ public final class VariableState {
   void write(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;
-    if (isOnlyWrittenIn(epoch) || thread.initializerDepth > 0) {
+    if (canSkipWrite(epoch) || thread.initializerDepth > 0) {
       return;
     }
     thread.onAccess(this, site);

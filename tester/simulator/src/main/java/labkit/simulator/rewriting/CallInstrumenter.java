@@ -42,6 +42,7 @@ final class CallInstrumenter {
 
   /** The first local variable that the method does not use. */
   private final int freeSlot;
+
   private final String owner;
   private final String method;
 

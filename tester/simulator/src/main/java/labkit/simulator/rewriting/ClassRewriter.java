@@ -17,9 +17,9 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
 import java.util.Objects;
-import labkit.MethodReferences;
+import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.KitMethod;
-import labkit.simulator.rewriting.RewrittenClass.Detail;
+import labkit.simulator.rewriting.RewrittenClass.HookLevel;
 
 /**
  * Rewrites a class under test for simulation, preserving its behavior.
@@ -39,13 +39,13 @@ public final class ClassRewriter implements ClassTransform {
   private final RewrittenClass type;
   private final StaticInitializerCopy initializerCopy;
   private final RaceInstrumenter raceInstrumenter;
-  private final MethodReferences methodReferences;
+  private final MethodReferenceRewriter methodReferences;
 
   private ClassRewriter(RewrittenClass type) {
     this.type = type;
     initializerCopy = new StaticInitializerCopy(type);
     raceInstrumenter = new RaceInstrumenter(type);
-    methodReferences = new MethodReferences(type.model(), "$simulator$call$");
+    methodReferences = new MethodReferenceRewriter(type.model(), "$simulator$call$");
   }
 
   /** Rewrites a class, dropping optional hooks if a method would exceed the JVM's size limit. */
@@ -54,10 +54,10 @@ public final class ClassRewriter implements ClassTransform {
     ClassFile classFile = ClassFiles.withHierarchyOf(loader);
     ClassModel model = classFile.parse(bytes);
     IllegalArgumentException tooLarge = null;
-    for (Detail detail : Detail.values()) {
+    for (HookLevel hookLevel : HookLevel.values()) {
       try {
         RewrittenClass type =
-            new RewrittenClass(model, new ClassFiles(loader), instrumentation, detail);
+            new RewrittenClass(model, new ClassFiles(loader), instrumentation, hookLevel);
         return classFile.transformClass(model, new ClassRewriter(type));
       } catch (IllegalArgumentException e) {
         tooLarge = e;
@@ -138,7 +138,7 @@ public final class ClassRewriter implements ClassTransform {
   public void atEnd(ClassBuilder builder) {
     initializerCopy.addIfMissing(builder);
     raceInstrumenter.atEnd(builder);
-    methodReferences.addMethods(builder);
+    methodReferences.addBridgeMethods(builder);
   }
 
   private void rewriteMethod(ClassBuilder builder, MethodModel method) {
@@ -194,14 +194,14 @@ public final class ClassRewriter implements ClassTransform {
   /** Replaces the synchronized modifier with hooks that exit the monitor on every path. */
   private void rewriteSynchronizedBody(CodeBuilder code, CodeModel original, MethodModel method) {
     if (!type.isKit()) {
-      HookEmitter.call(code, "maybeYield");
+      HookEmitter.call(code, "maybeYieldBeforeSync");
     }
     emitMonitorHook(code, method, "monitorEnter");
     CodeTransform exitMonitor =
         HookEmitter.beforeReturn(inner -> {
           emitMonitorHook(inner, method, "monitorExit");
-          if (type.yieldsAfter()) {
-            HookEmitter.call(inner, "maybeYieldAfter");
+          if (type.yieldsAfterSync()) {
+            HookEmitter.call(inner, "maybeYieldAfterSync");
           }
         });
     Label start = code.newBoundLabel();

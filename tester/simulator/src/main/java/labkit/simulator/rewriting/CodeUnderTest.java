@@ -63,7 +63,7 @@ public final class CodeUnderTest {
   }
 
   private static boolean isObserver(String internalName) {
-    CodeOrigin origin = CodeOrigin.ofInternal(internalName);
+    CodeOrigin origin = CodeOrigin.ofInternalName(internalName);
     return origin == CodeOrigin.KIT
         || (Standalone.isOn() ? origin == CodeOrigin.LIBRARY : isLogging(internalName));
   }
@@ -85,7 +85,7 @@ public final class CodeUnderTest {
    * standalone mode ({@code @SimulatedTest}) gives such classes virtual time.
    */
   public static boolean needsVirtualClock(String internalName, byte[] classFile) {
-    if (!Standalone.isOn() || CodeOrigin.ofInternal(internalName) != CodeOrigin.LIBRARY) {
+    if (!Standalone.isOn() || CodeOrigin.ofInternalName(internalName) != CodeOrigin.LIBRARY) {
       return false;
     }
     // A crude but fast search of the constant pool for the method names.
@@ -116,6 +116,6 @@ public final class CodeUnderTest {
 
   /** Whether this is a simulated kit class, whose methods are never preempted. */
   static boolean isKit(String internalName) {
-    return CodeOrigin.ofInternal(internalName) == CodeOrigin.SIMULATED_KIT;
+    return CodeOrigin.ofInternalName(internalName) == CodeOrigin.SIMULATED_KIT;
   }
 }

@@ -57,8 +57,8 @@ final class CollectionInstrumenter {
     }
     arguments.loadAll().with(call);
     if (mayBeConcurrentMap) {
-      boolean runsFunction = CollectionMethods.runsFunction(method);
-      HookEmitter.call(loadReceiverAndKey(), runsFunction ? "afterMapFunction" : "afterMapCall");
+      boolean runsFunction = CollectionMethods.isRemapping(method);
+      HookEmitter.call(loadReceiverAndKey(), runsFunction ? "afterMapCompute" : "afterMapCall");
     }
     emitAfter(effect);
   }
@@ -70,9 +70,10 @@ final class CollectionInstrumenter {
       case CHANGES_STRUCTURE ->
           HookEmitter.call(code.aload(receiverSlot), "writeStructure", siteId);
       case READS_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "readElement", siteId);
-      case WRITES_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "writeElement", siteId);
-      case WRITES_VALUE -> HookEmitter.call(code.aload(receiverSlot), "writeEntryValue", siteId);
-      case PUTS, MAY_ADD_OR_REMOVE -> {
+      case REPLACES_ELEMENT -> HookEmitter.call(loadReceiverAndKey(), "writeElement", siteId);
+      case SETS_ENTRY_VALUE ->
+          HookEmitter.call(code.aload(receiverSlot), "writeEntryValue", siteId);
+      case ADDS_OR_REPLACES, MAY_ADD_OR_REMOVE -> {
         HookEmitter.call(code.aload(receiverSlot), "sizeOf");
         code.istore(sizeSlot);
       }
@@ -88,7 +89,7 @@ final class CollectionInstrumenter {
   }
 
   private void emitAfter(Effect effect) {
-    if (effect == Effect.PUTS) {
+    if (effect == Effect.ADDS_OR_REPLACES) {
       HookEmitter.call(loadReceiverAndKey().iload(sizeSlot), "afterPut", siteId);
     } else if (effect == Effect.MAY_ADD_OR_REMOVE) {
       HookEmitter.call(code.aload(receiverSlot).iload(sizeSlot), "afterAddOrRemove", siteId);

@@ -14,13 +14,13 @@ final class CollectionMethods {
     READS_ALL,
     READS_STRUCTURE,
     READS_ELEMENT,
-    WRITES_ELEMENT,
+    REPLACES_ELEMENT,
     /** Adds or replaces an element, as {@code Map.put} does. */
-    PUTS,
+    ADDS_OR_REPLACES,
     MAY_ADD_OR_REMOVE,
     CHANGES_STRUCTURE,
     /** {@code Map.Entry.setValue}. */
-    WRITES_VALUE,
+    SETS_ENTRY_VALUE,
     NONE
   }
 
@@ -98,13 +98,13 @@ final class CollectionMethods {
       return INTERMEDIATE_OPERATIONS.contains(method) ? Effect.NONE : Effect.READS_ALL;
     }
     if (isEntry(owner)) {
-      return Effect.WRITES_VALUE; // isCollectionCall accepts no other method of an entry
+      return Effect.SETS_ENTRY_VALUE; // isCollectionCall accepts no other method of an entry
     }
     return switch (method) {
       case "get", "getOrDefault", "getFirst", "getLast", "charAt" -> Effect.READS_ELEMENT;
       case "set" ->
-          owner.equals("java/util/BitSet") ? Effect.CHANGES_STRUCTURE : Effect.WRITES_ELEMENT;
-      case "put" -> Effect.PUTS;
+          owner.equals("java/util/BitSet") ? Effect.CHANGES_STRUCTURE : Effect.REPLACES_ELEMENT;
+      case "put" -> Effect.ADDS_OR_REPLACES;
       default -> {
         if (STRUCTURE_READERS.contains(method)) {
           yield Effect.READS_STRUCTURE;
@@ -153,7 +153,7 @@ final class CollectionMethods {
   }
 
   /** Whether the method applies the caller's function to the current value. */
-  static boolean runsFunction(String method) {
+  static boolean isRemapping(String method) {
     return REMAPPING_METHODS.contains(method);
   }
 

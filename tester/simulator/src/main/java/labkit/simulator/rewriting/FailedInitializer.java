@@ -27,7 +27,7 @@ public record FailedInitializer(String className, Throwable thrown) {
     return "static initialization of %s failed%s: %s"
         .formatted(
             className,
-            UserCode.innermostIn(thrown.getStackTrace()).map(place -> " at " + place).orElse(""),
+            UserCode.innermostLine(thrown.getStackTrace()).map(place -> " at " + place).orElse(""),
             OneLine.of(thrown.toString()));
   }
 }

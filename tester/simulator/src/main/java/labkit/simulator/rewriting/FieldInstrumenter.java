@@ -21,6 +21,7 @@ final class FieldInstrumenter {
 
   /** The first local variable that the method does not use. */
   private final int freeSlot;
+
   private final TypeKind kind;
   private final boolean isStatic;
 
@@ -120,7 +121,7 @@ final class FieldInstrumenter {
       code.dup().astore(freeSlot).with(field);
       ShadowFields.emitLoad(code.aload(freeSlot), field, /* isStatic= */ false).aload(freeSlot);
     }
-    HookEmitter.call(code, "volatileRead");
+    HookEmitter.call(code, "afterVolatileRead");
   }
 
   private void emitVolatileWrite() {
@@ -130,7 +131,7 @@ final class FieldInstrumenter {
     } else {
       ShadowFields.emitLoad(code.dup().dup(), field, /* isStatic= */ false).swap();
     }
-    HookEmitter.call(code, "volatileWrite");
+    HookEmitter.call(code, "beforeVolatileWrite");
     code.loadLocal(kind, freeSlot).with(field);
   }
 }

@@ -90,7 +90,7 @@ final class HookedCalls {
    * Whether a call gets preemption points: it targets java.util.concurrent, perhaps through a
    * subclass, or a handle that may access a volatile variable.
    */
-  static boolean isSynchronizer(ClassFiles classes, InvokeInstruction call) {
+  static boolean isSynchronizingCall(ClassFiles classes, InvokeInstruction call) {
     String owner = call.owner().asInternalName();
     return owner.startsWith(CONCURRENT)
         || owner.equals("java/lang/invoke/VarHandle")

@@ -20,7 +20,7 @@ record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodMode
   /** Must come first in the method, even before a synchronized method enters its monitor. */
   void guardEntry(CodeBuilder code) {
     if (hasStaticState && initializesOwnClass()) {
-      HookEmitter.call(code, "useClass", InitializerHooks.idOf(type.name()));
+      HookEmitter.call(code, "ensureInitialized", InitializerHooks.idOf(type.name()));
     }
   }
 
@@ -36,7 +36,8 @@ record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodMode
       type.classes()
           .simulatedOwnerOf(field)
           .filter(owner -> !(owner.equals(type.name()) && initializesOwnClass()))
-          .ifPresent(owner -> HookEmitter.call(code, "useClass", InitializerHooks.idOf(owner)));
+          .ifPresent(
+              owner -> HookEmitter.call(code, "ensureInitialized", InitializerHooks.idOf(owner)));
     }
     code.with(element);
   }

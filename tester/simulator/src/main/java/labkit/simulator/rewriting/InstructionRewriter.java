@@ -22,7 +22,7 @@ import java.lang.constant.DynamicCallSiteDesc;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
-import labkit.MethodReferences;
+import labkit.MethodReferenceRewriter;
 import labkit.Standalone;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
@@ -39,7 +39,7 @@ final class InstructionRewriter implements CodeTransform {
       RandomHooks.SeededSecureRandom.class.describeConstable().orElseThrow();
 
   private final ClassFiles classes;
-  private final MethodReferences references;
+  private final MethodReferenceRewriter references;
   private final boolean isKit; // the kit's own code is never preempted
   private final boolean yieldsAfterSync;
 
@@ -49,11 +49,11 @@ final class InstructionRewriter implements CodeTransform {
   private int line;
 
   /** {@code references} collects the synthetic methods that replace method references. */
-  InstructionRewriter(RewrittenClass type, MethodReferences references) {
+  InstructionRewriter(RewrittenClass type, MethodReferenceRewriter references) {
     this.references = references;
     classes = type.classes();
     isKit = type.isKit();
-    yieldsAfterSync = type.yieldsAfter();
+    yieldsAfterSync = type.yieldsAfterSync();
   }
 
   @Override
@@ -84,7 +84,7 @@ final class InstructionRewriter implements CodeTransform {
         code.with(field);
       }
       case FieldInstruction field when !isKit && classes.isVolatile(field) -> {
-        HookEmitter.call(code, "maybeYield");
+        HookEmitter.call(code, "maybeYieldBeforeSync");
         code.with(field);
         emitYieldAfter(code);
       }
@@ -100,7 +100,7 @@ final class InstructionRewriter implements CodeTransform {
   private void rewriteMonitor(CodeBuilder code, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
     if (enters && !isKit) {
-      HookEmitter.call(code, "maybeYield");
+      HookEmitter.call(code, "maybeYieldBeforeSync");
     }
     HookEmitter.call(code, enters ? "monitorEnter" : "monitorExit");
     if (!enters) {
@@ -146,8 +146,8 @@ final class InstructionRewriter implements CodeTransform {
   }
 
   private void emitWithYields(CodeBuilder code, InvokeInstruction call) {
-    if (!isKit && HookedCalls.isSynchronizer(classes, call)) {
-      HookEmitter.call(code, "maybeYield");
+    if (!isKit && HookedCalls.isSynchronizingCall(classes, call)) {
+      HookEmitter.call(code, "maybeYieldBeforeSync");
       emitYieldAfter(code.with(call));
     } else if (yieldsAfterSync && HookedCalls.isCollectionCall(call)) {
       HookEmitter.call(code, "maybeYieldIfUnlocked");
@@ -160,7 +160,7 @@ final class InstructionRewriter implements CodeTransform {
   /** Yields after synchronization, since the next access may not be protected by a lock. */
   private void emitYieldAfter(CodeBuilder code) {
     if (yieldsAfterSync) {
-      HookEmitter.call(code, "maybeYieldAfter");
+      HookEmitter.call(code, "maybeYieldAfterSync");
     }
   }
 
@@ -199,11 +199,11 @@ final class InstructionRewriter implements CodeTransform {
             lambda.bootstrapMethod(), lambda.name().stringValue(), lambda.typeSymbol(), arguments);
     InvokeDynamicInstruction hooked =
         InvokeDynamicInstruction.of(code.constantPool().invokeDynamicEntry(site));
-    references.write(code, hooked, line, this::yieldingBody);
+    references.emitRedirected(code, hooked, line, this::yieldingBody);
   }
 
   /** Wraps a method reference, which the JVM would otherwise call without a preemption point. */
-  private Optional<MethodReferences.Body> yieldingBody(DirectMethodHandleDesc method) {
+  private Optional<MethodReferenceRewriter.Body> yieldingBody(DirectMethodHandleDesc method) {
     return !isKit && HookedCalls.mayUpdateAtomic(classes, method)
         ? Optional.of((code, call, _) -> emitWithYields(code, call))
         : Optional.empty();

@@ -128,9 +128,9 @@ public final class JdkRewriter {
       case InvokeInstruction call -> rewriteCall(code, owner, call);
       // These two fields randomize the iteration order of Set.of and Map.of.
       case FieldInstruction field when readsImmutableCollectionsField(field, "SALT32L") ->
-          HookEmitter.call(code, "salt");
+          HookEmitter.call(code, "immutableCollectionSalt");
       case FieldInstruction field when readsImmutableCollectionsField(field, "REVERSE") ->
-          HookEmitter.call(code, "isReversed");
+          HookEmitter.call(code, "isImmutableCollectionReversed");
       default -> code.with(element);
     }
   }
@@ -138,7 +138,7 @@ public final class JdkRewriter {
   private static void rewriteCall(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
     if (CLOCKS.contains(called) && !rewrites(owner)) { // a test library, such as Mockito
-      HookEmitter.call(code, "beforeToolReadsClock");
+      HookEmitter.call(code, "beforeTestLibraryReadsClock");
     }
     if (called.equals("java/lang/System.identityHashCode")) {
       HookEmitter.call(code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
@@ -154,7 +154,7 @@ public final class JdkRewriter {
     } else if (called.equals("java/lang/System.currentTimeMillis")) {
       HookEmitter.call(code, "currentTimeMillis");
     } else if (called.equals("jdk/internal/misc/VM.getNanoTimeAdjustment")) {
-      HookEmitter.call(code.dup2().with(call), "nanosSince");
+      HookEmitter.call(code.dup2().with(call), "nanoTimeAdjustment");
     } else if (SEED_COUNTERS.contains(called) && drawsSeeds(owner)) {
       MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
       HookEmitter.find("nextSeed", type).orElseThrow().call(code);

@@ -65,7 +65,7 @@ final class MethodEntryPatch {
       case "java/security/SecureRandom.generateSeed" -> emitHook("randomBytes", 1);
       case "java/security/SecureRandom.getSeed" -> emitHook("randomBytes", 0);
       // The garbage collector would run the action at an unpredictable time.
-      case "java/lang/ref/Cleaner.register" -> emitHook("cleanable", 2);
+      case "java/lang/ref/Cleaner.register" -> emitHook("newCleanable", 2);
       case "java/lang/ref/PhantomReference.<init>",
           "java/lang/ref/SoftReference.<init>",
           "java/lang/ref/WeakReference.<init>" ->
@@ -76,7 +76,7 @@ final class MethodEntryPatch {
       case JUC + "ForkJoinPool.poolSubmit" -> forkOrRefuse("ForkJoinPool", 2);
       case JUC + "ForkJoinTask.fork" -> forkOrRefuse("ForkJoinTask.fork", 0);
       case JUC + "ForkJoinPool.execute(Ljava/lang/Runnable;)V" -> emitHook("tryRunAsync", 1);
-      case JUC + "ForkJoinPool.scheduleDelayedTask" -> emitHook("tryRunDelayed", 1);
+      case JUC + "ForkJoinPool.scheduleDelayedTask" -> emitHook("runDelayedOrNull", 1);
       case "sun/nio/ch/Net.socket", "sun/nio/ch/Net.serverSocket" ->
           HookEmitter.call(code, "refuse", "a socket");
       case JUC + "locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread" ->

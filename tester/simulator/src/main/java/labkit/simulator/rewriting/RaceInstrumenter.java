@@ -13,7 +13,7 @@ import java.lang.classfile.instruction.LabelTarget;
 import java.lang.constant.ConstantDescs;
 import java.util.HashSet;
 import java.util.Set;
-import labkit.MethodReferences;
+import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.KitMethod;
 
 /**
@@ -42,7 +42,7 @@ final class RaceInstrumenter {
   private final RewrittenClass type;
   private final boolean hasShadowFields;
   private final boolean reportsAccesses;
-  private final MethodReferences references;
+  private final MethodReferenceRewriter references;
 
   RaceInstrumenter(RewrittenClass type) {
     this.type = type;
@@ -51,8 +51,9 @@ final class RaceInstrumenter {
     boolean isInstrumented = type.instrumentation() != RaceInstrumentation.NONE && !isChannel;
     ignoresEdges = isInstrumented && CodeUnderTest.isExemptFromRaces(type.name());
     hasShadowFields = isInstrumented && !ignoresEdges;
-    reportsAccesses = hasShadowFields && type.detail() != RewrittenClass.Detail.NO_ACCESS_HOOKS;
-    references = new MethodReferences(type.model(), "$race$call$");
+    reportsAccesses =
+        hasShadowFields && type.hookLevel() != RewrittenClass.HookLevel.NO_ACCESS_HOOKS;
+    references = new MethodReferenceRewriter(type.model(), "$race$call$");
   }
 
   /** The hooks are added last, so that no preemption point separates them from the access. */
@@ -87,7 +88,7 @@ final class RaceInstrumenter {
   void atEnd(ClassBuilder builder) {
     if (hasShadowFields) {
       ShadowFields.add(builder, type.model());
-      references.addMethods(builder);
+      references.addBridgeMethods(builder);
     }
   }
 

@@ -4,10 +4,13 @@ import java.lang.classfile.ClassModel;
 
 /** The class being rewritten, with the context needed to rewrite it. */
 record RewrittenClass(
-    ClassModel model, ClassFiles classes, RaceInstrumentation instrumentation, Detail detail) {
+    ClassModel model,
+    ClassFiles classes,
+    RaceInstrumentation instrumentation,
+    HookLevel hookLevel) {
 
   /** How many hooks to insert. Later levels are fallbacks for methods that grow too large. */
-  enum Detail {
+  enum HookLevel {
     ALL,
     /** Preemption points come only before synchronization, not after it. */
     FEWER_YIELDS,
@@ -25,7 +28,7 @@ record RewrittenClass(
   }
 
   /** Whether to add preemption points after synchronization too. */
-  boolean yieldsAfter() {
-    return detail == Detail.ALL && !isKit();
+  boolean yieldsAfterSync() {
+    return hookLevel == HookLevel.ALL && !isKit();
   }
 }

@@ -99,7 +99,7 @@ final class StaticInitializerCopy {
   private void addCopyAndInitializer(
       ClassBuilder builder, Consumer<CodeBuilder> copy, Consumer<CodeBuilder> initializer) {
     builder.withMethodBody(
-        InitializerHooks.RESET,
+        InitializerHooks.RESET_METHOD_NAME,
         ConstantDescs.MTD_void,
         ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
         code -> {
@@ -128,7 +128,8 @@ final class StaticInitializerCopy {
     if (lazyResetId.isPresent()) {
       type.classes().ancestors(self).reversed().stream()
           .filter(name -> !name.equals(type.name()) && type.classes().isSimulated(name))
-          .forEach(name -> HookEmitter.call(code, "useClass", InitializerHooks.idOf(name)));
+          .forEach(
+              name -> HookEmitter.call(code, "ensureInitialized", InitializerHooks.idOf(name)));
     }
   }
 

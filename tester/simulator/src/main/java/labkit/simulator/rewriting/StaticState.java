@@ -97,7 +97,7 @@ public final class StaticState {
 
   private void registerInitializer(Class<?> type) {
     try {
-      Method initializer = type.getDeclaredMethod(InitializerHooks.RESET);
+      Method initializer = type.getDeclaredMethod(InitializerHooks.RESET_METHOD_NAME);
       initializer.setAccessible(true);
       initializers.add(MethodHandles.lookup().unreflect(initializer));
     } catch (ReflectiveOperationException e) {

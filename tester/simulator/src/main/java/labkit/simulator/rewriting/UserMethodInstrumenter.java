@@ -19,7 +19,7 @@ import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.util.List;
 import java.util.Optional;
-import labkit.MethodReferences;
+import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.AccessSite;
 
 /**
@@ -33,10 +33,11 @@ final class UserMethodInstrumenter implements CodeTransform {
       ClassDesc.of("java.lang.invoke.StringConcatFactory");
 
   private final RewrittenClass type;
-  private final MethodReferences references;
+  private final MethodReferenceRewriter references;
 
   /** The first local variable that the method does not use. */
   private final int freeSlot;
+
   private final boolean isStaticInitializer;
   private AccessSite site;
 
@@ -50,7 +51,7 @@ final class UserMethodInstrumenter implements CodeTransform {
   private int pendingAllocations;
 
   UserMethodInstrumenter(
-      RewrittenClass type, MethodReferences references, String method, int freeSlot) {
+      RewrittenClass type, MethodReferenceRewriter references, String method, int freeSlot) {
     this.type = type;
     this.references = references;
     this.freeSlot = freeSlot;
@@ -77,7 +78,7 @@ final class UserMethodInstrumenter implements CodeTransform {
       case InvokeInstruction call -> emitCall(code, call);
       case InvokeDynamicInstruction lambda
           when !lambda.bootstrapMethod().owner().equals(STRING_CONCAT_FACTORY) ->
-          references.write(code, lambda, site.line(), this::hookedBody);
+          references.emitRedirected(code, lambda, site.line(), this::hookedBody);
       // Before super(...), no other thread can see the object, and the JVM lets no hook receive it.
       case FieldInstruction field when !(isBeforeSuperCall && FieldInstrumenter.isWrite(field)) ->
           new FieldInstrumenter(type, code, field, site, freeSlot).emit();
@@ -129,7 +130,7 @@ final class UserMethodInstrumenter implements CodeTransform {
   /**
    * The body of a method that replaces a reference such as {@code list::add}, if it needs hooks.
    */
-  private Optional<MethodReferences.Body> hookedBody(DirectMethodHandleDesc method) {
+  private Optional<MethodReferenceRewriter.Body> hookedBody(DirectMethodHandleDesc method) {
     AccessSite here = site;
     return switch (method.kind()) {
       case VIRTUAL, INTERFACE_VIRTUAL, STATIC, INTERFACE_STATIC -> {

@@ -6,7 +6,7 @@
  * labkit.simulator.rewriting.HookedCalls} (which calls are replaced) and {@link
  * labkit.simulator.rewriting.JdkRewriter} (JDK classes). {@link
  * labkit.simulator.rewriting.RaceInstrumenter} and the other instrumenters add the race detector's
- * hooks, and {@link labkit.simulator.rewriting.RewrittenClasses} caches the classes that never
+ * hooks, and {@link labkit.simulator.rewriting.RewrittenClassCache} caches the classes that never
  * change.
  *
  * <p>Hooks are referred to by name, in strings. {@link labkit.simulator.Agent} calls this package,

@@ -222,7 +222,7 @@ class RaceDetectorTest {
     assertThat(race.second().access().kind()).isEqualTo(Access.Kind.READ);
     assertThat(race.first().access().context().actor().number()).isZero();
     assertThat(race.second().access().context().actor().number()).isOne();
-    assertThat(race.pair().field()).isEqualTo("v7");
+    assertThat(race.key().field()).isEqualTo("v7");
   }
 
   @Test
@@ -242,7 +242,7 @@ class RaceDetectorTest {
     start(-1);
     access(0, 1, true);
     RaceDetector.setRunning(threads.get(0));
-    SyncObject published = RaceDetector.publish();
+    SyncObject published = RaceDetector.publishConstruction();
     access(0, 2, true);
     int handler = start(0);
     RaceDetector.setRunning(threads.get(handler));
@@ -260,10 +260,10 @@ class RaceDetectorTest {
     int caller = start(0);
     access(0, 1, true);
     RaceDetector.setRunning(threads.get(0));
-    SyncObject published = RaceDetector.publish();
+    SyncObject published = RaceDetector.publishConstruction();
     access(caller, 3, true);
     RaceDetector.setRunning(threads.get(caller));
-    RaceDetector.acquirePublished(published);
+    RaceDetector.acquireConstruction(published);
     access(caller, 1, true);
     access(caller, 3, true);
     assertThat(racyVariables()).isEmpty();

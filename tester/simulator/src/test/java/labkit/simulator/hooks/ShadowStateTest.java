@@ -14,12 +14,12 @@ class ShadowStateTest {
     List<Integer> kept = new ArrayList<>(List.of(2));
     ShadowState first = new ShadowState(dropped.iterator());
     ShadowState second = new ShadowState(kept.iterator());
-    first.setViewOf(dropped);
-    second.setViewOf(kept);
+    first.setBackingCollection(dropped);
+    second.setBackingCollection(kept);
     dropped = null;
     System.gc();
 
-    assertThat(first.viewOf()).isNull();
-    assertThat(second.viewOf()).isSameAs(kept);
+    assertThat(first.backingCollection()).isNull();
+    assertThat(second.backingCollection()).isSameAs(kept);
   }
 }

@@ -22,7 +22,7 @@ class HashesTest {
 
   @Test
   void raceDetectionChangesNoHash() throws IOException, InterruptedException {
-    assertThat(Simulation.whyNoRaces()).isEmpty();
+    assertThat(Simulation.raceDetectionOffReason()).isEmpty();
     List<String> printed =
         Samples.outputInAnotherJvm(HashesTest.class)
             .filter(line -> line.startsWith(PREFIX))
@@ -34,7 +34,7 @@ class HashesTest {
   }
 
   public static void main(String[] arguments) {
-    System.out.println(PREFIX + Simulation.whyNoRaces().orElse("races are looked for"));
+    System.out.println(PREFIX + Simulation.raceDetectionOffReason().orElse("races are looked for"));
     hashes().forEach(System.out::println);
   }
 

@@ -9,4 +9,4 @@ import java.lang.annotation.RetentionPolicy;
  * invalidates all stored runs.
  */
 @Retention(RetentionPolicy.RUNTIME)
-public @interface AffectsRuns {}
+public @interface InvalidatesStoredRunsIfChanged {}

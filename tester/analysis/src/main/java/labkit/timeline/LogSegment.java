@@ -5,4 +5,4 @@ package labkit.timeline;
  *
  * @param term 0 if it is unknown
  */
-public record LogRun(int first, int last, int term) {}
+public record LogSegment(int first, int last, int term) {}

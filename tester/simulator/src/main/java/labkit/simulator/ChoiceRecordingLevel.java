@@ -1,7 +1,7 @@
 package labkit.simulator;
 
 /** How much a run records about each {@link AdverseChoice} (an injected fault or delay). */
-public enum ChoiceRecorder {
+public enum ChoiceRecordingLevel {
   NONE,
   /** Omits thread names and source locations, which are expensive to collect. */
   IDS,

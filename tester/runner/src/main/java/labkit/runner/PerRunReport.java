@@ -10,7 +10,7 @@ import java.util.Set;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.TaskResult.NeededChoices;
+import labkit.runner.workers.TaskResult.MinimizedFailure;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +18,12 @@ import org.jspecify.annotations.Nullable;
  * Reports each run in the format of {@code go test -v}, between {@code === RUN} and {@code ---
  * PASS}. Simulated tests show virtual time, unless they are aborted. Thread-safe.
  */
-final class TestProgress extends Reporter {
+final class PerRunReport extends Reporter {
 
   // With -v=false, a test's last lines are buffered and shown only if it fails.
   private static final int MAX_BUFFERED_LINES = 1000;
 
-  static final String REPLAY = "    replay: ";
+  static final String REPLAY_PREFIX = "    replay: ";
 
   /** Precedes a command that simulates many seeds to reproduce a real-time failure. */
   private static final String HUNT_PREFIX = "    hunt: ";
@@ -44,26 +44,26 @@ final class TestProgress extends Reporter {
   private long runningSinceNanos;
   private double simulatedSeconds;
 
-  TestProgress(Flags flags, Console console) {
+  PerRunReport(Flags flags, Console console) {
     super(flags, console);
   }
 
   @Override
-  synchronized void runStarted(Suite suite) {
-    super.runStarted(suite);
+  synchronized void commandStarted(Suite suite) {
+    super.commandStarted(suite);
     suite.selected().stream()
-        .filter(test -> test.disabled() != null)
+        .filter(test -> test.disabledReason() != null)
         .forEach(test -> disabledTests.add(test.name()));
     xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
   }
 
   @Override
-  void started(Run run) {
-    started(run, System.nanoTime());
+  void runStarted(Run run) {
+    runStarted(run, System.nanoTime());
   }
 
   /** Begins the report of a run that started earlier. */
-  synchronized void started(Run run, long sinceNanos) {
+  synchronized void runStarted(Run run, long sinceNanos) {
     progressLine.clear();
     running = run;
     runningSinceNanos = sinceNanos;
@@ -73,7 +73,7 @@ final class TestProgress extends Reporter {
       console.println("=== RUN   " + run.test());
     }
     if (xml != null) {
-      xml.started(run);
+      xml.testStarted(run);
     }
   }
 
@@ -115,17 +115,17 @@ final class TestProgress extends Reporter {
   }
 
   @Override
-  void ended(Run run, TaskResult result) {
-    ended(run, result, false);
+  void runEnded(Run run, TaskResult result) {
+    runEnded(run, result, false);
   }
 
   /**
    * A failure is inconclusive if the machine was overloaded. It still fails the command, but is not
    * blamed on the solution.
    */
-  synchronized void ended(Run run, TaskResult result, boolean isInconclusive) {
+  synchronized void runEnded(Run run, TaskResult result, boolean isInconclusive) {
     if (xml != null) {
-      xml.ended(run.test(), isInconclusive ? withOverloadNote(result) : result);
+      xml.setResult(run.test(), isInconclusive ? withOverloadNote(result) : result);
     }
     print(run, result, isInconclusive);
   }
@@ -148,15 +148,15 @@ final class TestProgress extends Reporter {
 
   private void print(Run endedRun, TaskResult result, boolean isInconclusive) {
     progressLine.clear();
-    boolean ranToCompletion = result.kind() != TaskResult.Kind.ENDED;
+    boolean ranToCompletion = result.kind() != TaskResult.Kind.WORKER_EXITED;
     double seconds =
         ranToCompletion ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
     simulatedSeconds += seconds;
     String verdict =
         switch (result.kind()) {
           case PASSED -> {
-            hasPassed = true;
-            result.details().files().forEach(console::println);
+            hasPassedRun = true;
+            result.details().fileLines().forEach(console::println);
             yield "PASS";
           }
           case SKIPPED -> {
@@ -164,15 +164,15 @@ final class TestProgress extends Reporter {
             hasInapplicableRun |= isInapplicable;
             if (isInapplicable) {
               String test = flags.verbose ? "" : endedRun.test() + " ";
-              console.println("    %sdoes not apply: %s".formatted(test, result.skipped()));
-            } else if (flags.verbose && !StringUtils.isEmpty(result.skipped())) {
-              console.println("    " + result.skipped());
+              console.println("    %sdoes not apply: %s".formatted(test, result.skipReason()));
+            } else if (flags.verbose && !StringUtils.isEmpty(result.skipReason())) {
+              console.println("    " + result.skipReason());
             }
-            result.details().files().forEach(console::println);
+            result.details().fileLines().forEach(console::println);
             yield "SKIP";
           }
-          case FAILED, ENDED -> {
-            failed = true;
+          case FAILED, WORKER_EXITED -> {
+            hasFailed = true;
             buffered.forEach(console::println);
             (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
                 .forEach(console::println);
@@ -189,7 +189,7 @@ final class TestProgress extends Reporter {
 
   @Override
   synchronized boolean shouldStopAfter(TaskResult result) {
-    return result.kind() == TaskResult.Kind.ENDED || (flags.failfast && failed);
+    return result.kind() == TaskResult.Kind.WORKER_EXITED || (flags.failfast && hasFailed);
   }
 
   @Override
@@ -202,59 +202,59 @@ final class TestProgress extends Reporter {
     if (running == null) {
       failedOutsideTests(reason);
     } else {
-      print(running, TaskResult.ended(0, reason), false);
+      print(running, TaskResult.workerExited(0, reason), false);
     }
   }
 
   @Override
-  synchronized void runEnded() {
-    if (!hasPassed && !hasInapplicableRun && !failed) {
-      failed = true;
+  synchronized void commandEnded() {
+    if (!hasPassedRun && !hasInapplicableRun && !hasFailed) {
+      hasFailed = true;
       console.println("testing: warning: all tests were skipped, so none passed");
     }
     if (!flags.json) {
-      abbreviator.note().forEach(console::println);
+      abbreviator.closingNote().forEach(console::println);
     }
     printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
   }
 
   private List<String> inconclusiveLines(Run endedRun, TaskResult result) {
     List<String> lines = overloadLines(result.requireFailure());
-    lines.add(REPLAY + replay(endedRun, null));
-    if (!result.details().isSlow()) {
+    lines.add(REPLAY_PREFIX + replay(endedRun, null));
+    if (!result.details().wasSlowedByLoad()) {
       lines.add(HUNT_PREFIX + commands.hunt(endedRun.test()));
     }
-    lines.addAll(result.details().files());
+    lines.addAll(result.details().fileLines());
     return lines;
   }
 
   /** With -json nothing is abbreviated, because a program reads the output. */
   private List<String> failureLines(Run endedRun, TaskResult result) {
     Failure failure = result.requireFailure();
-    NeededChoices minimized = result.details().choices();
+    MinimizedFailure minimized = result.details().minimized();
     long seed = minimized == null ? endedRun.seed() : minimized.seed();
     List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
     if (!abbreviator.admitInFull(result) && !flags.json) {
       List<String> lines = FailureAbbreviator.reasonLines(failure.kind(), reason);
-      lines.add(REPLAY + replay(endedRun, minimized));
+      lines.add(REPLAY_PREFIX + replay(endedRun, minimized));
       return lines;
     }
-    List<String> lines = new ArrayList<>(result.details().explanation());
+    List<String> lines = new ArrayList<>(result.details().notes());
     lines.addAll(reason);
     if (minimized != null) {
       minimized.lines().forEach(line -> lines.add("    " + line));
     }
-    lines.addAll(result.details().summary());
+    lines.addAll(result.details().serverStateLines());
     lines.addAll(commandLines(endedRun, result));
-    lines.addAll(result.details().files());
+    lines.addAll(result.details().fileLines());
     return lines;
   }
 
   // In real time a seed fixes the network's behavior but not the thread schedule. Replaying a
   // blocked test would probably just block again, so in that case the hunt command comes first.
   private List<String> commandLines(Run endedRun, TaskResult result) {
-    NeededChoices minimized = result.details().choices();
-    String replay = REPLAY + replay(endedRun, minimized);
+    MinimizedFailure minimized = result.details().minimized();
+    String replay = REPLAY_PREFIX + replay(endedRun, minimized);
     if (minimized != null && !minimized.only().isEmpty()) {
       String original = commands.replay(endedRun.test(), endedRun.seed());
       return List.of(replay, "    original run: " + original);
@@ -262,7 +262,7 @@ final class TestProgress extends Reporter {
     if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);
     }
-    if (result.details().isSlow()) {
+    if (result.details().wasSlowedByLoad()) {
       return List.of(replay, SLOW_CPU_NOTE);
     }
     String hunt = HUNT_PREFIX + commands.hunt(endedRun.test());
@@ -271,9 +271,9 @@ final class TestProgress extends Reporter {
         : List.of(replay, hunt);
   }
 
-  private String replay(Run endedRun, @Nullable NeededChoices minimized) {
+  private String replay(Run endedRun, @Nullable MinimizedFailure minimized) {
     return minimized == null || minimized.only().isEmpty()
         ? commands.replay(endedRun.test(), endedRun.seed())
-        : commands.replay(endedRun.test()).with(minimized.seed(), minimized.only());
+        : commands.replay(endedRun.test()).forSeed(minimized.seed(), minimized.only());
   }
 }

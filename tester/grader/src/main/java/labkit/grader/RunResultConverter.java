@@ -10,13 +10,14 @@ import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.TestList;
-import labkit.grader.submissions.AffectsRuns;
+import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 
 /** Converts a worker process's report on one run into the {@link CompletedRun} that is stored. */
-@AffectsRuns
-public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab, RunKey key) {
+@InvalidatesStoredRunsIfChanged
+public record RunResultConverter(
+    GradingIdentity identity, Isolation isolation, Lab lab, RunKey key) {
 
   private static final int MAX_TEXT_LENGTH = 400;
 
@@ -24,7 +25,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   private static final Set<String> CLERK_LABS =
       Set.of("kvsrv1", "lock1", "torture2", "kvraft1", "shardkv");
 
-  public CompletedRun of(TaskResult result, Duration cpu) {
+  public CompletedRun convert(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
       case PASSED ->
           hasEnoughRpcs(result)
@@ -33,7 +34,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
                   result, Outcome.FAILED, "NOTHING_HAPPENED", tooFewRpcsMessage(result), cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
-      case ENDED -> failed(result, Outcome.CRASHED, cpu); // the worker exited or died
+      case WORKER_EXITED -> failed(result, Outcome.CRASHED, cpu); // the worker exited or died
     };
   }
 
@@ -42,15 +43,15 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
    * failed, so disabling a test cannot raise a grade.
    */
   private CompletedRun skipped(TaskResult result, Duration cpu) {
-    String reason = String.valueOf(result.skipped());
+    String reason = String.valueOf(result.skipReason());
     return TestList.isScenario(key.test())
         ? completedRun(result, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, reason, cpu)
         : completedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
   /** The outcome of a run whose worker died or was killed before replying. */
-  CompletedRun ofDeadWorker(Failure failure, Duration cpu) {
-    return failed(TaskResult.ended(0, failure), Outcome.CRASHED, cpu);
+  CompletedRun convertDeadWorker(Failure failure, Duration cpu) {
+    return failed(TaskResult.workerExited(0, failure), Outcome.CRASHED, cpu);
   }
 
   /**
@@ -82,7 +83,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
         kind,
         sanitize(reason),
         // The first invariant violation, if any.
-        result.failure() == null ? "" : sanitize(result.failure().firstWrong()),
+        result.failure() == null ? "" : sanitize(result.failure().firstViolation()),
         result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),
         result.work().rpcs(),
@@ -91,6 +92,6 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   }
 
   private static String sanitize(String text) {
-    return PlainText.line(text, MAX_TEXT_LENGTH);
+    return PlainText.sanitizeLine(text, MAX_TEXT_LENGTH);
   }
 }

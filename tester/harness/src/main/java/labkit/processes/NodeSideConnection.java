@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
 /** A {@link Node}'s end of the connection to the test. It hosts the code under test. */
-final class NodeProgram extends Connection implements Node {
+final class NodeSideConnection extends Connection implements Node {
 
   private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
@@ -32,7 +32,7 @@ final class NodeProgram extends Connection implements Node {
   private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 
-  NodeProgram(OutputStream pipe) {
+  NodeSideConnection(OutputStream pipe) {
     super(writerTo(pipe), Integer.MAX_VALUE);
     export(Node.class, this);
     ProcessEvents.install(test);
@@ -50,7 +50,7 @@ final class NodeProgram extends Connection implements Node {
         pipe.write(frame);
         pipe.flush();
       } catch (IOException _) {
-        Runtime.getRuntime().halt(DISCONNECTED);
+        Runtime.getRuntime().halt(EXIT_DISCONNECTED);
       } finally {
         lock.unlock();
       }

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Whether a failure counts as a bug depends on the submitted code and on the Raft it ran on. */
-class SubmittedCodeTest {
+class MissingPartsTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("unimplemented-parts");
 
@@ -43,7 +43,7 @@ class SubmittedCodeTest {
   }
 
   private List<String> explanations() throws IOException {
-    return new SubmittedCode(ClassResults.read(out)).explainUnimplemented(result);
+    return new MissingParts(ClassResults.read(out)).explainUnimplemented(result);
   }
 
   @ParameterizedTest
@@ -71,7 +71,7 @@ class SubmittedCodeTest {
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new SubmittedCode(ClassResults.read(out)).unimplementedRanges(result))
+    assertThat(new MissingParts(ClassResults.read(out)).unimplementedRanges(result))
         .isEqualTo("3B");
   }
 
@@ -95,7 +95,7 @@ class SubmittedCodeTest {
             failure);
     result.write(out.resolve("ada"));
 
-    assertThat(new SubmittedCode(ClassResults.read(out)).lacksPartFor(result, failure))
+    assertThat(new MissingParts(ClassResults.read(out)).needsMissingPart(result, failure))
         .isEqualTo(isExplained);
   }
 

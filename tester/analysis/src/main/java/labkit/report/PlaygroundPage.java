@@ -8,9 +8,9 @@ import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
 /** The HTML timeline as the playground uses it: one page that loads the data of each new run. */
-public final class RunPage {
+public final class PlaygroundPage {
 
-  private RunPage() {}
+  private PlaygroundPage() {}
 
   /** Writes a run's data as the JSON that the JavaScript function {@code page.load} takes. */
   public static void writeData(RecordedRun recording, RunSummary summary, Path file)

@@ -9,7 +9,7 @@ import labkit.events.WorkDone;
 import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.RunFixtures;
 import labkit.grader.marks.TestList;
 import labkit.runner.workers.TaskResult;
@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How a worker's result becomes a graded run. A pass without RPCs has tested nothing. */
-class RunResultsTest {
+class RunResultConverterTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -43,11 +43,12 @@ class RunResultsTest {
             List.of(),
             new WorkDone(rpcs, operations),
             new Details(List.of(), null, List.of(), List.of(), false));
-    RunKey key = new RunKey(test, RaftChoice.OWN, 1);
-    RunResults results =
-        new RunResults(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key);
+    RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
+    RunResultConverter results =
+        new RunResultConverter(
+            RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key);
 
-    assertThat(results.of(result, Duration.ZERO).hasPassed()).isEqualTo(hasPassed);
+    assertThat(results.convert(result, Duration.ZERO).hasPassed()).isEqualTo(hasPassed);
   }
 
   @ParameterizedTest
@@ -59,10 +60,10 @@ class RunResultsTest {
   })
   void onlyScriptContractAndTortureTestsMayBeSkipped(
       String test, CompletedRun.Outcome outcome, String kind, String reason) throws IOException {
-    RunKey key = new RunKey(test, RaftChoice.OWN, 1);
+    RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
     CompletedRun run =
-        new RunResults(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
-            .of(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
+        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
+            .convert(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 
     assertThat(run.outcome()).isEqualTo(outcome);
     assertThat(run.kind()).isEqualTo(kind);

@@ -25,7 +25,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
  * Packages the grader for a hosted autograder (Gradescope or PrairieLearn). The folder holds the
  * host's scripts, the plan, the secret seed key and the compiled kit, so the host needs only a JDK.
  */
-public final class Autograders {
+public final class AutograderPackager {
 
   /**
    * What the grader reads at run time: the list of labs, JVM flags, tests, reference solution,
@@ -46,7 +46,7 @@ public final class Autograders {
   private static final int MODE_EXECUTABLE = 0755;
   private static final int MODE_PRIVATE = 0600;
 
-  private Autograders() {}
+  private AutograderPackager() {}
 
   public enum Host {
     /** The scripts are at the root of the uploaded zip. */
@@ -91,7 +91,7 @@ public final class Autograders {
       if (isReexport && file.equals(QUESTION_FILE) && Files.exists(to.resolve(file))) {
         continue;
       }
-      try (InputStream from = Autograders.class.getResourceAsStream(host + "/" + file)) {
+      try (InputStream from = AutograderPackager.class.getResourceAsStream(host + "/" + file)) {
         Files.copy(
             Objects.requireNonNull(from, file),
             to.resolve(file),

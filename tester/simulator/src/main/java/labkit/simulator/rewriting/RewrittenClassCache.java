@@ -24,12 +24,12 @@ import labkit.KitJar;
  * A disk cache of the rewritten JDK and kit classes. Rewriting them would take a third of a
  * simulator JVM's startup time. Solution classes are never cached.
  */
-public final class RewrittenClasses {
+public final class RewrittenClassCache {
 
   private static final Path CACHE_FILE = Path.of("target", "simulated.classes");
   private static final String CLASS_SUFFIX = ".class";
 
-  private RewrittenClasses() {}
+  private RewrittenClassCache() {}
 
   /** The cached classes by internal name; empty if the cache is for another JDK or kit. */
   public static Map<String, byte[]> read() {
@@ -102,7 +102,7 @@ public final class RewrittenClasses {
   }
 
   private static void addKit(Map<String, byte[]> classes) throws IOException {
-    ClassLoader loader = RewrittenClasses.class.getClassLoader();
+    ClassLoader loader = RewrittenClassCache.class.getClassLoader();
     try (JarFile jar = new JarFile(KitJar.path().toFile())) {
       for (JarEntry file : jar.stream().toList()) {
         String name = file.getName().replace(CLASS_SUFFIX, "");

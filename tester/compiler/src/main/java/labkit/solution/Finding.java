@@ -11,49 +11,49 @@ import java.util.Comparator;
  * @param line 0 if unknown
  * @param rule why the construct is a problem
  * @param kind what sort of construct was found
- * @param what the class or member as written in source code; empty for a lock
+ * @param sourceName the class or member as written in source code; empty for a lock
  */
-public record Rejection(String file, int line, Rule rule, Kind kind, String what)
-    implements Comparable<Rejection> {
+public record Finding(String file, int line, Rule rule, Kind kind, String sourceName)
+    implements Comparable<Finding> {
 
   /** The construct that was found. */
   public enum Kind {
     /** A use or declaration of a class or member. */
-    NAME,
+    CLASS_OR_MEMBER,
     SHARED_LOCK,
     STATIC_FIELD,
     STATIC_SYNCHRONIZED_METHOD
   }
 
-  private static final Comparator<Rejection> BY_LOCATION =
-      Comparator.comparing(Rejection::file)
-          .thenComparingInt(Rejection::line)
-          .thenComparing(Rejection::rule)
-          .thenComparing(Rejection::kind)
-          .thenComparing(Rejection::what);
+  private static final Comparator<Finding> BY_LOCATION =
+      Comparator.comparing(Finding::file)
+          .thenComparingInt(Finding::line)
+          .thenComparing(Finding::rule)
+          .thenComparing(Finding::kind)
+          .thenComparing(Finding::sourceName);
 
-  public Rejection(String file, int line, Rule rule, String name) {
-    this(file, line, rule, Kind.NAME, name);
+  public Finding(String file, int line, Rule rule, String name) {
+    this(file, line, rule, Kind.CLASS_OR_MEMBER, name);
   }
 
   /** How messages refer to the construct. */
-  String subject() {
+  String description() {
     return switch (kind) {
-      case NAME -> what;
+      case CLASS_OR_MEMBER -> sourceName;
       case SHARED_LOCK -> "the lock on a class or constant";
-      case STATIC_FIELD -> "the static field " + what;
-      case STATIC_SYNCHRONIZED_METHOD -> "the lock of the static synchronized method " + what;
+      case STATIC_FIELD -> "the static field " + sourceName;
+      case STATIC_SYNCHRONIZED_METHOD -> "the lock of the static synchronized method " + sourceName;
     };
   }
 
   public String message() {
     return "%s: %s is not allowed: %s; %s"
-        .formatted(location(), subject(), rule.reason, rule.advice);
+        .formatted(location(), description(), rule.reason, rule.advice);
   }
 
   /** The message to use when the finding is only a warning. */
   String note() {
-    return "%s: %s: %s; %s".formatted(location(), subject(), rule.reason, rule.advice);
+    return "%s: %s: %s; %s".formatted(location(), description(), rule.reason, rule.advice);
   }
 
   String location() {
@@ -61,7 +61,7 @@ public record Rejection(String file, int line, Rule rule, Kind kind, String what
   }
 
   @Override
-  public int compareTo(Rejection other) {
+  public int compareTo(Finding other) {
     return BY_LOCATION.compare(this, other);
   }
 }

@@ -9,12 +9,12 @@ import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-class RewrittenClassesTest {
+class RewrittenClassCacheTest {
 
   @Test
   void cachesJdkAndKitClasses() throws IOException {
-    RewrittenClasses.ensureCached();
-    Map<String, byte[]> cached = RewrittenClasses.read();
+    RewrittenClassCache.ensureCached();
+    Map<String, byte[]> cached = RewrittenClassCache.read();
     try (InputStream map = HashMap.class.getResourceAsStream("HashMap.class")) {
       assertThat(cached.get("java/util/HashMap"))
           .isEqualTo(JdkRewriter.rewrite(Objects.requireNonNull(map).readAllBytes()));
@@ -26,7 +26,7 @@ class RewrittenClassesTest {
 
   @Test
   void ignoresTheCacheOfAnotherKit() throws IOException {
-    RewrittenClasses.ensureCached();
-    assertThat(RewrittenClasses.read("another kit").get("java/util/HashMap")).isNull();
+    RewrittenClassCache.ensureCached();
+    assertThat(RewrittenClassCache.read("another kit").get("java/util/HashMap")).isNull();
   }
 }

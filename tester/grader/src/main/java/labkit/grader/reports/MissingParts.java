@@ -15,7 +15,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
@@ -27,7 +27,7 @@ import labkit.runner.UsageException;
  * Records which parts each submission in a class has not implemented. A test that fails because its
  * own part or a prerequisite is missing is no evidence of a bug.
  */
-public final class SubmittedCode {
+public final class MissingParts {
 
   /** For each lab, the parts of earlier labs that it builds on. */
   private static final Map<String, List<String>> PREREQUISITES =
@@ -52,8 +52,8 @@ public final class SubmittedCode {
   /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
-  public SubmittedCode(ClassResults all) throws IOException {
-    plan = readPlan(all.out().resolve(PlanFile.NAME));
+  public MissingParts(ClassResults all) throws IOException {
+    plan = readPlan(all.resultsFolder().resolve(PlanFile.NAME));
     UnimplementedParts detector = new UnimplementedParts();
     for (SubmissionResult result : all.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
@@ -91,7 +91,7 @@ public final class SubmittedCode {
   private boolean ranOnKitRaft(TestResult test) {
     return plan.isPresent()
         && testList.has(test.name())
-        && plan.get().rafts(testList.lab(test.name())).contains(RaftChoice.GIVEN);
+        && plan.get().rafts(testList.lab(test.name())).contains(RaftImplementation.GIVEN);
   }
 
   /** The lab part that a test belongs to. The plan may group it under another name. */
@@ -113,7 +113,7 @@ public final class SubmittedCode {
   }
 
   /** Whether the test needs a part that the submission has not implemented. */
-  public boolean lacksPartFor(SubmissionResult result, TestResult test) {
+  public boolean needsMissingPart(SubmissionResult result, TestResult test) {
     Set<String> parts = unimplementedById.getOrDefault(result.id(), new TreeSet<>());
     Set<String> needed = partsNeededBy(test);
     if (Set.of("4A", "4B").contains(labPart(test))) {
@@ -172,7 +172,7 @@ public final class SubmittedCode {
   List<String> explainUnimplemented(SubmissionResult result) {
     SortedMap<String, Integer> failing = new TreeMap<>();
     result.tests().stream()
-        .filter(test -> !test.hasPassed() && lacksPartFor(result, test))
+        .filter(test -> !test.hasPassed() && needsMissingPart(result, test))
         .forEach(test -> failing.merge(labPart(test), 1, Integer::sum));
     SortedSet<String> parts = unimplemented(result);
     Set<String> missing = notSubmittedById.getOrDefault(result.id(), new TreeSet<>());

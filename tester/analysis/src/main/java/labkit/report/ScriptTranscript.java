@@ -15,11 +15,11 @@ import labkit.timeline.Timeline;
  * Formats a script's transcript: each line followed by its effects. Times are omitted, so that two
  * solutions that behave alike produce the same text.
  */
-public final class ScriptText {
+public final class ScriptTranscript {
 
   private static final String INDENT = "    ";
 
-  private ScriptText() {}
+  private ScriptTranscript() {}
 
   /** Returns the transcript and the servers' final state, or nothing if the run had no script. */
   public static List<String> of(RecordedRun run) {
@@ -31,15 +31,15 @@ public final class ScriptText {
     boolean hasBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<String> change = log.advance(entry, ServerState::changeSince);
+      Optional<String> change = log.advance(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
         hasBegun = true;
-      } else if (hasBegun && isIncluded(event) && !partitionEnds.isByCrash(entry)) {
-        lines.add(INDENT + formatter.lane(event) + " " + log.describe(entry));
+      } else if (hasBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
+        lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
       if (hasBegun && change.isPresent()) {
-        lines.add(INDENT + formatter.lane(event) + " " + change.get());
+        lines.add(INDENT + formatter.laneName(event) + " " + change.get());
       }
     }
     if (hasBegun) {

@@ -1,9 +1,9 @@
 package labkit.events;
 
 /** Formats counts with the right singular or plural noun. */
-public final class Counted {
+public final class Plurals {
 
-  private Counted() {}
+  private Plurals() {}
 
   /** For example {@code 1 entry} or {@code 3 entries}. */
   public static String of(int number, String singular, String plural) {

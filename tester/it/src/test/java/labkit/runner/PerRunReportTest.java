@@ -20,10 +20,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the runner prints failures, and which commands it suggests. */
-class TestProgressTest {
+class PerRunReportTest {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private TestProgress progress = progress();
+  private PerRunReport progress = progress();
 
   @ParameterizedTest(name = "{0}")
   @CsvSource({
@@ -34,7 +34,7 @@ class TestProgressTest {
   })
   void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
     progress = progress(flag);
-    end("TestFails3A", TaskResult.ended(1, Failure.of(kind, "the reason")));
+    end("TestFails3A", TaskResult.workerExited(1, Failure.of(kind, "the reason")));
 
     assertThat(printed().lines())
         .filteredOn(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
@@ -46,7 +46,7 @@ class TestProgressTest {
   void noSimulationIsOfferedForATestThatCannotBeSimulated() {
     Launch launch = new Launch("make", "", false, true, 0, List.of());
     Flags flags = Flags.parse(Map.of(), List.of("raft.RaftTest"), launch);
-    progress = new TestProgress(flags, new Console(out, "raft", Console.Format.TEXT));
+    progress = new PerRunReport(flags, new Console(out, "raft", Console.Format.TEXT));
     fail("TestFails3A", "the reason");
 
     assertThat(printed()).contains("replay: ").doesNotContain("hunt: ");
@@ -67,7 +67,7 @@ class TestProgressTest {
     fail("TestC", "no leader");
     fail("TestD", "wrong value");
     fail("TestE", "wrong version");
-    progress.runEnded();
+    progress.commandEnded();
 
     assertThat(printed().lines().filter(line -> line.equals("the servers")))
         .as("tables of servers")
@@ -81,7 +81,7 @@ class TestProgressTest {
     for (int i = 0; i < 5; i++) {
       fail("TestFails3A", "no leader");
     }
-    progress.runEnded();
+    progress.commandEnded();
 
     assertThat(printed().lines()).filteredOn(line -> line.contains("the servers")).hasSize(5);
     assertThat(printed()).doesNotContain("note: ");
@@ -93,7 +93,9 @@ class TestProgressTest {
     for (int i = 0; i < 5; i++) {
       fail("TestA", "no leader");
     }
-    end("TestHangs", TaskResult.ended(1, Failure.of(Failure.Kind.STOPPED, "signal: interrupt")));
+    end(
+        "TestHangs",
+        TaskResult.workerExited(1, Failure.of(Failure.Kind.STOPPED, "signal: interrupt")));
 
     assertThat(printed()).contains("^TestHangs$").contains("hunt: ");
   }
@@ -120,17 +122,17 @@ class TestProgressTest {
 
     new WorkerPool(flags, command, progress)
         .runAll(new Suite(flags.testClass, tests, tests, List.of()));
-    progress.runEnded();
+    progress.commandEnded();
 
     assertThat(printed()).containsPattern("panic: .*: no process");
     RunEndTest.assertEndsWithTwoFailures(printed());
-    assertThat(progress.failed()).isTrue();
+    assertThat(progress.hasFailed()).isTrue();
   }
 
-  private TestProgress progress(String... arguments) {
+  private PerRunReport progress(String... arguments) {
     Flags flags = Flags.parse(ArrayUtils.add(arguments, "raft.RaftTest"));
     Console.Format format = flags.json ? Console.Format.JSON : Console.Format.TEXT;
-    return new TestProgress(flags, new Console(out, "raft", format));
+    return new PerRunReport(flags, new Console(out, "raft", format));
   }
 
   private String printed() {
@@ -142,8 +144,8 @@ class TestProgressTest {
   }
 
   private void end(String test, TaskResult result) {
-    progress.started(new Run(test, 7));
-    progress.ended(new Run(test, 7), result);
+    progress.runStarted(new Run(test, 7));
+    progress.runEnded(new Run(test, 7), result);
   }
 
   private static TaskResult failed(String reason, boolean isSlow) {

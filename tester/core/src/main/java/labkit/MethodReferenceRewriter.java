@@ -27,7 +27,7 @@ import java.util.function.Function;
  * Rewrites a class's method references, such as {@code list::add}, to point to generated bridge
  * methods, so that the calls can be instrumented like ordinary ones.
  */
-public final class MethodReferences {
+public final class MethodReferenceRewriter {
 
   private static final int BRIDGE_FLAGS =
       ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
@@ -41,7 +41,7 @@ public final class MethodReferences {
      *
      * @param freeSlot the first unused local variable slot
      */
-    void write(CodeBuilder code, InvokeInstruction call, int freeSlot);
+    void emit(CodeBuilder code, InvokeInstruction call, int freeSlot);
   }
 
   private record Bridge(
@@ -52,7 +52,7 @@ public final class MethodReferences {
   private final List<Bridge> bridges = new ArrayList<>();
 
   /** Prepares to rewrite one class, naming its bridge methods with a prefix and a number. */
-  public MethodReferences(ClassModel model, String namePrefix) {
+  public MethodReferenceRewriter(ClassModel model, String namePrefix) {
     this.model = model;
     this.namePrefix = namePrefix;
   }
@@ -61,7 +61,7 @@ public final class MethodReferences {
    * Emits an invokedynamic instruction. If {@code bodyFor} supplies a body for the method that it
    * refers to, the reference is redirected to a new bridge method with that body.
    */
-  public void write(
+  public void emitRedirected(
       CodeBuilder code,
       InvokeDynamicInstruction reference,
       int line,
@@ -98,7 +98,7 @@ public final class MethodReferences {
   }
 
   /** Adds the bridge methods to the class. */
-  public void addMethods(ClassBuilder builder) {
+  public void addBridgeMethods(ClassBuilder builder) {
     for (Bridge each : bridges) {
       builder.withMethodBody(each.name, each.type, BRIDGE_FLAGS, code -> emitBridge(code, each));
     }
@@ -112,7 +112,7 @@ public final class MethodReferences {
       code.loadLocal(kind.asLoadable(), slot);
       slot += kind.slotSize();
     }
-    bridge.body.write(code, instructionFor(code.constantPool(), bridge.target), slot);
+    bridge.body.emit(code, instructionFor(code.constantPool(), bridge.target), slot);
     code.return_(TypeKind.from(bridge.type.returnType()));
   }
 

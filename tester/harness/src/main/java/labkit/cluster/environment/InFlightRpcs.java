@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-public final class OpenRpcs {
+public final class InFlightRpcs {
 
   private final Map<Long, Thread> callers = new ConcurrentHashMap<>();
   private final Map<Long, Thread> handlers = new ConcurrentHashMap<>();

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Exceptions that executors and futures would swallow are reported. */
-class TaskCallsTest {
+class TaskInstrumenterTest {
 
   private final ClassLoader loader = new InstrumentingLoader();
 
@@ -112,12 +112,12 @@ class TaskCallsTest {
   }
 
   private static Optional<byte[]> rewritten(String name) {
-    return TaskCalls.instrument(ClassFile.of(), bytes(name));
+    return TaskInstrumenter.instrument(ClassFile.of(), bytes(name));
   }
 
   private static byte[] bytes(String name) {
     String file = "/" + name.replace('.', '/') + ".class";
-    try (InputStream in = TaskCallsTest.class.getResourceAsStream(file)) {
+    try (InputStream in = TaskInstrumenterTest.class.getResourceAsStream(file)) {
       return in.readAllBytes();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -128,7 +128,7 @@ class TaskCallsTest {
   private static final class InstrumentingLoader extends ClassLoader {
 
     InstrumentingLoader() {
-      super(TaskCallsTest.class.getClassLoader());
+      super(TaskInstrumenterTest.class.getClassLoader());
     }
 
     @Override

@@ -21,20 +21,20 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import labkit.FileTree;
-import labkit.MethodReferences;
+import labkit.MethodReferenceRewriter;
 
 /**
  * Instruments a solution so that exceptions in its tasks reach the tester. Each task passed to a
  * JDK executor or future is first wrapped by {@code labkit.cluster.WatchedTasks}, and so is each
- * uncaught exception handler. {@link TaskMethods} covers classes that extend a JDK task class
- * instead.
+ * uncaught exception handler. {@link TaskSubclassInstrumenter} covers classes that extend a JDK
+ * task class instead.
  *
  * <p>A Java agent could patch the JDK's futures in one place instead, but a JVM with an agent
  * cannot use its AOT cache, so every real-time test would start more slowly.
  */
-public final class TaskCalls {
+public final class TaskInstrumenter {
 
-  private TaskCalls() {}
+  private TaskInstrumenter() {}
 
   /** Instruments all classes in a folder, except the labs' tests. */
   public static void instrumentFolder(Path folder, Collection<Path> libraries) throws IOException {
@@ -67,29 +67,30 @@ public final class TaskCalls {
 
   /** Returns the instrumented class, or empty if it needs no change. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
-    Optional<byte[]> afterFirstPass = TaskMethods.instrument(classFile, bytes);
+    Optional<byte[]> afterFirstPass = TaskSubclassInstrumenter.instrument(classFile, bytes);
     ClassModel model = classFile.parse(afterFirstPass.orElse(bytes));
-    if (model.methods().stream().noneMatch(TaskCalls::submitsTasks)) {
+    if (model.methods().stream().noneMatch(TaskInstrumenter::submitsTasks)) {
       return afterFirstPass;
     }
-    MethodReferences references = new MethodReferences(model, "watched$");
+    MethodReferenceRewriter references = new MethodReferenceRewriter(model, "watched$");
     return Optional.of(
         classFile.transformClass(
             model,
             ClassTransform.transformingMethodBodies(
-                    TaskCalls::submitsTasks, CodeTransform.ofStateful(() -> wrapTasks(references)))
-                .andThen(ClassTransform.endHandler(references::addMethods))));
+                    TaskInstrumenter::submitsTasks,
+                    CodeTransform.ofStateful(() -> wrapTasks(references)))
+                .andThen(ClassTransform.endHandler(references::addBridgeMethods))));
   }
 
-  private static CodeTransform wrapTasks(MethodReferences references) {
+  private static CodeTransform wrapTasks(MethodReferenceRewriter references) {
     int[] line = {1};
     return (code, element) -> {
-      TaskCall.of(element).ifPresent(call -> call.emit(code));
+      TaskCall.of(element).ifPresent(call -> call.emitTaskWrapping(code));
       if (element instanceof LineNumber lineNumber) {
         line[0] = lineNumber.line();
       }
       if (element instanceof InvokeDynamicInstruction reference) {
-        references.write(code, reference, line[0], TaskCalls::wrappedCall);
+        references.emitRedirected(code, reference, line[0], TaskInstrumenter::wrappedCall);
       } else {
         code.with(element);
       }
@@ -97,11 +98,11 @@ public final class TaskCalls {
   }
 
   /** The bridge method body for a method reference such as {@code executor::submit}. */
-  private static Optional<MethodReferences.Body> wrappedCall(DirectMethodHandleDesc called) {
+  private static Optional<MethodReferenceRewriter.Body> wrappedCall(DirectMethodHandleDesc called) {
     return TaskCall.of(called)
         .map(taskCall ->
             (code, call, _) -> {
-              taskCall.emit(code);
+              taskCall.emitTaskWrapping(code);
               code.with(call);
             });
   }

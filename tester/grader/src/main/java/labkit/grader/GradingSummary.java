@@ -6,7 +6,7 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /** Counts submissions by status, and formats the lines that report them. */
-final class Summary {
+final class GradingSummary {
 
   private int total;
   private int graded;
@@ -31,14 +31,14 @@ final class Summary {
     isAborted = true;
   }
 
-  synchronized int status() {
+  synchronized int exitStatus() {
     if (isAborted || graded + needingAttention < total) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
     return needingAttention > 0 ? GraderCommand.EXIT_PARTIALLY_GRADED : GraderCommand.EXIT_OK;
   }
 
-  synchronized String line() {
+  synchronized String totalsLine() {
     return "%d graded; %d refused, not compiled or awaiting review; %d incomplete"
         .formatted(graded, needingAttention, total - graded - needingAttention);
   }
@@ -46,9 +46,9 @@ final class Summary {
   static String lineFor(SubmissionResult result) {
     String grade =
         result.points().isPresent()
-            ? PlainText.number(result.points().getAsDouble(), 2)
+            ? PlainText.formatNumber(result.points().getAsDouble(), 2)
                 + " of "
-                + PlainText.number(result.maxPoints(), 2)
+                + PlainText.formatNumber(result.maxPoints(), 2)
             : "no grade";
     String why = result.why().isEmpty() ? "" : ": " + result.why().getFirst();
     return "%s\t%s\t%s\t%d runs%s"

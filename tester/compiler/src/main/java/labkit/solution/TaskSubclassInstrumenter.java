@@ -25,7 +25,7 @@ import java.util.Set;
  * <p>Only direct subclasses are recognized. An override in an indirect subclass is missed unless it
  * calls its superclass's method.
  */
-final class TaskMethods {
+final class TaskSubclassInstrumenter {
 
   private static final MethodTypeDesc TAKES_THROWABLE =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable);
@@ -39,7 +39,7 @@ final class TaskMethods {
   private final boolean isTask;
   private final boolean isThreadGroup;
 
-  private TaskMethods(ClassModel model) {
+  private TaskSubclassInstrumenter(ClassModel model) {
     ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
     isTask =
         parent.packageName().equals("java.util.concurrent")
@@ -50,7 +50,7 @@ final class TaskMethods {
   /** Returns the instrumented class, or empty if it has no such methods. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     ClassModel model = classFile.parse(bytes);
-    TaskMethods methods = new TaskMethods(model);
+    TaskSubclassInstrumenter methods = new TaskSubclassInstrumenter(model);
     return model.methods().stream().anyMatch(methods::shouldRewrite)
         ? Optional.of(
             classFile.transformClass(
