@@ -268,7 +268,7 @@ class CodecTest {
     byte[] entry = Codec.encode(new Entry(1, "a"));
     assertThatThrownBy(() -> Codec.decode(entry, Args.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("Args", "command;", "{\"term\":1,\"command\":\"a\"}");
+        .hasMessageContainingAll("Args", "command (", "{\"term\":1,\"command\":\"a\"}");
   }
 
   record Positive(int n) {
@@ -289,7 +289,7 @@ class CodecTest {
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(type.getSimpleName() + ": ")
         .hasMessageContaining(why)
-        .hasMessageEndingWith("; in " + json);
+        .hasMessageEndingWith("(data: " + json + ")");
   }
 
   static <T> T decode(String json, Class<T> type) {

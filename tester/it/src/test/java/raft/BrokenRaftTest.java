@@ -468,7 +468,7 @@ class BrokenRaftTest {
             (_, index, _) -> List.of(new ApplyMsg.Snapshot("rubbish".getBytes(UTF_8), 1, index)));
     assertHarnessFails(
         courseTests(rafts)::TestSnapshotBasic3D,
-        "(?s)server \\d .*IllegalArgumentException.*rubbish");
+        "(?s)server \\d .*IllegalArgumentException.*rubbish.*");
   }
 
   private static byte[] emptySnapshot() {

@@ -67,7 +67,7 @@ public record Grammar(String lab, List<Syntax> all) {
     for (String word : words) {
       if (word.startsWith("\"")) { // quotes are reserved for a future script format
         throw new ScriptException(
-            "remove the quotes at " + word + "...; arguments cannot be quoted or contain spaces");
+            "arguments cannot be quoted or contain spaces, but found the word " + word);
       }
     }
     for (Syntax syntax : all) {

@@ -154,10 +154,13 @@ final class Child {
   /** Waits for the process to exit, and returns its exit code. */
   int status() {
     try {
-      if (!process.waitFor(TIMEOUT)) {
-        throw timedOut();
+      // Counts one-second waits, so that a pause of the whole machine does not use up the limit.
+      for (long waited = 0; waited < TIMEOUT.toSeconds(); waited++) {
+        if (process.waitFor(Duration.ofSeconds(1))) {
+          return process.exitValue();
+        }
       }
-      return process.exitValue();
+      throw timedOut();
     } catch (InterruptedException e) {
       throw new IllegalStateException(e);
     }

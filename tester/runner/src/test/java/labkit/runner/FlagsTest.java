@@ -53,10 +53,10 @@ class FlagsTest {
       textBlock =
           """
           # One dash or two, with an equals sign or without; of two values the last counts.
-          -run=4A                      | run     | 4A
-          --run=4A                     | run     | 4A
-          -run 4A                      | run     | 4A
-          --run 4A                     | run     | 4A
+          -run=4A                      | runFilter | 4A
+          --run=4A                     | runFilter | 4A
+          -run 4A                      | runFilter | 4A
+          --run 4A                     | runFilter | 4A
           -count 2 -count 3            | count   | 3
           ''                           | verbose | true
           -v                           | verbose | true
