@@ -117,7 +117,8 @@ final class WordTestTotals {
     }
     if (taskOf(word) != task) {
       throw CheckFailedError.fatal(
-          "%s: \"%s\" belongs to reduce task %d", place, shorten(word), taskOf(word));
+          "%s: \"%s\" is in the wrong file; it belongs to reduce task %d",
+          place, shorten(word), taskOf(word));
     }
     if (!parts[1].equals(expected.toString())) {
       throw CheckFailedError.fatal(

@@ -57,12 +57,8 @@ final class StructAdapter extends DataAdapter {
   void writeData(JsonWriter out, Object value) throws IOException {
     if (value.getClass() != type) {
       throw new IllegalArgumentException(
-          "a "
-              + value.getClass().getName()
-              + " is stored where a "
-              + type.getName()
-              + " is declared, so an RPC would drop some of its fields; declare an"
-              + " interface instead");
+          "the declared type is %s, but the value is a %s, whose extra fields an RPC would drop; use an interface as the declared type"
+              .formatted(type.getName(), value.getClass().getName()));
     }
     out.beginObject();
     for (Part part : parts) {

@@ -255,7 +255,8 @@ final class ServerSuspicions {
                 ViolationKind.LOG_GREW_IN_RESTART,
                 Plurals.entries(before.maxLastIndex),
                 rpc.lastIndex)
-            .because("no leader has sent it entries since its restart")
+            .because(
+                "no leader has sent it any since the restart, so check whether it restores entries that it had deleted")
             .harms(Harm.DATA_OVER_RESTART);
       }
       maxLogLength.put(from.id, rpc.lastIndex);

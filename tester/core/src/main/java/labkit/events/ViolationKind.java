@@ -104,7 +104,7 @@ public enum ViolationKind {
       "%s is leader of term %d but lacks committed entry %d, which violates Leader Completeness",
       index(3)),
   PREV_LOG_TERM_FORGOTTEN(
-      "S%d sends prevLogTerm 0 for entry %d, as if it had discarded that term, so S%d keeps rejecting its AppendEntries",
+      "S%d sends prevLogTerm 0 for entry %d, as if it had forgotten the entry's term, so S%d keeps rejecting its AppendEntries",
       server(1), index(2), server(3)),
   WRONG_LAST_INCLUDED_TERM(
       "S%d sent S%d a snapshot through index %d with lastIncludedTerm %d, but that"

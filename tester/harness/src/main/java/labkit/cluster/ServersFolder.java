@@ -109,7 +109,7 @@ public final class ServersFolder implements SharedFolder {
     }
     String id = Long.toString(ProcessHandle.current().pid());
     return List.of(name.split("\\D+")).contains(id)
-        ? "; without PROCESS=1 all workers share one process ID, so name temporary files with UUID.randomUUID()"
+        ? "; the name contains the process ID, which all workers share unless PROCESS=1, so use UUID.randomUUID() instead"
         : "";
   }
 

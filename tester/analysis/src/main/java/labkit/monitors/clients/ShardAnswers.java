@@ -82,7 +82,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
               Evidence.of(
                   ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text()))
           .because(
-              "%s; group %d's reply never reached the clerk, so the clerk must return ErrMaybe",
+              "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected",
               call.text(), group)
           .involving(execution.server)
           .since(execution.nanos);
