@@ -72,7 +72,7 @@ class AttackTest {
     List<String> printed = sweep(classes, "TestTortureMix3C");
     assertThat(printed).contains("PASS");
     assertThat(String.join("\n", printed))
-        .containsPattern("note in 1 seed .*" + Headlines.regex(ViolationKind.TERM_DECREASED));
+        .containsPattern("note for seed 1: .*" + Headlines.regex(ViolationKind.TERM_DECREASED));
   }
 
   /** Targeted faults crash servers, but persistence is not required until 3C. */

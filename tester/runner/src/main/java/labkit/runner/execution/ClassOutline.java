@@ -41,8 +41,9 @@ record ClassOutline<C>(List<C> supertypes, List<C> included, List<C> nested, Lis
   private static ClassOutline<Class<?>> read(Class<?> type) {
     LabTest labTest = type.getAnnotation(LabTest.class);
     List<String> order = namesInSourceOrder(type);
-    return new ClassOutline<>(
-        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+    return new ClassOutline<Class<?>>(
+        Stream.<Class<?>>concat(
+                Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
             .filter(supertype -> CodeOrigin.of(supertype.getName()) != CodeOrigin.JDK)
             .toList(),
         labTest == null ? List.of() : List.of(labTest.with()),
