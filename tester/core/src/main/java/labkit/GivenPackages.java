@@ -10,8 +10,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Packages that a student handout provides precompiled, such as {@code lib/raft.jar}, because its
- * labs build on a lab that the students do not write. A solution's own package takes precedence.
+ * Precompiled packages in a student handout, such as {@code lib/raft.jar}, for a course that skips
+ * an earlier lab. A solution's own package takes precedence.
  */
 public final class GivenPackages {
 
@@ -40,7 +40,7 @@ public final class GivenPackages {
         project.root().resolve(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     Map<String, Path> used = new TreeMap<>();
     if (!Files.exists(project.lib())) {
-      return used; // return early, because a grading sandbox has no list of labs
+      return used; // as in a grading sandbox, where Lab.allPackages() would fail
     }
     for (String name : Lab.allPackages()) {
       Path jar = project.root().resolve(jar(name));

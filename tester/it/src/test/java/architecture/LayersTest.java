@@ -62,7 +62,7 @@ class LayersTest {
   }
 
   /** What students program against, and the reference solutions. */
-  private static final String MAIN =
+  private static final String STUDENT_LAYERS =
       """
       trace..
       labrpc.json..  com.google.gson..
@@ -77,8 +77,10 @@ class LayersTest {
       shardkv..      labrpc codec trace raft rsm kvsrv kvraft.rpc
       """;
 
-  /** Each line is a {@link Layer}: a package pattern, followed by what it may use. */
-  private static final String TESTER =
+  /**
+   * The code under tester/. Each line is a {@link Layer}: a package pattern and what it may use.
+   */
+  private static final String TESTER_LAYERS =
       """
       labkit               labrpc.json
       labkit.events..      labkit
@@ -106,7 +108,7 @@ class LayersTest {
       """;
 
   /** The labs' tests go to students, so they must not depend on the rest of the tester. */
-  private static final String TESTS =
+  private static final String LAB_TEST_LAYERS =
       """
       mr..      Libraries labkit.cluster.. labkit.processes.remote labkit.events labkit labrpc codec raft
       raft..    Libraries labkit.script labkit.cluster.. labkit.checker labkit.events labrpc codec
@@ -118,9 +120,9 @@ class LayersTest {
 
   static List<Layer> layers() {
     return Stream.of(
-            MAIN.lines().map(line -> Layer.parse(SourceRoots.MAIN, line)),
-            TESTER.lines().map(line -> Layer.parse(SourceRoots.TESTER, line)),
-            TESTS.lines().map(line -> Layer.parse(SourceRoots.TESTS, line)))
+            STUDENT_LAYERS.lines().map(line -> Layer.parse(SourceRoots.MAIN, line)),
+            TESTER_LAYERS.lines().map(line -> Layer.parse(SourceRoots.TESTER, line)),
+            LAB_TEST_LAYERS.lines().map(line -> Layer.parse(SourceRoots.TESTS, line)))
         .flatMap(layers -> layers)
         .toList();
   }
@@ -190,6 +192,7 @@ class LayersTest {
   /** A solution may add packages that the lab tests and the tester know nothing about. */
   @Test
   void extraSolutionPackagesUseNeitherTesterNorLibraries() {
+    // "none" is a placeholder for the layer's own package; the packages after it are allowed.
     Layer.parse(SourceRoots.MAIN, "none labrpc codec trace mr raft rsm kvraft.. kvsrv shardkv..")
         .rule(
             describe(

@@ -26,7 +26,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
   /** Where each correct variant of the reference solution is written and compiled. */
   private static final Path SOLUTION_COPIES = Path.of("target", "correct");
 
-  /** From this many seeds on, a lab takes minutes, so turning on the C2 compiler pays off. */
+  /** From this many seeds on, a lab takes minutes, so C2 pays off; Jit.LIGHT is a cheaper C2. */
   private static final int MANY_SEEDS = 20;
 
   public LabSweep {
@@ -67,7 +67,7 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
           new SimulationWorker(
               lastSeed >= MANY_SEEDS ? WorkerCommand.withJit(Jit.LIGHT, command) : command,
               lab.testClass(),
-              SimulationWorker.simulation(RaceDetection.OFF, "", Minimization.NONE))) {
+              SimulationWorker.simulation(RaceDetection.OFF, /* only= */ "", Minimization.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
           for (int seed = 1; seed <= lastSeed; seed++) {
             runs++;
@@ -90,6 +90,6 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
             lab.testClass(),
             List.of("SOLUTION=" + PatchedSolution.sourcesIn(copy), "SIM=1"),
             "-run '^" + test + "$'")
-        .forSeed(seed, "");
+        .forSeed(seed, /* only= */ "");
   }
 }

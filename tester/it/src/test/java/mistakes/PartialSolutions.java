@@ -17,7 +17,7 @@ public final class PartialSolutions {
   /** The parts of each lab, in the order in which students write them. */
   private static final List<List<String>> PARTS_BY_LAB =
       List.of(
-          List.of("2A", "2Maybe", "2B"),
+          List.of("2A", "2Maybe", "2B"), // 2Maybe only names the patch that removes ErrMaybe
           List.of("3A", "3B", "3C", "3D"),
           List.of("4A", "4B", "4C"),
           List.of("5A", "5B", "5C"));
@@ -28,10 +28,10 @@ public final class PartialSolutions {
   private static final Pattern RELIABLE_PUTS =
       Pattern.compile("^Test(ReliablePut|PutConcurrentReliable|MemPut)");
 
-  /** Never removed: groups reject stale steps from 5A on, though only 5C's tests need that. */
-  private static final String CONFIG_NUMBER_CHECKS = "shardkv/Shard.java";
+  /** Never patched: even a 5A solution rejects stale steps, though only 5C's tests need that. */
+  private static final String FILE_WITH_CONFIG_NUMBER_CHECKS = "shardkv/Shard.java";
 
-  /** Mutants whose bug does harm only once this part exists, though an earlier test catches it. */
+  /** By mutant, the last part to keep: its bug needs that code, but an earlier test catches it. */
   private static final Map<String, String> REQUIRED_PART =
       Map.of(
           "election-at-the-start", "3C",
@@ -67,16 +67,15 @@ public final class PartialSolutions {
         Detector.NONE);
   }
 
-  /** The patches that remove all later parts of the lab. */
   private static List<Patch> removalsAfter(String part, BaseSolution base) {
     List<String> lab =
         PARTS_BY_LAB.stream().filter(parts -> parts.contains(part)).findFirst().orElseThrow();
     List<String> later = lab.subList(lab.indexOf(part) + 1, lab.size());
     return Catalog.unfinished().stream()
-        .filter(missing -> missing.base() == base)
-        .filter(missing -> later.stream().anyMatch(name -> missing.title().endsWith("-" + name)))
-        .flatMap(missing -> missing.patches().stream())
-        .filter(patch -> !patch.file().equals(CONFIG_NUMBER_CHECKS))
+        .filter(variant -> variant.base() == base)
+        .filter(variant -> later.stream().anyMatch(name -> variant.title().endsWith("-" + name)))
+        .flatMap(variant -> variant.patches().stream())
+        .filter(patch -> !patch.file().equals(FILE_WITH_CONFIG_NUMBER_CHECKS))
         .toList();
   }
 
@@ -92,9 +91,9 @@ public final class PartialSolutions {
       return mutant;
     }
     PatchedSolution unfinished = mutant;
-    for (Patch missing : removalsAfter(part.get(), mutant.base())) {
-      if (missing.appliesTo(mutant.source(Path.of(missing.file())))) {
-        unfinished = unfinished.with(missing);
+    for (Patch removal : removalsAfter(part.get(), mutant.base())) {
+      if (removal.appliesTo(mutant.source(Path.of(removal.file())))) {
+        unfinished = unfinished.with(removal);
       }
     }
     return unfinished;

@@ -25,8 +25,8 @@ final class ScriptNames {
   /** By client, the time of its last activity, after which its name can be reused. */
   private final Map<Integer, Long> lastActiveNanos = new HashMap<>();
 
-  private final Map<Integer, Integer> nameByClient = new HashMap<>();
-  private final Set<Integer> retiredNames = new HashSet<>();
+  private final Map<Integer, Integer> scriptNumberByClient = new HashMap<>();
+  private final Set<Integer> retiredNumbers = new HashSet<>();
   private final Map<String, String> substituteKeys = new HashMap<>();
 
   ScriptNames(Timeline timeline) {
@@ -76,31 +76,31 @@ final class ScriptNames {
     if (number < 0) {
       return Optional.empty();
     }
-    if (!nameByClient.containsKey(number)) {
-      Optional<Integer> free = freeName(nanos);
+    if (!scriptNumberByClient.containsKey(number)) {
+      Optional<Integer> free = findUnusedNumber(nanos);
       if (free.isEmpty()) {
         return Optional.empty();
       }
-      nameByClient.values().remove(free.get());
-      nameByClient.put(number, free.get());
+      scriptNumberByClient.values().remove(free.get());
+      scriptNumberByClient.put(number, free.get());
     }
-    return Optional.of("C" + nameByClient.get(number));
+    return Optional.of("C" + scriptNumberByClient.get(number));
   }
 
-  private Optional<Integer> freeName(long nanos) {
-    if (nameByClient.size() < MAX_CLIENTS) {
-      return Optional.of(nameByClient.size());
+  private Optional<Integer> findUnusedNumber(long nanos) {
+    if (scriptNumberByClient.size() < MAX_CLIENTS) {
+      return Optional.of(scriptNumberByClient.size());
     }
-    return nameByClient.entrySet().stream()
+    return scriptNumberByClient.entrySet().stream()
         .filter(entry -> lastActiveNanos.getOrDefault(entry.getKey(), Long.MAX_VALUE) < nanos)
-        .filter(entry -> !retiredNames.contains(entry.getValue()))
+        .filter(entry -> !retiredNumbers.contains(entry.getValue()))
         .min(Comparator.comparing(entry -> lastActiveNanos.get(entry.getKey())))
         .map(Map.Entry::getValue);
   }
 
   /** Keeps a disconnected client's name from being given to another client. */
   void retireName(int client) {
-    Optional.ofNullable(nameByClient.get(client)).ifPresent(retiredNames::add);
+    Optional.ofNullable(scriptNumberByClient.get(client)).ifPresent(retiredNumbers::add);
   }
 
   /** Returns the key itself, or a substitute if it is not a single word. */

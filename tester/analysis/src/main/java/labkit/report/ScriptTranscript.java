@@ -36,6 +36,7 @@ public final class ScriptTranscript {
         lines.add(text);
         hasBegun = true;
       } else if (hasBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
+        // Omits the partition events that a crash causes. A lane name is a server or client.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
       if (hasBegun && change.isPresent()) {

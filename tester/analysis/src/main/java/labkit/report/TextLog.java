@@ -29,9 +29,9 @@ import org.apache.commons.lang3.StringUtils;
  *    1.306320s S0   t7   follower  ok t7 -> S2 #881
  * </pre>
  *
- * <p>The columns are: seconds from the start, the server or client, a server's term and role after
- * the event, the event, and the thread and line of code that caused it, if known. #881 is an RPC's
- * number, op17 a client operation's number, and t7 means term 7.
+ * <p>The columns are: seconds from the start, the lane (server or client), a server's term and role
+ * after the event, the event, and the thread and line of code that caused it, if known. #881 is an
+ * RPC's number, op17 a client operation's number, and t7 means term 7.
  */
 final class TextLog {
 
@@ -42,7 +42,7 @@ final class TextLog {
 
   private final EventFormatter formatter;
   private final ServerStates servers;
-  private final PartitionEnds partitionEnds;
+  private final PartitionEnds partitionEnds; // whether each partition healed or a side crashed
 
   TextLog(Timeline timeline, EventFormatter formatter) {
     this.formatter = formatter;
@@ -91,7 +91,7 @@ final class TextLog {
    */
   Optional<String> advance(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
-    Optional<Integer> server = entry.event().lane();
+    Optional<Integer> server = entry.event().lane(); // a server's lane is its ID
     Optional<ServerState> before = server.map(servers::of);
     servers.update(entry);
     return before.flatMap(old -> describeChange.apply(servers.of(server.orElseThrow()), old));

@@ -10,9 +10,10 @@ import labkit.events.OneLine;
 import labkit.events.Plurals;
 
 /**
- * A request, parsed from the student's own message format. Methods and fields are recognized by
- * their names in the Raft paper, and a Raft method with another name is recognized by its fields.
- * Terms and indexes are {@link MessageFields#UNKNOWN} if the message lacks them.
+ * A Raft or client request (never a reply), parsed from the student's own format. Methods and
+ * fields are recognized by their names in the Raft paper, and a Raft method with another name is
+ * recognized by its fields. Terms and indexes are {@link MessageFields#UNKNOWN} if the message
+ * lacks them.
  */
 public class RaftMessage {
 

@@ -34,7 +34,7 @@ public final class SavedSnapshot {
   /** Whether the server may have saved a leader's snapshot that its service has yet to receive. */
   private boolean mayHaveLeaderSnapshot;
 
-  /** Whether the server has ever saved a snapshot at some unknown time after it was taken. */
+  /** Whether the server has ever saved its service's snapshot after snapshot() returned. */
   private boolean savesInBackground;
 
   /** The snapshot's last index: 0 without a snapshot, or {@code UNKNOWN} if it is not certain. */
@@ -101,7 +101,7 @@ public final class SavedSnapshot {
 
   public void onInstallDelivered(int lastIndex) {
     pendingInstalls.add(lastIndex);
-    onInstallRedelivered(lastIndex);
+    onInstallRedelivered(lastIndex); // only raises maxReceivedIndex, as any delivery does
   }
 
   /** Handles a late or duplicate InstallSnapshot, whose reply is not tracked. */

@@ -18,7 +18,7 @@ public sealed interface CheckResult {
   /**
    * The history is not linearizable.
    *
-   * @param form a short name for the violation, such as "stale read"
+   * @param form the violation's name, such as "stale read"
    * @param explanation a proof of the violation, in at most a dozen lines
    * @param operations the ids of the operations that the explanation mentions
    */

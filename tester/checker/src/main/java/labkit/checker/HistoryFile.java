@@ -58,7 +58,7 @@ public final class HistoryFile {
   private static final class Line {
     transient long lineNumber;
 
-    /** The line's text, kept only if it may contain a JSON null; otherwise empty. */
+    /** The line's text if it may have a JSON null, to tell null from missing; else empty. */
     transient String text = "";
 
     @Nullable Integer format;

@@ -19,13 +19,14 @@ public final class HistoryFormatter {
 
   /** Creates a formatter that is precise enough to tell these operations' times apart. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    Map<String, Long> stampByText = new HashMap<>();
+    // call() and end() are sequence numbers, which identify a call or return uniquely.
+    Map<String, Long> seqByText = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {
-      if (coarse.recordAndFindCollision(stampByText, operation.callSeconds(), operation.call())
+      if (coarse.recordAndFindCollision(seqByText, operation.callSeconds(), operation.call())
           || operation.returned().isPresent()
               && coarse.recordAndFindCollision(
-                  stampByText, operation.returned().get().seconds(), operation.end())) {
+                  seqByText, operation.returned().get().seconds(), operation.end())) {
         return new HistoryFormatter(6);
       }
     }
@@ -34,9 +35,9 @@ public final class HistoryFormatter {
 
   /** Records how a time is printed, and returns whether another call or return prints the same. */
   private boolean recordAndFindCollision(
-      Map<String, Long> stampByText, double seconds, long stamp) {
-    Long other = stampByText.put(formatNumber(seconds), stamp);
-    return other != null && other != stamp;
+      Map<String, Long> seqByText, double seconds, long sequenceNumber) {
+    Long other = seqByText.put(formatNumber(seconds), sequenceNumber);
+    return other != null && other != sequenceNumber;
   }
 
   private String seconds(double seconds) {

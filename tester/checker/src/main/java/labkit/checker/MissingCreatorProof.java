@@ -33,12 +33,12 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     return buildProof(proof, evidence, why, suspicion);
   }
 
-  /** The proof when no Put that could have created the version had been called at all. */
+  /** The proof when {@link #facts}, a prefix of the full history, has no possible creator. */
   Proof neverCalled(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
     KeyOperation evidence = version.seenBy != null ? version.seenBy : earliestEvidence;
     Suspicion suspicion =
         suspectRejectedPutCreatedVersion(evidence)
-            .or(() -> suspectEvidencePutTookEffect(evidence, fullHistory))
+            .or(() -> suspectRejectedPutWasExecuted(evidence, fullHistory))
             .or(this::suspectDoubleExecution)
             .or(() -> suspectLaterPut(evidence, fullHistory))
             .orElseGet(() -> defaultSuspicion(evidence));
@@ -76,8 +76,8 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
                 KeyViolationKind.FAILED_PUT_TOOK_EFFECT, hint + put.describeResult(), put));
   }
 
-  /** If the evidence is a rejected Put, looks for a Get that shows that it was executed. */
-  private static Optional<Suspicion> suspectEvidencePutTookEffect(
+  /** If the evidence is a rejected Put, looks for a Get that saw the Put's value. */
+  private static Optional<Suspicion> suspectRejectedPutWasExecuted(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
     String hint = "a Get later saw the value that this Put would have written";
     return evidence

@@ -28,22 +28,20 @@ final class VersionFacts {
     /** Of the Puts that could have created it, the one called first. If null, it never existed. */
     @Nullable KeyOperation firstCandidatePut;
 
-    /** Of the operations that found the previous version, the one called last. */
+    /** The last-called Get that saw the previous version; for version 1, any ErrNoKey counts. */
     @Nullable KeyOperation previousVersionReader;
 
     /** Of the operations whose replies prove that this version existed, the first to return. */
     @Nullable KeyOperation evidence;
 
-    /** The Puts that required this version and were rejected, so each found a different one. */
+    /** The Puts with this version that were rejected, even if only on a retry (ErrMaybe). */
     final List<KeyOperation> rejectedPuts = new ArrayList<>();
 
     private Version(int number) {
       this.number = number;
     }
 
-    /**
-     * The earliest possible creation time, as a stamp; {@link Operation#NEVER} if it never existed.
-     */
+    /** The earliest possible creation stamp; {@link Operation#NEVER} if it never existed. */
     long earliestCreation() {
       if (firstCandidatePut == null) {
         return Operation.NEVER;
@@ -102,7 +100,7 @@ final class VersionFacts {
     return conflict.isEmpty() && CreationTimes.findContradiction(versions).isEmpty();
   }
 
-  /** Returns null if there are too few Puts for this version to exist. */
+  /** Returns null if the number is outside the range of {@link #versions}. */
   private @Nullable Version version(long number) {
     return number >= 1 && number <= versions.size() ? versions.get((int) number - 1) : null;
   }
@@ -194,8 +192,8 @@ final class VersionFacts {
     switch (operation.kind()) {
       case GET_FOUND -> recordPreviousVersionReader(operation, version(operation.version() + 1));
       case GET_NO_KEY, PUT_NO_KEY -> recordPreviousVersionReader(operation, version(1));
-      // ErrVersion for a Put with version 0 or 1 directly proves that the next version existed, and
-      // so does ErrMaybe for version 0. Those cases were recorded as evidence above.
+      // Record only Puts with version 2 or higher (ErrMaybe: 1 or higher). Rejecting a lower
+      // version directly proves that the next one existed, which was recorded as evidence above.
       case PUT_REJECTED -> recordRejectedPut(operation, 2);
       case PUT_MAYBE -> recordRejectedPut(operation, 1);
       case PUT_STORED, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> {}

@@ -28,7 +28,7 @@ public final class AllowList {
 
   private AllowList() {}
 
-  /** Reads the project's list. */
+  /** Reads the allow list that ships with the kit, from {@link #FILE} in the project folder. */
   public static AllowList ofKit() throws IOException {
     return parse(Files.readAllLines(FILE));
   }

@@ -49,9 +49,9 @@ public final class KitFiles {
   private static final String KIT_TEST_PREFIX = "Kit";
 
   /**
-   * Contracts whose packages were added after the first release. An older solution may have its own
-   * package of the same name, so a package counts as a copy of the kit's only if it has the file in
-   * the key, and that file contains the text in the value.
+   * Maps each contract added after the first release to text that the kit's version contains. An
+   * older solution may have its own package of the same name, so a package is a copy of the kit's
+   * only if it has that file with that text.
    */
   private static final Map<Path, String> CONTRACTS_ADDED_LATER =
       Map.of(
@@ -259,12 +259,12 @@ public final class KitFiles {
 
   /**
    * Finds the solution's copies of kit files, which are never compiled. A copy may have been edited
-   * or come from an older release, so any file in one of the kit's packages counts as one.
+   * or come from an older release, so any file in a package reserved for the kit counts as a copy.
    *
    * @param text reads a file's contents
    */
   public static Set<Path> copiesIn(Collection<Path> files, Function<Path, String> text) {
-    Set<Path> studentPackages =
+    Set<Path> ownPackagesWithKitNames =
         CONTRACTS_ADDED_LATER.entrySet().stream()
             .filter(contract ->
                 !files.contains(contract.getKey())
@@ -273,7 +273,8 @@ public final class KitFiles {
             .collect(Collectors.toSet());
     return files.stream()
         .filter(file ->
-            !studentPackages.contains(file.getParent()) || isUnedited(file, text.apply(file)))
+            !ownPackagesWithKitNames.contains(file.getParent())
+                || isUnedited(file, text.apply(file)))
         .filter(file -> isKitFile(file) || isInKitPackage(file) || isFormerCodecFile(file))
         .collect(Collectors.toCollection(TreeSet::new));
   }
@@ -293,7 +294,7 @@ public final class KitFiles {
     return origin == CodeOrigin.KIT || origin == CodeOrigin.SIMULATED_KIT;
   }
 
-  /** Whether the kit or a lab's tests have a class with this dotted name. */
+  /** Whether the kit, its libraries or a lab's tests have a class with this dotted name. */
   static boolean hasClass(String className) {
     String path = className.replace('.', '/');
     if (path.chars().anyMatch(c -> c >= 0x80)) {

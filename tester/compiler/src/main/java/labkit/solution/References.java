@@ -100,23 +100,23 @@ final class References {
 
   private void visitPool() {
     // Skip classes that are in the pool only because they enclose this one or are nested in it.
-    Set<String> nested = new HashSet<>();
+    Set<String> innerOrOuter = new HashSet<>();
     model
         .findAttribute(Attributes.innerClasses())
         .ifPresent(attribute ->
             attribute
                 .classes()
                 .forEach(each -> {
-                  nested.add(each.innerClass().asInternalName());
-                  each.outerClass().ifPresent(outer -> nested.add(outer.asInternalName()));
+                  innerOrOuter.add(each.innerClass().asInternalName());
+                  each.outerClass().ifPresent(outer -> innerOrOuter.add(outer.asInternalName()));
                 }));
-    model.superclass().ifPresent(supertype -> nested.remove(supertype.asInternalName()));
-    model.interfaces().forEach(supertype -> nested.remove(supertype.asInternalName()));
+    model.superclass().ifPresent(supertype -> innerOrOuter.remove(supertype.asInternalName()));
+    model.interfaces().forEach(supertype -> innerOrOuter.remove(supertype.asInternalName()));
     ConstantPool pool = model.constantPool();
     for (PoolEntry entry : pool) {
-      boolean isOnlyNested =
-          entry instanceof ClassEntry named && nested.contains(named.asInternalName());
-      if (!visitedInCode.contains(entry) && !isOnlyNested) {
+      boolean isOnlyForNesting =
+          entry instanceof ClassEntry named && innerOrOuter.contains(named.asInternalName());
+      if (!visitedInCode.contains(entry) && !isOnlyForNesting) {
         visit(entry);
       }
     }

@@ -36,7 +36,7 @@ public final class SolutionBuild {
    */
   private static final String NOTES_FILE = "notes";
 
-  /** Holds the verifier warning that the user was last told about. */
+  /** Holds the last verifier warning that was printed, hence "told". */
   private static final String LAST_WARNING_FILE = "told";
 
   private static final Duration MAX_AGE = Duration.ofDays(1);
@@ -131,9 +131,9 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes the extra text and these solution files, together with the tests, flags and jars. */
-  private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
-    Sha256 hash = new Sha256().add(spec.lab.testClass() + text + "\0");
+  /** Hashes a solution's class signatures or files, together with the tests, flags and jars. */
+  private String fingerprint(String signatures, Collection<Path> solutionFiles) throws IOException {
+    Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
     sources.addAll(KitFiles.tests());
@@ -196,7 +196,7 @@ public final class SolutionBuild {
     FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Avoids repeating a verifier warning, because the course may allow what it warns about. */
+  /** Prints a warning once: the course may permit the flagged code, so it may never change. */
   private void printIfChanged(String warning) throws IOException {
     Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
     if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {

@@ -43,12 +43,12 @@ final class SolutionLibraries {
   /** Extracts the classes of all precompiled packages into the folder, and returns notes. */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
-    // A Raft jar may contain old kit classes. Those get a note instead of a rejection.
+    // Old kit classes in a Raft jar get a note, not a rejection. Its Lab 4 classes are omitted.
     SolutionLibraries libraries = new SolutionLibraries();
     Optional<Path> raft = request.raftJar();
     if (raft.isPresent()) {
       libraries.check(raft.get(), true);
-      extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES);
+      extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES); // may hold a whole solution
     }
     for (Path given : request.givenJars()) {
       extract(given, folder, List.of());

@@ -50,12 +50,12 @@ final class TaskSubclassInstrumenter {
   /** Returns the instrumented class, or empty if it has no such methods. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     ClassModel model = classFile.parse(bytes);
-    TaskSubclassInstrumenter methods = new TaskSubclassInstrumenter(model);
-    return model.methods().stream().anyMatch(methods::shouldRewrite)
+    TaskSubclassInstrumenter rewriter = new TaskSubclassInstrumenter(model);
+    return model.methods().stream().anyMatch(rewriter::shouldRewrite)
         ? Optional.of(
             classFile.transformClass(
                 model,
-                ClassTransform.transformingMethods(methods::shouldRewrite, methods::transform)))
+                ClassTransform.transformingMethods(rewriter::shouldRewrite, rewriter::transform)))
         : Optional.empty();
   }
 

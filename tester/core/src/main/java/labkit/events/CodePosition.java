@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 public record CodePosition(String thread, List<String> lines) {
 
   private static final int MAX_LINES = 3;
-  private static final String THREAD_PREFIX = ", in ";
+  private static final String TEXT_BEFORE_THREAD_NAME = ", in ";
 
   /** The name of the threads that run RPC handlers. */
   private static final String HANDLER_THREAD = "handler";
@@ -45,12 +45,12 @@ public record CodePosition(String thread, List<String> lines) {
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
-        : summary + THREAD_PREFIX + new CodePosition(thread.getName(), lines);
+        : summary + TEXT_BEFORE_THREAD_NAME + new CodePosition(thread.getName(), lines);
   }
 
   /** Whether a result of {@link #describeThrown} is about an RPC handler's thread. */
   public static boolean isThrownByHandler(String thrown) {
-    return thrown.contains(THREAD_PREFIX + HANDLER_THREAD);
+    return thrown.contains(TEXT_BEFORE_THREAD_NAME + HANDLER_THREAD);
   }
 
   /** The innermost line of the student's code in the stack trace; empty if there is none. */

@@ -20,9 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog {
 
-  /**
-   * The buffer for the test's own events. Server buffers use server IDs, so others are negative.
-   */
+  /** A buffer ID. Each server's events go in a buffer with its ID, so other IDs are negative. */
   static final int TEST_BUFFER = -1;
 
   static final int CLIENT_MESSAGE_BUFFER = -2;
@@ -37,7 +35,7 @@ public final class EventLog {
   private final AtomicLong nextNumber = new AtomicLong();
   private final AtomicLong progressCount = new AtomicLong();
   final RetainedEvents retained = new RetainedEvents();
-  private final BestExplanation explanations = new BestExplanation();
+  private final BestExplanation causeRanker = new BestExplanation();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String skipReason;
@@ -86,34 +84,29 @@ public final class EventLog {
     return listener == null ? List.of() : listener.violations();
   }
 
-  /** The violations that can explain the test's failure, best first. */
+  /** The violations that may have caused the test's failure, most likely first. */
   public List<Violation> explanation() {
-    return explanations.rank(violations());
+    return causeRanker.rank(violations());
   }
 
-  /** Records the kind of harm that the test's failure demonstrates. */
+  /** Records what kind of damage the failure shows, such as wrong data or lack of progress. */
   public void setFailureHarm(Harm harm) {
-    explanations.setFailureHarm(harm);
+    causeRanker.setFailureHarm(harm);
   }
 
   /** Whether the test's failure demonstrates this kind of harm. */
   public boolean failureDemonstrates(Harm harm) {
-    return explanations.failureDemonstrates(harm);
+    return causeRanker.failureDemonstrates(harm);
   }
 
-  /**
-   * Records that blocked threads explain the failure, so suspected violations are only symptoms.
-   */
+  /** Marks blocked threads as the failure's cause, so suspected violations are only symptoms. */
   public void markBlockedThreadsKnown() {
-    explanations.markBlockedThreadsKnown();
+    causeRanker.markBlockedThreadsKnown();
   }
 
-  /**
-   * Declares that this test does not require persistence, which comes later in the lab. State that
-   * is lost in a restart is then never blamed for a failure.
-   */
+  /** Marks persistence as optional, so state lost in a restart is never blamed for a failure. */
   public void needsNoDisk() {
-    explanations.markPersistenceOptional();
+    causeRanker.markPersistenceOptional();
   }
 
   /**
@@ -121,7 +114,7 @@ public final class EventLog {
    * fault, so violations that were merely suspected before then cannot be the cause.
    */
   public void setTriggeringFaultTime(long nanos) {
-    explanations.setTriggeringFaultTime(nanos);
+    causeRanker.setTriggeringFaultTime(nanos);
   }
 
   /** Says which client has been blocked longest and why; empty if none has waited long. */
@@ -173,7 +166,7 @@ public final class EventLog {
     return List.copyOf(warnings);
   }
 
-  /** Marks the run as skipped, because the test could not set up its scenario. */
+  /** Sets {@link #skipReason}: the test could not set up its scenario for this solution. */
   public void doesNotApply(String why) {
     skipReason = why;
   }
@@ -182,9 +175,7 @@ public final class EventLog {
     return Optional.ofNullable(skipReason);
   }
 
-  /**
-   * Records the text of the run's scenario script. Its comments become captions in the timeline.
-   */
+  /** Records the run's scenario script, whose comments become captions in the timeline. */
   public void setScript(String source) {
     script = source;
   }
@@ -274,7 +265,7 @@ public final class EventLog {
     return retained.entries(listener == null ? List.of() : listener.eventsToRetain());
   }
 
-  /** The oldest events that one buffer has dropped. See {@link Event#bufferId}. */
+  /** How many events a buffer ({@link Event#bufferId}) dropped, and when the kept ones begin. */
   public record Gap(int bufferId, long dropped, long keptFromNanos) {}
 
   public List<Gap> gaps() {

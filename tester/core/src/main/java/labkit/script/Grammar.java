@@ -38,10 +38,7 @@ public record Grammar(String lab, List<Syntax> all) {
             .toList());
   }
 
-  /**
-   * A grammar with only the forms that begin with {@code verb}, which is changed to {@code
-   * newVerb}.
-   */
+  /** Keeps only one verb's forms and renames the verb, such as to derive await from expect. */
   Grammar withVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,

@@ -116,6 +116,7 @@ public record Syntax(String form, String example, Parser parser) {
               "expect SENDER has called SERVER",
               "expect C0 has called S0",
               v -> new ExpectCalled(v.sender(), v.server())),
+          // Skips the run, instead of failing it, if the scenario cannot be reached.
           new Syntax("skip if unreachable", "skip if unreachable", _ -> new SkipIfUnreachable()),
           new Syntax(
               "partition SIDE...", "partition S0 S1 | S2 S3 S4", v -> new Partition(v.sides())),

@@ -53,7 +53,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Submission submission;
   private final GradingProgress progress;
   private final Path folder;
-  private final GradingIdentity identity;
+  private final GradingIdentity inputHashes;
 
   private @Nullable JournalWriter writer;
 
@@ -68,19 +68,16 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     this.progress = progress;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
-    identity = settings.scorer().identity(submission.hash());
+    inputHashes = settings.scorer().identity(submission.hash());
   }
 
-  /**
-   * All seeds of one test on one Raft implementation (the student's or the kit's). Several threads
-   * may share them.
-   */
+  /** One test's seeds on one Raft (the student's or the kit's), which threads may share. */
   private record SeedBatch(PlannedTest test, RaftImplementation raft) {}
 
   /** How many threads are working on a batch, and which seeds they are running. */
   private static final class Claims {
     private int threads;
-    private final Set<Integer> seeds = new HashSet<>();
+    private final Set<Integer> seedNumbers = new HashSet<>();
   }
 
   private String id() {
@@ -89,10 +86,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   // ---- Before the runs
 
-  /**
-   * Compiles the submission if necessary, and works out which runs are missing. Returns messages
-   * about problems in its journal.
-   */
+  /** Compiles if necessary, queues the missing runs, and returns any problems in the journal. */
   synchronized List<String> prepare(Sandbox sandbox) throws IOException {
     new StudentsFile(submission.students()).write(folder);
     if (submission.isRefused()) {
@@ -100,7 +94,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       return List.of();
     }
     Optional<IntakeFile> storedIntake = reusableIntake();
-    journal = RunJournal.read(folder, identity, settings.plan().isolation());
+    journal = RunJournal.read(folder, inputHashes, settings.plan().isolation());
     // Sort by lab, because switching labs needs a new worker.
     settings
         .plan()
@@ -112,7 +106,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     }
     if (compileAndVerify(sandbox).isRunnable()) {
       writer = JournalWriter.create(folder);
-      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // those replay earlier runs
+      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
     } else {
       waiting.clear();
     }
@@ -179,7 +173,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   @Override
   public synchronized Optional<Job> joinJob() {
     return running.keySet().stream()
-        .filter(batch -> seedsLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
+        .filter(batch -> seedNumbersLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()
         .map(this::joinBatch);
   }
@@ -199,29 +193,29 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return Duration.ofNanos(failedRunNanos);
   }
 
-  /**
-   * Runs a batch's seeds until none are left, or until its failures have taken so long that other
-   * submissions should go first.
-   */
+  /** Runs a batch until it is done, or until slow failures make it yield to other submissions. */
   private void runBatch(SeedBatch batch, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = batch.test().name();
     String classPath = classPath(batch.raft());
-    Duration failureBudget = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
-    OptionalInt k = claimSeed(batch);
-    while (k.isPresent()) {
-      RunKey key = new RunKey(test, batch.raft(), k.getAsInt());
+    Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
+    OptionalInt seedNumber = claimSeedNumber(batch);
+    while (seedNumber.isPresent()) {
+      RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
       long seed = settings.seedKey().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
-      CompletedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
+      CompletedRun run = runner.run(classPath, inputHashes, settings.lab(test), key, seed);
       Objects.requireNonNull(writer).add(run);
       synchronized (this) {
         journal.add(run);
-        claims(batch).seeds.remove(key.k());
+        claims(batch).seedNumbers.remove(key.k());
         failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
       progress.countRun();
-      k = failedRunTime().compareTo(failureBudget) < 0 ? claimSeed(batch) : OptionalInt.empty();
+      seedNumber =
+          failedRunTime().compareTo(yieldAtFailedTime) < 0
+              ? claimSeedNumber(batch)
+              : OptionalInt.empty();
     }
     leaveBatch(batch);
   }
@@ -230,22 +224,22 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return Objects.requireNonNull(running.get(batch));
   }
 
-  private synchronized OptionalInt claimSeed(SeedBatch batch) {
-    OptionalInt next = seedsLeft(batch).findFirst();
-    next.ifPresent(claims(batch).seeds::add);
+  private synchronized OptionalInt claimSeedNumber(SeedBatch batch) {
+    OptionalInt next = seedNumbersLeft(batch).findFirst();
+    next.ifPresent(claims(batch).seedNumbers::add);
     return next;
   }
 
-  // Guarded by this. Seeds after one that is still running may end up not counting, if its outcome
-  // triggers an early stop.
-  private IntStream seedsLeft(SeedBatch batch) {
+  // Guarded by this. The seed numbers that are neither recorded nor claimed. Some may be wasted, if
+  // a running seed stops the test early.
+  private IntStream seedNumbersLeft(SeedBatch batch) {
     PlannedTest test = batch.test();
     OptionalInt first =
         journal.countedRuns(test, batch.raft(), settings.plan().stops()).nextSeedNumber();
     return first.isEmpty()
         ? IntStream.empty()
         : IntStream.rangeClosed(first.getAsInt(), test.seeds())
-            .filter(k -> !claims(batch).seeds.contains(k))
+            .filter(k -> !claims(batch).seedNumbers.contains(k))
             .filter(k -> journal.find(new RunKey(test.name(), batch.raft(), k)).isEmpty());
   }
 
@@ -288,8 +282,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   /**
-   * Makes one audit attempt. A failure is not recorded, so that it is retried later. Returns true
-   * only to the thread whose attempt completes the submission's audit.
+   * Audits one test once; a finding is the outcome, pass or fail. A failure is not recorded, so
+   * that it is retried later. Returns true only if this was the last missing audit.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
     Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), 1);
@@ -304,7 +298,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
   }
 
-  /** Returns whether the audit is now complete. */
+  /** Writes the result, then adds one test's audit. Returns whether no audits are missing. */
   private synchronized boolean recordFinding(Finding finding) throws IOException {
     settings.calculator().readAudit(writeResult()).withFinding(finding).write(folder);
     return missingAudits().isEmpty();

@@ -30,12 +30,9 @@ final class LabPages {
     return labs.stream().map(lab -> pageOf(lab.part())).collect(Collectors.toSet());
   }
 
-  /**
-   * The page for a lab's number or a custom lab's name, such as {@code docs/lab3.md} or {@code
-   * docs/backup.md}.
-   */
-  static Path pageOf(String part) {
-    return Path.of("docs", (Character.isDigit(part.charAt(0)) ? "lab" : "") + part + ".md");
+  /** The page for {@link Lab#part}, a lab's number or name: docs/lab3.md or docs/backup.md. */
+  static Path pageOf(String labId) {
+    return Path.of("docs", (Character.isDigit(labId.charAt(0)) ? "lab" : "") + labId + ".md");
   }
 
   static boolean isNumbered(Path file) {

@@ -18,7 +18,7 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs a test in real or virtual time, and hides the differences between the two.
+ * Drives a test in real or virtual time: runs it, awaits the verdict, cleans up and reports.
  *
  * <p>Threading: any thread, but {@link #run} is called once.
  */
@@ -46,8 +46,8 @@ final class TestTime {
   }
 
   /**
-   * Returns a function that pauses the calling thread's server and returns an action to resume it.
-   * In real time, the function does nothing.
+   * Calling the result pauses its caller's server; run the Runnable that it gives back to resume.
+   * In real time, neither does anything.
    */
   Supplier<Runnable> serverPauser() {
     return isVirtual ? SimulatedHost::suspendCurrentHost : () -> () -> {};
@@ -68,7 +68,7 @@ final class TestTime {
     }
   }
 
-  /** Describes a simulated deadlock, if there is one. {@link DeadlockWatch} handles real time. */
+  /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
   Optional<String> deadlock() {
     Optional<String> found =
         isVirtual ? Simulation.stallCause().map(why -> why.summary().text()) : Optional.empty();
@@ -110,7 +110,7 @@ final class TestTime {
       }
       test.stop(bodyThread);
       ServerThreads.warnOfLeakedThreads(test);
-      printNotes(failure);
+      printSwallowedExceptions(failure);
       if (failure != null) {
         stalls.notes().forEach(TestOutput::print);
         throw failure;
@@ -133,7 +133,7 @@ final class TestTime {
       DataRaces.found().ifPresent(failure::addSuppressed);
     }
     test.markOver();
-    printNotes(failure);
+    printSwallowedExceptions(failure);
     if (failure != null) {
       Simulation.blockers()
           .forEach(finding -> TestOutput.print("note: " + finding.summary().text()));
@@ -144,10 +144,10 @@ final class TestTime {
   /** Cleans up after a passing test. This calls kill(), which may reveal more bugs. */
   private @Nullable Throwable stopSimulated(Thread bodyThread) throws InterruptedException {
     Simulation.stopClock(); // cleanup does not count toward the test's duration
-    boolean wasDeadlocked = !deadlocks().isEmpty();
+    boolean wasDeadlocked = !deadlockWarnings().isEmpty();
     test.stop(bodyThread);
     if (!wasDeadlocked) {
-      print("after kill(): ", deadlocks());
+      print("after kill(): ", deadlockWarnings());
       ServerThreads.warnOfLeakedThreads(test);
     }
     return DataRaces.found().orElse(null);
@@ -165,7 +165,7 @@ final class TestTime {
     Optional<String> deadlock = deadlock();
     Optional<String> blockedOn = deadlock.or(test.events()::describeBlockedClient);
     if (blockedOn.isEmpty()) {
-      test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so the solution may just be slow
+      test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
     }
     String locations = test.testThreadLocations();
     String why =
@@ -183,15 +183,15 @@ final class TestTime {
     return CheckFailedError.outOfTime(String.join("\n", lines), frames);
   }
 
-  /** Prints which exceptions the solution may have hidden; multi-seed runs count these lines. */
-  private void printNotes(@Nullable Throwable failure) {
+  /** Prints which exceptions the solution may have swallowed; multi-seed runs count these lines. */
+  private void printSwallowedExceptions(@Nullable Throwable failure) {
     for (String note : test.hiddenExceptions.notes(failure)) {
       test.events().warn(note);
       TestOutput.print(note);
     }
   }
 
-  private static List<Event.Warned> deadlocks() {
+  private static List<Event.Warned> deadlockWarnings() {
     return Simulation.findings().stream()
         .filter(finding -> finding.kind() == Event.Warning.DEADLOCK)
         .toList();

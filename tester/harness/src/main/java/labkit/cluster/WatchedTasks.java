@@ -30,8 +30,8 @@ public final class WatchedTasks {
     return task == null ? null : watched(task, Task.REPEATED);
   }
 
-  private static Runnable watched(Runnable task, Task kind) {
-    Origin origin = Origin.ofCaller(kind);
+  private static Runnable watched(Runnable task, Task onceOrRepeated) {
+    Origin origin = Origin.ofCaller(onceOrRepeated);
     return () -> origin.run(task);
   }
 
@@ -82,7 +82,7 @@ public final class WatchedTasks {
         };
   }
 
-  /** Wraps a solution's default handler so that it runs second, after the kit's handler. */
+  /** Wraps a solution's default handler to run second, after the kit's. Called by name. */
   public static @Nullable UncaughtExceptionHandler second(
       @Nullable UncaughtExceptionHandler handler) {
     UncaughtExceptionHandler kitHandler = Thread.getDefaultUncaughtExceptionHandler();
@@ -115,8 +115,8 @@ public final class WatchedTasks {
   /** Remembers a task's owner, because a pool thread may belong to a different one. */
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
-    static Origin ofCaller(Task kind) {
-      return new Origin(ThreadOwner.currentOrLatestTest(), kind);
+    static Origin ofCaller(Task onceOrRepeated) {
+      return new Origin(ThreadOwner.currentOrLatestTest(), onceOrRepeated);
     }
 
     <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {

@@ -66,6 +66,7 @@ public final class GradeCommand {
         List.of("-cp", classPathPrefix + jars + ":target/kit.jar", "labkit.grader.GraderCommand"));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = ChildProcess.of(command);
+    // Set by make and build/grade: the user's folder, the launcher and the typed variables.
     List.of("GRADE_FROM", "GRADE_BY", "GRADE_TYPED").forEach(builder.environment()::remove);
     return builder;
   }

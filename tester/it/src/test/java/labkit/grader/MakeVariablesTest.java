@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("golden")
 class MakeVariablesTest {
 
-  private static final GoldenEntries WORDING = new GoldenEntries("grader-variables");
+  private static final GoldenEntries GOLDEN_ENTRIES = new GoldenEntries("grader-variables");
 
   @TempDir private Path folder;
 
@@ -27,7 +27,7 @@ class MakeVariablesTest {
   }
 
   @Test
-  void buildGradeIgnoresTheEnvironment() throws Exception {
+  void buildGradeIgnoresTheEnvironment() throws Exception { // the script build/grade, without make
     Output output = GradeCommand.runWith(exported(), folder, "run");
     assertThat(output.err()).startsWith("--submissions ").hasLineCount(1);
   }
@@ -35,10 +35,11 @@ class MakeVariablesTest {
   @Test
   void makeGradeReadsOnlyCommandLineVariables() throws Exception {
     Map<String, String> variables = exported();
+    // The Makefile sets these: who launched the grader, and the variables on its command line.
     variables.putAll(Map.of("GRADE_BY", "make", "GRADE_TYPED", "PLAN SUBMISSIONS OUT"));
     variables.put("SUBMISSIONS", "nowhere");
     Output output = GradeCommand.runWith(variables, folder, "run");
     assertThat(output.status()).isEqualTo(2);
-    WORDING.assertMatches("KEY is exported", output.err());
+    GOLDEN_ENTRIES.assertMatches("KEY is exported", output.err()); // the entry's name
   }
 }

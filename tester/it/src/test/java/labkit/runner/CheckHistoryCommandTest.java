@@ -113,7 +113,7 @@ class CheckHistoryCommandTest {
   /** The parts of a verdict that do not depend on its wording: operations and quoted keys. */
   private static final Pattern EVIDENCE = Pattern.compile("(?:Get|Put)\\(\".*?\\)|key \"[^\"]*\"");
 
-  /** A history that a released version wrote, beside what {@code make check} printed about it. */
+  /** Each released .jsonl history has a .txt file with that release's verdict. */
   @ParameterizedTest
   @MethodSource("released")
   void givesTheSameVerdictAsTheVersionThatWroteAHistory(Path file) throws IOException {

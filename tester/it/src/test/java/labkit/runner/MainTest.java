@@ -20,13 +20,13 @@ import org.junit.jupiter.api.io.TempDir;
 class MainTest {
 
   /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
-  private static Child verdicts;
+  private static Child sharedRun;
 
   @TempDir private Path folder;
 
   @BeforeAll
   static void runAllVerdicts() {
-    verdicts = Child.start(Verdicts.class, "-target", "kvraft1");
+    sharedRun = Child.start(Verdicts.class, "-target", "kvraft1");
   }
 
   // ---- Verdicts
@@ -72,7 +72,7 @@ class MainTest {
   @Test
   @Tag("long")
   void indentsContinuationLines() {
-    assertThat(verdicts.out())
+    assertThat(sharedRun.out())
         .contains(
             """
                 Verdicts.java:27: [the counter]\s
@@ -83,7 +83,7 @@ class MainTest {
 
   @Test
   void printsAFatalCheckWithItsCallStack() {
-    assertThat(verdicts.out())
+    assertThat(sharedRun.out())
         .contains(
             """
             Fatal: Wrong error
@@ -135,7 +135,7 @@ class MainTest {
 
   @Test
   void runsTheTestsInSourceOrderAndFailsIfOneFails() {
-    assertThat(verdicts.verdicts())
+    assertThat(sharedRun.verdicts())
         .containsExactly(
             "--- PASS: TestPasses (#s)",
             "--- FAIL: TestFails (#s)",
@@ -144,7 +144,7 @@ class MainTest {
             "--- FAIL: TestPanics (#s)",
             "--- SKIP: TestIsSkipped (#s)",
             "--- PASS: AnotherPasses (#s)");
-    assertThat(verdicts.status()).isEqualTo(1);
+    assertThat(sharedRun.status()).isEqualTo(1);
   }
 
   @Tag("long")
@@ -219,7 +219,7 @@ class MainTest {
 
   @Tag("long")
   @Test
-  void printsFailuresOnlyIfNotVerbose() {
+  void printsFailuresOnlyIfNotVerbose() { // that is, nothing but failures
     assertThat(Child.start(Verdicts.class, "-v=false", "-skip", "AssertJ|Fatally|Panics").out())
         .isEqualTo(
             """

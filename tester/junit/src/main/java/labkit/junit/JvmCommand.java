@@ -25,17 +25,17 @@ import labkit.simulator.Simulation;
  */
 record JvmCommand(List<String> options, String classPath) {
 
-  private static final Path ENGINE_FOLDER = Path.of("target", "simulated-test");
+  private static final Path SIMULATOR_FOLDER = Path.of("target", "simulated-test");
 
   /**
    * The simulator's files. They are resources of this jar, which keeps them off the project's class
    * path, and are unpacked into the same layout as in a student handout.
    */
-  private static final List<String> ENGINE_FILES =
+  private static final List<String> SIMULATOR_FILES =
       List.of("build/jvm.args", "build/sim.args", "lib/hooks.jar", "lib/kit.jar");
 
-  /** Pins the processor count, so that the JDK's pools have the same size on every machine. */
-  private static final List<String> STANDALONE_OPTIONS =
+  /** Gives the JDK's pools the same size on every machine, and silences the JVM's warnings. */
+  private static final List<String> EXTRA_OPTIONS =
       List.of(
           "-XX:ActiveProcessorCount=4",
           "-XX:-PrintWarnings",
@@ -54,20 +54,20 @@ record JvmCommand(List<String> options, String classPath) {
   private static final String DEBUG_AGENT =
       "-agentlib:jdwp=transport=dt_socket,server=y,timeout=600000,address=127.0.0.1:";
 
-  private static final List<String> JUNIT_OPTIONS =
+  private static final List<String> CURRENT_JVM_ARGS =
       ManagementFactory.getRuntimeMXBean().getInputArguments();
 
   static JvmCommand of(Job job, Class<?> testClass, Optional<Long> debugPort) throws IOException {
     Path ownJar = locationOf(JvmCommand.class); // in a student handout, this is kit.jar
-    Path kit = ownJar.endsWith("kit.jar") ? ownJar : unpackEngine().resolve("lib/kit.jar");
+    Path kit = ownJar.endsWith("kit.jar") ? ownJar : unpackSimulator().resolve("lib/kit.jar");
     List<String> options = new ArrayList<>(List.of("-javaagent:" + kit));
     for (String file : List.of("jvm.args", "sim.args")) {
       Files.readAllLines(kit.resolveSibling("../build/" + file)).stream()
           .filter(line -> line.startsWith("-") && !line.startsWith("-javaagent"))
           .forEach(options::add);
     }
-    options.addAll(STANDALONE_OPTIONS);
-    JUNIT_OPTIONS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
+    options.addAll(EXTRA_OPTIONS);
+    CURRENT_JVM_ARGS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.races());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
@@ -96,7 +96,7 @@ record JvmCommand(List<String> options, String classPath) {
 
   /** Whether the current JVM was started with a debugger agent. */
   static boolean isDebugged() {
-    return JUNIT_OPTIONS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
+    return CURRENT_JVM_ARGS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
   }
 
   /** Everything that the test class can load. Module path entries are moved to the class path. */
@@ -112,7 +112,7 @@ record JvmCommand(List<String> options, String classPath) {
     for (String property : List.of("jdk.module.path", "java.class.path")) {
       entries.addAll(List.of(System.getProperty(property, "").split(File.pathSeparator)));
     }
-    JUNIT_OPTIONS.stream()
+    CURRENT_JVM_ARGS.stream()
         .filter(argument -> argument.startsWith("--patch-module="))
         .forEach(argument -> entries.add(argument.split("=", 3)[2]));
     return entries.stream().filter(entry -> !entry.isEmpty()).distinct().toList();
@@ -127,9 +127,9 @@ record JvmCommand(List<String> options, String classPath) {
   }
 
   /** Unpacks the simulator, skipping up-to-date files that another Surefire fork may be using. */
-  private static synchronized Path unpackEngine() throws IOException {
-    for (String name : ENGINE_FILES) {
-      Path file = ENGINE_FOLDER.resolve(name);
+  private static synchronized Path unpackSimulator() throws IOException {
+    for (String name : SIMULATOR_FILES) {
+      Path file = SIMULATOR_FOLDER.resolve(name);
       try (InputStream in = JvmCommand.class.getResourceAsStream("engine/" + name)) {
         byte[] bytes = Objects.requireNonNull(in, "build the kit with Maven first").readAllBytes();
         if (!Files.exists(file) || !Arrays.equals(bytes, Files.readAllBytes(file))) {
@@ -139,6 +139,6 @@ record JvmCommand(List<String> options, String classPath) {
         }
       }
     }
-    return ENGINE_FOLDER.toAbsolutePath();
+    return SIMULATOR_FOLDER.toAbsolutePath();
   }
 }

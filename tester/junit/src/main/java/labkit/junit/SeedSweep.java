@@ -25,8 +25,8 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** Calls that the simulator does not support, from seeds that caught the exception and passed. */
-  private final Set<String> refusals = new LinkedHashSet<>();
+  /** The simulator throws on these calls. They are listed if the test caught that and passed. */
+  private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private volatile long currentSeed;
   private int passed;
@@ -93,7 +93,7 @@ final class SeedSweep {
   }
 
   private void count(Outcome outcome) {
-    refusals.addAll(outcome.refusals());
+    unsupportedCalls.addAll(outcome.refusals());
     combinedHash = 31 * combinedHash + outcome.hash();
     if (outcome.failure() == null) {
       passed++;
@@ -103,7 +103,7 @@ final class SeedSweep {
   }
 
   private Verdict summarize() {
-    refusals.forEach(refusal -> JvmState.println("note: " + refusal));
+    unsupportedCalls.forEach(call -> JvmState.println("note: " + call));
     if (passed == 0 && failedAssumption != null) {
       return new Verdict(new TestAbortedException(failedAssumption.getMessage()), true);
     }
@@ -117,7 +117,7 @@ final class SeedSweep {
     return Verdict.PASSED;
   }
 
-  /** Repeats the latest seed with its output shown and all details recorded. */
+  /** Repeats the latest seed with its output shown, and with stack traces for any races. */
   private Verdict replay(Outcome earlier) {
     long seed = currentSeed;
     Outcome again =
@@ -142,12 +142,12 @@ final class SeedSweep {
   }
 
   private FailureMinimizer.Result rerun(
-      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration cutoff) {
+      long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration cutoff) {
     // The minimizer reruns the seed with fewer faults and delays. A rerun that reaches its cutoff
     // counts as passed, not as the test's own timeout.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;
     Body body = prepare(seed, hasCutoff ? cutoff : limit, false);
-    Outcome run = Simulation.run(seed, harness.options().with(allowed, recorder), body);
+    Outcome run = Simulation.run(seed, harness.options().with(allowed, recording), body);
     return new FailureMinimizer.Result(
         failureOf(run)
             .filter(_ -> !hasCutoff || run.virtualTime().compareTo(cutoff) < 0)

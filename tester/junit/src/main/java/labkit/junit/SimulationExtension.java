@@ -62,7 +62,7 @@ final class SimulationExtension implements InvocationInterceptor {
           "@SimulatedTest: seeds, seed and limitSeconds must be positive");
     }
     Optional<Long> seeds = number(test, "sim.seeds", Integer.MAX_VALUE, "a positive number");
-    // Seed 0 means no single seed was chosen. -Dsim.seeds overrides the annotation's seed.
+    // -Dsim.seeds asks for a sweep, so it cancels the annotation's single seed (0 means none).
     long defaultSeed = seeds.isPresent() ? 0 : settings.seed();
     long seed = number(test, "sim.seed", Long.MAX_VALUE, "a positive number").orElse(defaultSeed);
     Properties properties = new Properties(); // strings only, so that it can be serialized
@@ -71,6 +71,7 @@ final class SimulationExtension implements InvocationInterceptor {
     return new Job(
         classes.stream().map(Class::getName).toList(),
         method.getName(),
+        // Whether a nested class is inherited, which changes how the replay command selects it.
         classes.stream().skip(1).anyMatch(type -> !classes.contains(type.getEnclosingClass())),
         Math.max(1, seed),
         seed > 0 ? 1 : seeds.map(Long::intValue).orElse(settings.seeds()),

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** Rejects a test that needs JUnit's engine while it runs, since the simulator's JVM has none. */
+/** The simulator's JVM has no JUnit engine, so this rejects tests that need one. */
 final class UnsupportedFeatures implements BeforeEachCallback {
 
   private static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";

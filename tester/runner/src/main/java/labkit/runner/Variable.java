@@ -8,8 +8,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The variables that a command accepts, such as {@code SEEDS=1-20}, each with its equivalent flag,
- * if any. docs/command-line.md describes them.
+ * Settings given as {@code NAME=value} on the command line or in the environment, each with its
+ * equivalent flag, if any. docs/command-line.md describes them.
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
@@ -24,7 +24,7 @@ public enum Variable {
   SIM("-sim"),
   SEED("-seed"),
   SEEDS("-seeds"),
-  /** The seeds for the {@code test} target. */
+  /** The few seeds that {@code make test} runs every lab with; that target ignores SEEDS. */
   SOME_SEEDS(null),
   J("-j", Trait.SILENT_IF_INVALID),
   RACE("-race"),
@@ -49,10 +49,7 @@ public enum Variable {
   public enum Trait {
     /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /**
-     * Selects what is tested, so the command that reruns a failure repeats it, in this enum's
-     * order.
-     */
+    /** Selects what is tested, so replay commands include the variable, in declaration order. */
     IN_REPLAY_COMMAND,
     /** Other programs use the same name, so an invalid value in the environment gets no note. */
     SILENT_IF_INVALID,

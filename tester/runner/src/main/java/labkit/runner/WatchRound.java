@@ -41,7 +41,7 @@ public final class WatchRound {
   private long startNanos;
 
   /**
-   * Starts the worker, which can boot before the classes are compiled.
+   * Starts the worker now, so that it boots while the caller compiles the solution.
    *
    * @param seeds the range of seeds for each test
    * @param failedBefore the failing seed of each test that failed in the last round

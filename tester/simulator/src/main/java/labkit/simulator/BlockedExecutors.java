@@ -66,6 +66,7 @@ final class BlockedExecutors {
     String location = frames.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
     String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";
     String text = " is blocked at %s, while %s queued on its executor".formatted(location, queued);
+    // "In demand" means that tasks are queued while all of the executor's threads are blocked.
     return Stream.of(
         FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
   }

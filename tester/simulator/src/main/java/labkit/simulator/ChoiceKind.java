@@ -11,7 +11,7 @@ public enum ChoiceKind {
   PRIORITY(Unit.NONE),
   /** A thread is preempted and rejoins the run queue at once. */
   YIELD(Unit.NONE),
-  /** A stall: a thread is preempted and does not run for a while. */
+  /** A thread is preempted and is absent from the run queue for a while (a stall). */
   ABSENCE(Unit.NANOS),
   /** Which waiting thread {@code notify} wakes. Default: the one that has waited longest. */
   WAKE(Unit.POSITION),
@@ -21,13 +21,14 @@ public enum ChoiceKind {
   REQUEST_DELAY(Unit.MILLIS),
   LOST_REQUEST(Unit.NONE),
   LOST_REPLY(Unit.NONE),
-  /** How long the network delays a reply, in tests that reorder replies. */
+  /** A reply's extra delay, in tests that reorder replies. Not a script's "hold reply". */
   HELD_REPLY(Unit.MILLIS),
   DUPLICATE(Unit.NONE),
   /** How long a call to an unreachable server takes to fail. Default: the mean. */
   UNREACHABLE(Unit.MILLIS),
   /** How long a disk write takes. Default: the mean. */
   DISK_TIME(Unit.NANOS),
+  /** A fault: how much longer than its {@link #DISK_TIME} one write takes. */
   SLOW_WRITE(Unit.MILLIS),
   /** All of a server's threads pause. */
   PAUSE(Unit.MILLIS),

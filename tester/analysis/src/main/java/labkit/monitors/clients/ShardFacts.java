@@ -59,15 +59,16 @@ final class ShardFacts {
   /** The last group to serve the shard, or -1. */
   int servingGroup = -1;
 
+  /** The event at which the last served request was delivered; the next field is its reply. */
   long lastServedRequestEventNumber;
   long lastServedReplyEventNumber;
 
-  /** When groups began rejecting the shard's keys, and which group did so last. */
+  /** When groups began refusing the shard's keys. */
   long refusedSinceNanos = NOT_REFUSED;
 
-  int refusingGroup;
+  int refusingGroup; // the last group to refuse a key
 
-  /** Whether the last server to reject a key had applied nothing since its start. */
+  /** Whether the last server to refuse a key had applied nothing since its start. */
   boolean isRefusedBeforeFirstApply;
 
   ShardFacts(int number) {
@@ -83,26 +84,27 @@ final class ShardFacts {
     }
   }
 
-  /** A group that some controller wrongly treats as the owner after the given move, if any. */
+  /** A group that a controller asked, instead of the owner, to freeze the shard after this step. */
   Optional<Integer> wronglyPresumedOwner(ShardStep lastMove) {
     return newestFreezes.values().stream()
         .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.configNum())
         .flatMap(freezes -> freezes.entrySet().stream())
         .filter(freeze -> freeze.getValue() > lastMove.configNum())
-        .filter(freeze -> !wasSentInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
+        .filter(freeze ->
+            !receivedInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
-  /** Whether the group was sent an install for a configuration strictly between these two. */
-  private boolean wasSentInstall(int group, int afterNum, int beforeNum) {
+  /** Whether the group received an install for a configuration strictly between these two. */
+  private boolean receivedInstall(int group, int afterNum, int beforeNum) {
     return deliveredInstalls.stream()
         .map(StepRecord::step)
         .anyMatch(step ->
             step.group() == group && step.configNum() > afterNum && step.configNum() < beforeNum);
   }
 
-  /** The freeze or install that determines the shard's current owner. */
+  /** The step of the last move, a freeze or an install, that determines the current owner. */
   Optional<StepRecord> lastMove() {
     return lastMove(confirmedSteps.stream());
   }
@@ -135,7 +137,7 @@ final class ShardFacts {
     return newest(steps.filter(confirmed -> confirmed.step.kind() != ShardStep.Kind.DELETE));
   }
 
-  /** The newest configuration's last step. A group may confirm older steps yet ignore them. */
+  /** The newest configuration's last step. Groups reply OK to stale steps without running them. */
   private static Optional<StepRecord> newest(Stream<StepRecord> steps) {
     return steps.reduce(
         (last, next) -> next.step.configNum() < last.step.configNum() ? last : next);

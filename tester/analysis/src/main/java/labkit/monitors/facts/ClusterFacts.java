@@ -19,7 +19,7 @@ import labkit.events.Violation.Certainty;
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
 
-  /** Longer gaps between events are capped, because the host may have been paused. */
+  /** Longer gaps between events are capped, because the real machine may have been suspended. */
   private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
@@ -57,7 +57,7 @@ public final class ClusterFacts {
     return eventNumber;
   }
 
-  /** A clock for timeouts, which skips long gaps between events in case the host was paused. */
+  /** A clock for timeouts, which skips long gaps in case the real machine was suspended. */
   public long unpausedNanos() {
     return unpausedNanos;
   }
@@ -111,6 +111,7 @@ public final class ClusterFacts {
     return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
   }
 
+  /** Records a violation, and returns the stored copy of its evidence for adding details. */
   Evidence report(Certainty certainty, RuleId rule, Evidence evidence) {
     return violationLog.add(certainty, rule, evidence);
   }

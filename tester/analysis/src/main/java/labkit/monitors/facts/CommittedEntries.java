@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The entries that are certainly committed: a majority has a leader's log through an entry from
- * that leader's term (§5.4.2), or a leader has announced a legal commit index.
+ * The entries that are certainly committed: a majority has replicated them and an entry of the
+ * leader's term (§5.4.2), or a leader announced a commit index within {@code maxLegalCommitIndex}.
  */
 public final class CommittedEntries {
 

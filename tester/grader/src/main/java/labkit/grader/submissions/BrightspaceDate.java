@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 final class BrightspaceDate {
 
-  /** Brightspace's languages. No month name means different months in two of them. */
+  /** Brightspace's languages. Month names do not conflict between them. */
   private static final List<Locale> LANGUAGES =
       Stream.of(
               ("ar ca cy da de en en-GB en-CA es es-MX fil fr fr-CA ga haw hi ja ko mi nl pl pt ru"

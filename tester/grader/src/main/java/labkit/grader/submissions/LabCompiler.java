@@ -30,7 +30,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
 
-  /** Returns the first error if no lab compiles. */
+  /** Returns empty if at least one lab compiles; otherwise the whole submission's first error. */
   Optional<String> compile(Path sources, Path classes) throws IOException {
     SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
     Optional<String> error =
@@ -68,8 +68,8 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   }
 
   /**
-   * Compiles the tests, which may use files that the submission lacks, such as an earlier lab's.
-   * Returns the reasons if no lab can be tested, and otherwise an empty list.
+   * Compiles the tests, which fails if the submission lacks a file that they need. Returns the
+   * reasons if no lab can be tested, and otherwise an empty list.
    *
    * @param tests the tests' source root
    */

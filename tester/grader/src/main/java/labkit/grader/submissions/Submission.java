@@ -20,7 +20,7 @@ import labkit.grader.marks.StudentsFile.Student;
 /**
  * The source files that a student or group submitted.
  *
- * @param id unique within the class, and made only of letters, digits and {@code . _ - + @ ,}
+ * @param id unique within the course, and made only of letters, digits and {@code . _ - + @ ,}
  * @param name the student's name as submitted, in any alphabet
  * @param origin the folder or archive that the submission came from, which may hold other
  *     submissions too
@@ -58,11 +58,11 @@ public record Submission(
   // ---- Reading
 
   /**
-   * Reads a class's submissions from a folder or an LMS zip, sorted by id. An error in one does not
-   * affect the others.
+   * Reads a course's submissions from a folder or an LMS zip, sorted by id. An error in one does
+   * not affect the others.
    *
-   * @param hasResults whether an id has stored results, in which case the student keeps the id that
-   *     an earlier kit assigned
+   * @param hasResults whether an id has stored results; earlier kits derived ids differently, and a
+   *     student keeps an old id that has results
    * @param labs only these labs' packages and their dependencies are read
    */
   public static List<Submission> readAll(
@@ -76,7 +76,7 @@ public record Submission(
     return readAll(source, _ -> false, Lab.all());
   }
 
-  /** Whether a folder or archive holds a whole class rather than one student's work. */
+  /** Whether a folder or archive holds several students' submissions rather than one. */
   public static boolean containsSeveral(Path source) throws IOException {
     try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
       return entries.hasSeveralSubmissions();
@@ -85,7 +85,7 @@ public record Submission(
     }
   }
 
-  /** Lists a class's submission ids in order, without reading the submissions. */
+  /** Lists a course's submission ids in order, without reading the submissions. */
   public static List<String> ids(Path source, Predicate<String> hasResults) throws IOException {
     try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
       return new SubmissionReader(entries, hasResults).ids().values().stream().sorted().toList();

@@ -112,8 +112,8 @@ public record RealTimeDeadlock(
       Map<OwnedThread, Wait<OwnedThread>> waits) {
     List<OwnedThread> serverThreads =
         threads.stream()
-            .filter(found -> found.owner().equals(wait.waiter().owner()))
-            .filter(found -> !found.locationSuffix().isEmpty())
+            .filter(owned -> owned.owner().equals(wait.waiter().owner()))
+            .filter(owned -> !owned.locationSuffix().isEmpty()) // has user code on its stack
             .toList();
     if (!waits.keySet().containsAll(serverThreads)) {
       return Optional.empty();

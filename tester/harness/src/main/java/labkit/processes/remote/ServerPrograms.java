@@ -34,7 +34,7 @@ public final class ServerPrograms {
   /** In place of a serialized factory, tells a node to get the factory from the test class. */
   private static final byte[] FROM_TEST_CLASS = {};
 
-  private static final AtomicBoolean DEBUGGER_ATTACHED = new AtomicBoolean();
+  private static final AtomicBoolean FIRST_DEBUGGEE_STARTED = new AtomicBoolean();
 
   private ServerPrograms() {}
 
@@ -54,9 +54,9 @@ public final class ServerPrograms {
     return mode().which() == Which.NONE ? local : inProcesses(factory, FROM_TEST_CLASS, count);
   }
 
-  static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
+  static <F> F inProcesses(Class<F> factory, byte[] serialized, int count) {
     NodePool.shared().resize(count + 1); // plus one for the clients
-    return proxy(factory, (_, method, arguments) -> start(factory, lambda, method, arguments));
+    return proxy(factory, (_, method, arguments) -> start(factory, serialized, method, arguments));
   }
 
   private static <F> F proxy(Class<F> contract, InvocationHandler handler) {
@@ -66,7 +66,7 @@ public final class ServerPrograms {
 
   /** Starts a process for the calling thread's server instance. */
   private static Object start(
-      Class<?> factory, byte[] lambda, Method method, Object @Nullable [] arguments)
+      Class<?> factory, byte[] serialized, Method method, Object @Nullable [] arguments)
       throws Throwable {
     ThreadOwner owner = ThreadOwner.current();
     NodeProcess process =
@@ -83,11 +83,12 @@ public final class ServerPrograms {
             .filter(type -> !type.isHidden()) // a lambda cannot be loaded by name
             .map(Class::getName)
             .toList();
-    // Lab 3's service runs in this process, so it already sees what is applied.
+    // A server with an ApplyChannel (Lab 3) sends applied entries here; others must report them.
     boolean reportsApplied = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
-      return method.invoke(node.load(factory, lambda, argumentClasses, reportsApplied), arguments);
+      return method.invoke(
+          node.load(factory, serialized, argumentClasses, reportsApplied), arguments);
     } catch (InvocationTargetException thrown) {
       TestOutput.print("note: thrown while " + node + " was starting");
       throw thrown.getCause();
@@ -96,8 +97,8 @@ public final class ServerPrograms {
 
   /** The first process waits until the debugger attaches; later ones do not. */
   private static NodeProcess startDebugged(int port) {
-    boolean waits = DEBUGGER_ATTACHED.compareAndSet(false, true);
-    // quiet, because the agent would print into the stream of frames
+    boolean waits = FIRST_DEBUGGEE_STARTED.compareAndSet(false, true);
+    // quiet=y, because the node's stdout carries protocol messages
     String agent =
         "-agentlib:jdwp=transport=dt_socket,server=y,quiet=y,suspend=%s,address=localhost:%d"
             .formatted(waits ? "y" : "n", port);
@@ -109,7 +110,7 @@ public final class ServerPrograms {
 
   /**
    * Returns a client factory: {@code local} itself, or one that uses separate processes if the
-   * servers do. See {@link Which}.
+   * servers do. {@link Which} says which servers and clerks get their own process.
    */
   public static <F> F clients(Class<F> factory, F local) {
     if (mode().which() != Which.ALL) {

@@ -36,7 +36,7 @@ record LoadedTest(Class<?> owner, Method method) {
         owner.getPackageName(),
         name(),
         disabledReason(method).or(() -> disabledReason(owner)).orElse(null),
-        hasTag(method, "speed") || hasTag(owner, "speed"));
+        /* measuresSpeed= */ hasTag(method, "speed") || hasTag(owner, "speed"));
   }
 
   /** The bundled script that the test runs, if any. */
@@ -52,7 +52,7 @@ record LoadedTest(Class<?> owner, Method method) {
   /** Scripts need the simulator, and JUnit ignores private, static and non-void test methods. */
   boolean runsInRealTime() {
     return !method.isAnnotationPresent(PlaysScript.class)
-        && ClassOutline.isInheritable(method.getModifiers())
+        && ClassOutline.isInheritable(method.getModifiers()) // neither private nor static
         && (method.getReturnType() == void.class || !method.isAnnotationPresent(Test.class));
   }
 

@@ -7,10 +7,7 @@ public interface TestExecutor {
 
   TestOutcome execute(String test, RunSettings settings);
 
-  /**
-   * Whether a test runs a bundled script that fails, rather than being skipped, if the cluster
-   * never reaches the state that the script needs.
-   */
+  /** Whether the test runs a bundled script that lacks {@code skip if unreachable}. */
   default boolean playsStrictScript(String test) {
     return false;
   }

@@ -117,12 +117,12 @@ public final class TestFinder {
             testClass, type -> ClassOutline.of(type).included().stream()));
   }
 
-  /** The tests that can be simulated, in source order. */
+  /** All tests, since any can be simulated, in the order that the class comment describes. */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
     return load(testClass).stream().map(LoadedTest::describe).toList();
   }
 
-  /** The tests that can run in real time, in source order. */
+  /** The tests that can run in real time, in the same order. */
   public static List<TestMethod> forRealTime(Class<?> testClass) {
     return load(testClass).stream()
         .filter(LoadedTest::runsInRealTime)

@@ -19,7 +19,7 @@ final class ListReduction<E> {
   /**
    * Starts with the whole list.
    *
-   * @param reproduce runs a candidate, and returns the elements that it used if it fails
+   * @param reproduce runs the test on a candidate; returns the elements used if the failure recurs
    * @param isBudgetSpent whether to stop searching
    */
   ListReduction(
@@ -42,7 +42,7 @@ final class ListReduction<E> {
     return size() <= 1 || isBudgetSpent.getAsBoolean();
   }
 
-  /** Tries removing each group, starting with the largest because it is mostly noise. */
+  /** Tries removing each group, largest first, since large groups are mostly irrelevant. */
   <G extends Comparable<G>> void removeGroups(Function<E, G> groupOf) {
     Map<G, Long> sizes =
         smallest.stream().collect(Collectors.groupingBy(groupOf, Collectors.counting()));
@@ -55,7 +55,7 @@ final class ListReduction<E> {
     }
   }
 
-  /** Bisects for the shortest failing prefix, assuming that longer ones fail too. */
+  /** Tries to cut the list to its shortest failing prefix, assuming that longer ones fail too. */
   void removeSuffix() {
     List<E> all = smallest;
     int passingLength = 0;

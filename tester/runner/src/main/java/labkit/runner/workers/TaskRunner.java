@@ -174,14 +174,14 @@ final class TaskRunner {
   }
 
   /**
-   * Adds the first invariant violation to a failure. If the run had no monitors, as in a sweep over
-   * many seeds, the simulation is rerun with them.
+   * Describes a failure, with its first invariant violation if known. At {@link TraceLevel#NONE},
+   * as in a sweep over many seeds, no monitors ran, so the simulation is rerun with them.
    */
   private Failure explain(Task task, TestOutcome outcome, Throwable thrown) {
     if (setup.traces() != TraceLevel.NONE) {
       return LatestRun.describeFailure(thrown);
     }
-    if (outcome.hash() == null) {
+    if (outcome.hash() == null) { // no run hash: real time or nondeterministic, so not repeatable
       return FailureText.of(thrown);
     }
     TestOutcome again =
@@ -244,7 +244,7 @@ final class TaskRunner {
     out.accept(WorkerMessage.activity(activity));
   }
 
-  /** Prints the most urgent information about a stopped task, then builds its result. */
+  /** Prints what is known about a stopped task at once, since building its result can be slow. */
   TaskResult abort(Worker.Stop stop, Consumer<String> immediateOutput) {
     TaskReport report = running;
     if (report == null) {
@@ -256,7 +256,7 @@ final class TaskRunner {
     return report.abort(stop);
   }
 
-  /** The end of a sentence, such as {@code during TestBasic4A (1.20s)}; empty in a sweep. */
+  /** Names the running test, as in {@code during TestBasic4A (1.20s)}; empty in a sweep. */
   String duringClause() {
     return setup.traces() == TraceLevel.FULL
         ? " during " + Objects.toString(running, "no test")

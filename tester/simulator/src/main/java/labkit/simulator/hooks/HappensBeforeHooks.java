@@ -10,7 +10,7 @@ public final class HappensBeforeHooks {
 
   private HappensBeforeHooks() {}
 
-  /** The running thread; null if it is ignoring edges or the caller is not simulated. */
+  /** The caller's state; null if it ignores edges or is a platform thread, so not simulated. */
   private static @Nullable ThreadState edgeRecordingThread() {
     ThreadState thread = RaceDetector.running;
     return thread != null && thread.ignoreEdgesDepth == 0 && Thread.currentThread().isVirtual()
@@ -90,8 +90,8 @@ public final class HappensBeforeHooks {
   }
 
   /**
-   * On entry to a user method that builds a string. Its caller may be a logger, whose edges are
-   * ignored, but the method's own edges must count.
+   * On entry to a user's toString() or to a lambda that returns a string. Its caller may be a
+   * logger, whose edges are ignored, but the method's own edges must count.
    *
    * @return the state to pass to {@link #exitToString}
    */
@@ -130,8 +130,8 @@ public final class HappensBeforeHooks {
   }
 
   /**
-   * Corrects the depth where the two hooks above do not run: after an initializer throws, and in a
-   * class that has no race detection hooks.
+   * Recomputes the depth where the two hooks above do not run: after an initializer throws, and in
+   * a class that has no race detection hooks.
    */
   static void syncInitializerDepth() {
     ThreadState thread = RaceDetector.running;

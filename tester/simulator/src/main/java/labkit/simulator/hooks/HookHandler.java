@@ -18,8 +18,8 @@ public abstract class HookHandler {
   public void onClockRead() {}
 
   /**
-   * A test library such as Mockito is about to read the clock. Its loops take no virtual time, so a
-   * loop that waits for a deadline would never end.
+   * A test library such as Mockito is about to read the clock. Its loops take no virtual time, so
+   * after many reads the thread pauses; otherwise a loop that awaits a deadline would never end.
    */
   public void beforeTestLibraryReadsClock() {}
 
@@ -36,7 +36,7 @@ public abstract class HookHandler {
   /** Before an operation that may observe other threads' writes. */
   public void maybeYieldBeforeSync() {}
 
-  /** A preemption point only if the thread holds no lock. */
+  /** Before and after a call to a collection; does nothing if the thread holds a lock. */
   public void maybeYieldIfUnlocked() {}
 
   /** After an operation that other threads may observe. */

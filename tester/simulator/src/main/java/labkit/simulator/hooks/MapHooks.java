@@ -17,7 +17,7 @@ public final class MapHooks {
   enum SpecialKey {
     /** Stands for every key. Also used for keys with a user-defined hashCode(). */
     ALL,
-    /** The readers of a read-write lock. */
+    /** Not for maps: {@link HappensBeforeHooks} keeps a read-write lock's readers here. */
     READERS
   }
 
@@ -62,15 +62,15 @@ public final class MapHooks {
     }
   }
 
-  /** A null key means that any key may be written. */
+  /** A write both releases and acquires its key. A null key means that any may be written. */
   public static void beforeMapWrite(@Nullable Object object, @Nullable Object key) {
-    if (release(object, key)) {
+    if (tryRelease(object, key)) {
       beforeMapRead(object, key);
     }
   }
 
-  /** Returns false, and does nothing, unless the object is backed by a concurrent map. */
-  private static boolean release(@Nullable Object object, @Nullable Object key) {
+  /** Releases the key if the object is backed by a concurrent map, and returns whether it did. */
+  private static boolean tryRelease(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
     Object map = thread == null || thread.ignoreEdgesDepth > 0 ? null : backingMap(object);
     if (thread != null && map != null) {
@@ -97,7 +97,7 @@ public final class MapHooks {
   /** After a call such as {@code compute}, whose callback's effects must be released too. */
   public static void afterMapCompute(@Nullable Object object, @Nullable Object key) {
     afterMapCall(object, key);
-    release(object, key);
+    tryRelease(object, key);
   }
 
   private static void acquire(ThreadState thread, @Nullable Object object, @Nullable Object key) {

@@ -21,7 +21,7 @@ public final class ObjectNames {
     synchronizerOf(new ReentrantReadWriteLock());
   }
 
-  /** For example, {@code a Raft} or {@code an ArrayList}. U takes "a", as in {@code a UUID}. */
+  /** For example, "a Raft" or "an ArrayList". A noun that starts with U gets "a": "a UUID". */
   public static String withArticle(String noun) {
     return ("AEIOaeio".indexOf(noun.charAt(0)) >= 0 ? "an " : "a ") + noun;
   }

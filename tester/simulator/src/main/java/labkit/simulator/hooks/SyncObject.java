@@ -11,12 +11,10 @@ public final class SyncObject {
 
   int[] clock = VectorClock.EMPTY;
 
-  /**
-   * The clock index and logical time of the thread that released last. A thread that has seen that
-   * release has seen the whole clock, and can skip merging it.
-   */
+  /** The last releaser's index in {@link #clock}. */
   int slot = NO_SINGLE_SLOT;
 
+  /** When that thread released. A thread that has seen this time can skip merging the clock. */
   int time;
 
   boolean isUnreleased() {
