@@ -61,6 +61,7 @@ final class ShardFacts {
 
   /** The event at which the last served request was delivered; the next field is its reply. */
   long lastServedRequestEventNumber;
+
   long lastServedReplyEventNumber;
 
   /** When groups began refusing the shard's keys. */
@@ -90,8 +91,8 @@ final class ShardFacts {
         .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.configNum())
         .flatMap(freezes -> freezes.entrySet().stream())
         .filter(freeze -> freeze.getValue() > lastMove.configNum())
-        .filter(freeze ->
-            !receivedInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
+        .filter(
+            freeze -> !receivedInstall(freeze.getKey(), lastMove.configNum(), freeze.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
