@@ -259,7 +259,7 @@ class CodecTest {
     assertUndecodable("{\"term\":99999999999}", Entry.class, "99999999999");
     assertUndecodable("{\"command\":\"a\"}", Entry.class, "Entry.term");
     assertUndecodable("{\"term\":null}", Entry.class, "Entry.term");
-    assertUndecodable("\"BLUE\"", Color.class, "BLUE;");
+    assertUndecodable("\"BLUE\"", Color.class, "BLUE (");
     assertUndecodable("\"!\"", byte[].class, "base64");
   }
 
