@@ -215,8 +215,7 @@ final class PartScorer {
     for (PlannedTest test : part.tests()) {
       scored(test)
           .skipReason()
-          .ifPresent(
-              reason -> why.add("%s could not be scored: %s.".formatted(test.name(), reason)));
+          .ifPresent(reason -> why.add("%s does not count: %s.".formatted(test.name(), reason)));
     }
     return why;
   }

@@ -59,7 +59,7 @@ class SkippedRunsTest {
 
     assertThat(result.parts())
         .containsExactly(
-            new PartResult("3C", points, 4, SCRIPT + " could not be scored: " + REASON + "."));
+            new PartResult("3C", points, 4, SCRIPT + " does not count: " + REASON + "."));
     assertThat(result.tests()).extracting(TestResult::name).containsExactly(COURSE);
     assertThat(result.skipped()).containsExactly(new SkippedRuns(SCRIPT, "3C", REASON, 5, 1));
   }
