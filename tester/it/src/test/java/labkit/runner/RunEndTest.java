@@ -147,7 +147,7 @@ class RunEndTest {
     child
         .assertExitsWith(130)
         .contains("\n  thread main [WAITING]\n")
-        .contains("fixtures.Threads.waitForEver(Threads.java:")
+        .contains("fixtures.Threads.waitForever(Threads.java:")
         .contains("signal: interrupt\n", "--- FAIL: TestHangs");
   }
 
@@ -173,7 +173,7 @@ class RunEndTest {
         .assertExitsWith(2)
         .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
         .containsPattern("thread raft-\\d+-ticker .*49.* \\[WAITING]\n")
-        .contains("    fixtures.Threads.waitForEver(Threads.java:")
+        .contains("    fixtures.Threads.waitForever(Threads.java:")
         .contains("--- FAIL: TestHangs");
     assertThat(child.out().lines().count()).isLessThan(50);
     assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
