@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
-  /** Distinguishes the failures that a slow machine can cause. */
+  /** Singles out the failures that a slow machine can cause. */
   public enum Cause {
     /** A test that measures speed found the solution too slow. */
     TOO_SLOW,

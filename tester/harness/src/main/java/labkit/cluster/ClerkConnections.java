@@ -26,6 +26,7 @@ public final class ClerkConnections {
     return endpoints;
   }
 
+  /** Lets the clerk reach only these servers. */
   public void confineTo(Collection<Integer> reachable) {
     setReachable(reachable.stream().sorted().toList(), false);
   }

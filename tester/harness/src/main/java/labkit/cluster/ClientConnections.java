@@ -22,7 +22,7 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** A reply that is held for any time has already left its server, so it survives a crash. */
+  /** The network lets a delayed reply survive its server's crash, however short the delay. */
   private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;
@@ -81,16 +81,16 @@ public final class ClientConnections implements Servers {
   /** Cuts the client off from all servers. Calls that are waiting fail without a reply. */
   public void disconnect() {
     run.events().add(new Event.ClientReachChanged(client, List.of(), false));
-    enable(false);
+    setConnected(false);
   }
 
   /** Reconnects the client to all servers. */
   public void connect() {
     run.events().add(new Event.ClientReachChanged(client, List.of(), true));
-    enable(true);
+    setConnected(true);
   }
 
-  private synchronized void enable(boolean isEnabled) {
+  private synchronized void setConnected(boolean isEnabled) {
     isConnected = isEnabled;
     if (!isClosed) {
       byServer.values().forEach(connection -> network.enable(connection.name, isEnabled));

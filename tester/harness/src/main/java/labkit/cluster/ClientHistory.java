@@ -59,7 +59,7 @@ public final class ClientHistory {
     headline = Headline.CHECK;
   }
 
-  /** For clients with a clerk, which retries until it has a result. Others use {@link #call}. */
+  /** Records the calls of clerks, which retry until they have a result. See also {@link #call}. */
   public KvHistoryRecorder recorder() {
     return recorder;
   }

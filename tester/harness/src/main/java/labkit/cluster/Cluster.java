@@ -52,7 +52,7 @@ public final class Cluster {
 
   private final TestRun run = TestRun.current();
   private final NetworkRecorder recorder =
-      new NetworkRecorder(run.events(), run.time.inFlightRpcs, run.crashPoints(), this::onFlood);
+      new NetworkRecorder(run.events(), run.driver.inFlightRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
   private final OperationRecorder operationRecorder = new OperationRecorder(run.events(), 0);
   private final ServerGroup servers;
@@ -142,11 +142,7 @@ public final class Cluster {
     return group;
   }
 
-  /**
-   * Returns an existing group.
-   *
-   * @throws IllegalStateException if there is no such group
-   */
+  /** Returns an existing group, or throws IllegalStateException if there is none. */
   public synchronized ServerGroup group(int group) {
     run.checkNotTakenOver();
     ServerGroup found = groupsByNumber.get(group);
@@ -190,8 +186,9 @@ public final class Cluster {
     return created;
   }
 
+  /** Creates connections that the test itself uses. */
   public ClientConnections makeConnections() {
-    return makeConnections(Caller.TESTER); // for the test's own use
+    return makeConnections(Caller.TESTER);
   }
 
   /** Creates RPC endpoints for the numbered client's clerk, one for each server in group 0. */

@@ -13,8 +13,9 @@ import labkit.cluster.environment.RealTimeDeadlock.Kind;
  * sampled one at a time, though, so two busy locks can look like a cycle. A cycle therefore counts
  * only if many consecutive samples show it.
  *
- * <p>A chain without a cycle may still resolve, so it counts only after a long time without events.
- * That time is measured in samples, because the machine may have been busy or suspended.
+ * <p>In a chain, threads wait for a lock whose holder is waiting for something else. A chain may
+ * still resolve, so it counts only after a long time without events. That time is measured in
+ * samples, because the machine may have been busy or suspended.
  */
 final class DeadlockWatch implements AutoCloseable {
 
@@ -50,11 +51,10 @@ final class DeadlockWatch implements AutoCloseable {
         quietPeriods = run.events().progressCount() == progress ? quietPeriods + 1 : 0;
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
-        Optional<RealTimeDeadlock> persistent = RealTimeDeadlock.firstPersistent(suspected, found);
-        if (persistent.isPresent()
-            && isConfirmed(persistent.get(), quietPeriods)
-            && !run.isDecided()) {
-          run.fail(new DeadlockError(message(persistent.get())));
+        RealTimeDeadlock persistent =
+            RealTimeDeadlock.firstPersistent(suspected, found).orElse(null);
+        if (persistent != null && isConfirmed(persistent, quietPeriods) && !run.isDecided()) {
+          run.fail(new DeadlockError(message(persistent)));
         }
         suspected = found;
       }
@@ -85,7 +85,7 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(ServerThreads.of(run), run.time.inFlightRpcs);
+    return RealTimeDeadlock.find(ServerThreads.of(run), run.driver.inFlightRpcs);
   }
 
   /** Returns a deadlock that two consecutive samples show, if any. */

@@ -8,11 +8,7 @@ public final class Expect {
 
   private Expect() {}
 
-  /**
-   * Fails the test unless a condition holds.
-   *
-   * @param message the failure message, as a {@link String#format} string
-   */
+  /** Fails the test with a {@link String#format} message unless the condition holds. */
   public static void expect(boolean holds, String message, @Nullable Object... args) {
     if (!holds) {
       throw new AssertionError(String.format(message, args));

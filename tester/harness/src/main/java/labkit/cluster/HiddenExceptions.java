@@ -111,7 +111,8 @@ final class HiddenExceptions {
     if (Simulation.isRunning()) {
       calls.addAll(Simulation.refusals());
     }
-    String reported = failure + " " + notes; // skip calls whose reason already appears in this
+    // Skip a call if its reason (the text after the last colon) has already been reported.
+    String reported = failure + " " + notes;
     calls.stream()
         .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
         .limit(MAX_NOTES)

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 @ExtendWith(LabTest.Extension.class)
 public @interface LabTest {
 
-  /** Test classes that run after this one, each followed by those that it lists in turn. */
+  /** Further test classes to run after this one. Their own {@code with} lists are followed too. */
   Class<?>[] with() default {};
 
   /** Which faults the simulator may inject into these tests. */

@@ -42,7 +42,7 @@ public abstract class LinkedServers {
   private final boolean[][] enabled;
 
   private final SortedSet<Integer> connected = new TreeSet<>();
-  private List<List<Integer>> lastSides = List.of(); // the connected components
+  private List<List<Integer>> lastComponents = List.of();
   private boolean hasBeenPartitioned;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
@@ -140,7 +140,7 @@ public abstract class LinkedServers {
       throw new IllegalStateException(serverName(server) + " is not running; start it first");
     }
     connected.add(server);
-    enable(server, connected.stream().filter(others::contains).toList(), true);
+    setLinksEnabled(server, connected.stream().filter(others::contains).toList(), true);
     recordPartition();
   }
 
@@ -152,7 +152,7 @@ public abstract class LinkedServers {
 
   private void cutOff(int server) {
     connected.remove(server);
-    enable(server, all(), false);
+    setLinksEnabled(server, all(), false);
   }
 
   /** Reconnects all running servers to each other. */
@@ -163,17 +163,17 @@ public abstract class LinkedServers {
   /** Cuts all links between two sides, and connects the servers within each side. */
   public synchronized void partition(Collection<Integer> one, Collection<Integer> other) {
     for (int server : one) {
-      enable(server, other, false);
-      enable(server, one, true);
+      setLinksEnabled(server, other, false);
+      setLinksEnabled(server, one, true);
     }
-    other.forEach(server -> enable(server, other, true));
+    other.forEach(server -> setLinksEnabled(server, other, true));
     recordPartition();
   }
 
   /** Forms a star: cuts all links except those to the center, so only it can be elected. */
   public synchronized void star(int center, Collection<Integer> others) {
-    all().forEach(server -> enable(server, all(), false));
-    enable(center, others, true);
+    all().forEach(server -> setLinksEnabled(server, all(), false));
+    setLinksEnabled(center, others, true);
     recordPartition();
   }
 
@@ -199,22 +199,22 @@ public abstract class LinkedServers {
   /** Connects a server that can receive requests and reply, but whose own requests are lost. */
   public synchronized void connectMuted(int server) {
     connect(server);
-    running().stream().filter(to -> to != server).forEach(to -> enableOneWay(server, to, false));
+    running().stream().filter(to -> to != server).forEach(to -> setLinkEnabled(server, to, false));
     recordPartition();
   }
 
   /** Enables or disables the links between a server and others, in both directions. */
-  private void enable(int server, Collection<Integer> others, boolean isEnabled) {
+  private void setLinksEnabled(int server, Collection<Integer> others, boolean isEnabled) {
     for (int other : others) {
       // While the group starts, some links do not exist yet.
       if (hasLinks(server) && hasLinks(other)) {
-        enableOneWay(server, other, isEnabled);
-        enableOneWay(other, server, isEnabled);
+        setLinkEnabled(server, other, isEnabled);
+        setLinkEnabled(other, server, isEnabled);
       }
     }
   }
 
-  private void enableOneWay(int from, int to, boolean isEnabled) {
+  private void setLinkEnabled(int from, int to, boolean isEnabled) {
     network.enable(endpointNames.get(from).get(to), isEnabled);
     enabled[from][to] = isEnabled;
   }
@@ -232,10 +232,10 @@ public abstract class LinkedServers {
       now.add(removeComponent(remaining));
     }
     hasBeenPartitioned |= now.size() > 1;
-    if (!now.equals(lastSides) && (now.size() > 1 || lastSides.size() > 1)) {
+    if (!now.equals(lastComponents) && (now.size() > 1 || lastComponents.size() > 1)) {
       run.events().add(new Event.PartitionChanged(now));
     }
-    lastSides = now;
+    lastComponents = now;
   }
 
   /** Removes the first server's connected component from the list, and returns its IDs. */

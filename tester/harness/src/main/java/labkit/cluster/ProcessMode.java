@@ -15,7 +15,8 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
   private static final Duration DEBUG_TIMEOUT = Duration.ofHours(8);
 
   public enum Which {
-    NONE, // everything shares one JVM
+    /** Everything shares one JVM. */
+    NONE,
     /** Each server instance has its own process, and a test's clerks share one. */
     SERVERS,
     /** Each server instance and each clerk has its own process. */

@@ -33,7 +33,9 @@ public record RunSettings(
     Optional<AttackPlan> attack,
     Optional<ScriptFile> script) {
 
+  /** The default time limit. */
   public static final Duration LIMIT = Duration.ofSeconds(120);
+
   private static final Duration EXTRA_TIME_FOR_ATTACK = Duration.ofSeconds(60);
   private static final int SEED_BOUND = 1_000_000_000;
 
@@ -116,14 +118,10 @@ public record RunSettings(
 
   /** Decodes {@link #asParameters}. A test that is run from an IDE has no parameters. */
   public static RunSettings ofParameters(Function<String, Optional<String>> parameters) {
-    RunSettings settings =
-        parameters
-            .apply(SEED)
-            .map(seed -> withSeed(Long.parseLong(seed)))
-            .orElseGet(RunSettings::withAnySeed);
+    long seed = parameters.apply(SEED).map(Long::parseLong).orElseGet(() -> withAnySeed().seed);
     Set<String> topics = parseTopics(parameters.apply(TOPICS).orElse(""));
     ProcessMode processes =
         parameters.apply(PROCESSES).map(ProcessMode::decode).orElse(ProcessMode.NONE);
-    return new RunSettings(settings.seed, topics, TraceLevel.FULL, processes);
+    return new RunSettings(seed, topics, TraceLevel.FULL, processes);
   }
 }

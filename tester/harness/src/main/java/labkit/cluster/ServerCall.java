@@ -16,13 +16,13 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     try {
       result.complete(Optional.of(code.get()));
     } catch (Throwable failure) {
-      probeToString(failure);
+      callToStringHere(failure);
       result.completeExceptionally(failure);
     }
   }
 
   /** A student's exception may hang in toString(). It should hang this thread, not the test's. */
-  private static void probeToString(Throwable failure) {
+  private static void callToStringHere(Throwable failure) {
     try {
       String _ = failure.toString();
     } catch (Throwable _) {

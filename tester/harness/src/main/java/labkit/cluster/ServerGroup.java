@@ -142,6 +142,7 @@ public final class ServerGroup extends LinkedServers {
     return run.settings().processes().which() != Which.NONE;
   }
 
+  /** Creates a server's next instance and its links, but does not run its code yet. */
   private ServerInstance prepare(int server) {
     if (isClosed) {
       throw new IllegalStateException(
@@ -183,11 +184,7 @@ public final class ServerGroup extends LinkedServers {
 
   // ---- Programs
 
-  /**
-   * Reports that a server's program has ended.
-   *
-   * @param hasReturned true if the program returned, and false if it called {@link #exit}
-   */
+  /** A server's program has ended, either by returning or by calling {@link #exit}. */
   public record ProgramEnd(int server, boolean hasReturned) {}
 
   /**

@@ -100,8 +100,8 @@ abstract sealed class ServerInstance extends ThreadOwner
     kill = replica.kill();
     program = replica.program();
     if (this instanceof SimulatedInstance simulated) {
-      simulated.host
-          .publishConstruction(); // for the race detector: construction precedes all later work
+      // Tells the race detector that construction happens before all later work.
+      simulated.host.publishConstruction();
     }
     if (gone) { // the test ended while the server was starting
       kill.run();
@@ -115,11 +115,7 @@ abstract sealed class ServerInstance extends ThreadOwner
                 .start(new StateSampler(this, raft)));
   }
 
-  /**
-   * Runs the server's main program, if it has one.
-   *
-   * @param atEnd runs on the program's thread after the program returns
-   */
+  /** Starts the server's main program, if any. Its thread runs {@code atEnd} after it returns. */
   void runProgram(Runnable atEnd) {
     if (program.isEmpty()) {
       return;

@@ -33,8 +33,8 @@ final class ServerProbe extends Probe {
   /** The size of the last persisted state, if this probe belongs to a Persister. */
   private volatile int stateBytes;
 
-  /** Where Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
-  private @Nullable CodePosition sendPosition;
+  /** The source line at which Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
+  private @Nullable CodePosition lastSendPosition;
 
   ServerProbe(EventLog events, Set<String> topics) {
     this(events, topics, null);
@@ -86,7 +86,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public void handsUp() {
-    sendPosition = events.currentPosition(); // Raft is sending an ApplyMsg to its service
+    lastSendPosition = events.currentPosition(); // Raft is sending an ApplyMsg to its service
   }
 
   @Override
@@ -155,7 +155,7 @@ final class ServerProbe extends Probe {
   /** Attributes an event to the line where Raft sent the message, not where it was received. */
   private void addAtSendPosition(Event event) {
     if (!isGone()) {
-      events.add(event, sendPosition);
+      events.add(event, lastSendPosition);
     }
   }
 

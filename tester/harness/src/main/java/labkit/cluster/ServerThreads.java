@@ -84,6 +84,7 @@ final class ServerThreads {
    * line. If there are too many, those that are handling requests come first.
    */
   static List<String> describeWaiting(TestRun run) {
+    // The kit's own sampler thread is of interest only while it is inside the student's code.
     List<OwnedThread> all =
         of(run).stream()
             .filter(it ->
@@ -162,7 +163,7 @@ final class ServerThreads {
 
   private static List<OwnedThread> find(Predicate<ThreadOwner> wanted) {
     return AllThreads.stream()
-        .filter(thread -> thread != Thread.currentThread() && !isShared(thread))
+        .filter(thread -> thread != Thread.currentThread() && !isSharedJdkThread(thread))
         .flatMap(thread ->
             AllThreads.inheritedBy(thread, ThreadOwner.OWNER).stream()
                 .filter(wanted)
@@ -170,8 +171,8 @@ final class ServerThreads {
         .toList();
   }
 
-  /** The common pool and its timers are shared, whichever owner happened to start them. */
-  private static boolean isShared(Thread thread) {
+  /** The JDK's common pool and timers serve all owners, whichever one happened to start them. */
+  private static boolean isSharedJdkThread(Thread thread) {
     return thread.getName().startsWith("ForkJoinPool.commonPool")
         || thread.getName().endsWith("delayScheduler")
         || thread.getName().equals("CompletableFutureDelayScheduler");

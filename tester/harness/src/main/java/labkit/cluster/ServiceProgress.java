@@ -55,6 +55,7 @@ final class ServiceProgress {
   }
 
   private static boolean isInSnapshot(Thread service) {
+    // Another thread's stack trace offers only names, not Class or Method objects.
     return Arrays.stream(service.getStackTrace())
         .anyMatch(
             frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));

@@ -45,7 +45,7 @@ public final class TestRun extends ThreadOwner {
   /** How long the body may take to end after the test has failed. */
   private static final Duration BODY_EXIT_TIMEOUT = Duration.ofMillis(500);
 
-  final TestTime time = new TestTime(this);
+  final TestDriver driver = new TestDriver(this);
   final HiddenExceptions hiddenExceptions = new HiddenExceptions();
   private final String testClass;
   private final String name;
@@ -53,22 +53,22 @@ public final class TestRun extends ThreadOwner {
   private final Random random;
   private final EventLog events;
   final TestVerdict verdict;
-  private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
-  private final Deque<Runnable> atEnd = new ConcurrentLinkedDeque<>();
+  private final Queue<Thread> testThreads = new ConcurrentLinkedQueue<>();
+  private final Deque<Runnable> endActions = new ConcurrentLinkedDeque<>();
   private final OtherProcesses otherProcesses = new OtherProcesses();
   private final CrashPoints crashPoints;
   private final ClusterControl control = new ClusterControl();
-  private volatile boolean over;
+  private volatile boolean isOver;
   volatile Optional<String> scriptLine = Optional.empty();
 
   private TestRun(String testClass, String name, RunSettings settings) {
     this.testClass = testClass;
     this.name = name;
     this.settings = settings;
-    random = time.random(settings.seed());
-    events = new EventLog(time::nanosSinceStart, settings.traces());
-    verdict = new TestVerdict(events, time);
-    crashPoints = new CrashPoints(time.serverPauser());
+    random = driver.random(settings.seed());
+    events = new EventLog(driver::nanosSinceStart, settings.traces());
+    verdict = new TestVerdict(events, driver);
+    crashPoints = new CrashPoints(driver.serverPauser());
   }
 
   /**
@@ -83,21 +83,19 @@ public final class TestRun extends ThreadOwner {
   /**
    * The same, for a method of a test class. A server in its own process loads that class to find
    * the code under test.
-   *
-   * @throws Throwable the first failure
    */
   public static void execute(String testClass, String name, RunSettings settings, Body body)
       throws Throwable {
     TestRun run = new TestRun(testClass, name, settings);
     run.begin();
     try {
-      run.time.run(body);
+      run.driver.run(body);
     } catch (InterruptedException e) { // during shutdown
       throw CheckFailedError.interrupted(e);
     }
   }
 
-  /** Makes this the test that receives servers' reports and answers for threads with no owner. */
+  /** From now on, this test gets the servers' reports and the failures of unowned threads. */
   private void begin() {
     latestTest = this;
     TestOutput.begin();
@@ -109,11 +107,7 @@ public final class TestRun extends ThreadOwner {
     new RecordedRun(name, seed(), events).begin();
   }
 
-  /**
-   * Returns the test that the calling thread belongs to.
-   *
-   * @throws IllegalStateException if the thread belongs to no test
-   */
+  /** Returns the calling thread's test, or throws IllegalStateException if it has none. */
   public static TestRun current() {
     ThreadOwner owner = OWNER.get();
     if (owner == null) {
@@ -158,7 +152,7 @@ public final class TestRun extends ThreadOwner {
     verdict.pass();
   }
 
-  /** Throws on an original test thread once targeted fault injection has taken over. */
+  /** Stops the test's own threads, by throwing, once targeted fault injection has taken over. */
   void checkNotTakenOver() {
     if (control.isTakenOver() && OWNER.get() == this && !isDecided()) {
       control.checkHeld();
@@ -229,7 +223,7 @@ public final class TestRun extends ThreadOwner {
    * partway, so the code may safely use locks.
    */
   public <T extends @Nullable Object> T callTest(Supplier<T> code) {
-    return time.callShieldedFromCrash(code);
+    return driver.callShieldedFromCrash(code);
   }
 
   /** Whether the test has passed or failed. After that, the body's actions are ignored. */
@@ -269,7 +263,7 @@ public final class TestRun extends ThreadOwner {
 
   @Override
   public boolean isGone() {
-    return over;
+    return isOver;
   }
 
   @Override
@@ -278,12 +272,12 @@ public final class TestRun extends ThreadOwner {
   }
 
   boolean isTestThread(Thread thread) {
-    return threads.contains(thread);
+    return testThreads.contains(thread);
   }
 
   /** Registers an action for the end of the test. The last one registered runs first. */
   public void atEnd(Runnable action) {
-    atEnd.addFirst(action);
+    endActions.addFirst(action);
   }
 
   /** Records which script line is running, to be reported if the test runs out of time. */
@@ -296,7 +290,7 @@ public final class TestRun extends ThreadOwner {
     return ServerThreads.locationsOf(this);
   }
 
-  // ---- Called by TestTime
+  // ---- Called by TestDriver
 
   Thread startBody(Thread.Builder builder, Body body) {
     return start(
@@ -311,7 +305,7 @@ public final class TestRun extends ThreadOwner {
 
   private Thread start(Thread.Builder builder, String threadName, Body body) {
     Thread thread = newThread(builder, threadName, () -> runOrFail(body));
-    threads.add(thread);
+    testThreads.add(thread);
     thread.start();
     return thread;
   }
@@ -329,15 +323,15 @@ public final class TestRun extends ThreadOwner {
   }
 
   void markOver() {
-    over = true;
+    isOver = true;
   }
 
   void stop(Thread bodyThread) throws InterruptedException {
     markOver();
-    threads.forEach(Thread::interrupt);
+    testThreads.forEach(Thread::interrupt);
     bodyThread.join(BODY_EXIT_TIMEOUT);
     callOwningNewThreads(() -> {
-      atEnd.forEach(Runnable::run);
+      endActions.forEach(Runnable::run);
       return this;
     });
   }

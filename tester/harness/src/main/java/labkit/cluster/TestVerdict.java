@@ -23,15 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class TestVerdict {
 
   private final EventLog events;
-  private final TestTime time;
+  private final TestDriver driver;
   private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private volatile UnaryOperator<String> explanation = UnaryOperator.identity();
   private volatile String prefix = "";
 
-  TestVerdict(EventLog events, TestTime time) {
+  TestVerdict(EventLog events, TestDriver driver) {
     this.events = events;
-    this.time = time;
+    this.driver = driver;
   }
 
   boolean isDecided() {
@@ -55,7 +55,7 @@ final class TestVerdict {
   }
 
   void fail(Throwable failure) {
-    decide(failure).ifPresent(outcome::completeExceptionally);
+    decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
   }
 
   /** Waits for the verdict, and returns the failure or null. */
@@ -64,37 +64,38 @@ final class TestVerdict {
       outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return null;
     } catch (ExecutionException e) {
-      Optional<String> deadlock = time.deadlock();
+      Optional<String> deadlock = driver.blameDeadlockIfAny();
       return e.getCause() instanceof CheckFailedError check && deadlock.isPresent()
           ? check.withMessage(check.getMessage() + "; " + deadlock.get())
           : e.getCause();
     } catch (InterruptedException e) {
       CheckFailedError failure = CheckFailedError.interrupted(e);
-      return decide(failure).orElse(failure);
+      return decideAsFailed(failure).orElse(failure);
     } catch (TimeoutException _) {
       Throwable failure = timeoutFailure.get();
-      Throwable explained = decide(failure).orElse(failure);
+      Throwable explained = decideAsFailed(failure).orElse(failure);
       events.turnOff(); // in case another thread is about to decide
       return explained;
     }
   }
 
   /**
-   * Stops recording before other threads can see the verdict and stop the servers.
+   * Makes a failure the verdict. Recording stops here, before other threads can see the verdict and
+   * stop the servers.
    *
    * @return the failure with its explanation, or empty if the verdict was already decided
    */
-  private Optional<Throwable> decide(Throwable failure) {
+  private Optional<Throwable> decideAsFailed(Throwable failure) {
     if (!decided.compareAndSet(false, true)) {
       return Optional.empty();
     }
-    Throwable explained = explained(RemoteThrowable.sanitize(failure));
+    Throwable explained = withExplanation(RemoteThrowable.sanitize(failure));
     recordFinalEvents(explained);
     return Optional.of(explained);
   }
 
   /** Adds the explanation to a failed check. Exceptions from the code under test are unchanged. */
-  private Throwable explained(Throwable failure) {
+  private Throwable withExplanation(Throwable failure) {
     if (!(failure instanceof AssertionError)) {
       return failure;
     }
@@ -119,7 +120,7 @@ final class TestVerdict {
     if (failure instanceof DeadlockError) {
       events.markBlockedThreadsKnown();
     }
-    time.warnings().forEach(events::add);
+    driver.warnings().forEach(events::add);
     String why =
         failure instanceof AssertionError
             ? String.valueOf(failure.getMessage())

@@ -22,11 +22,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** The most recently started test, which is held responsible for threads with no owner. */
   static volatile @Nullable TestRun latestTest;
 
-  /**
-   * The owner of the calling thread.
-   *
-   * @throws NullPointerException if the thread has none
-   */
+  /** Returns the calling thread's owner, or throws NullPointerException if it has none. */
   public static ThreadOwner current() {
     return Objects.requireNonNull(OWNER.get(), "this thread belongs to no test");
   }

@@ -36,7 +36,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
       if (!run.isDecided()) {
-        run.time.beginFailureOutput();
+        run.driver.beginFailureOutput();
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {

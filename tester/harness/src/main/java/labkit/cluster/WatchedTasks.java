@@ -30,8 +30,8 @@ public final class WatchedTasks {
     return task == null ? null : watched(task, Task.REPEATED);
   }
 
-  private static Runnable watched(Runnable task, Task onceOrRepeated) {
-    Origin origin = Origin.ofCaller(onceOrRepeated);
+  private static Runnable watched(Runnable task, Task kind) {
+    Origin origin = Origin.ofCaller(kind);
     return () -> origin.run(task);
   }
 
@@ -115,8 +115,8 @@ public final class WatchedTasks {
   /** Remembers a task's owner, because a pool thread may belong to a different one. */
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
-    static Origin ofCaller(Task onceOrRepeated) {
-      return new Origin(ThreadOwner.currentOrLatestTest(), onceOrRepeated);
+    static Origin ofCaller(Task kind) {
+      return new Origin(ThreadOwner.currentOrLatestTest(), kind);
     }
 
     <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {

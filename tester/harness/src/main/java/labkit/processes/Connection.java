@@ -58,7 +58,7 @@ public abstract class Connection {
   private final AtomicInteger lastCallId = new AtomicInteger();
   private final Map<Integer, CompletableFuture<Frame>> pendingCalls = new ConcurrentHashMap<>();
   private final AtomicInteger incomingCalls = new AtomicInteger();
-  private final List<Runnable> onClose = Collections.synchronizedList(new ArrayList<>());
+  private final List<Runnable> closeActions = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isClosed;
 
   /**
@@ -100,25 +100,31 @@ public abstract class Connection {
 
   /** The connection behind a proxy, or null if the object is not one. */
   public static @Nullable Connection ofProxy(Object proxy) {
-    return stubOf(proxy) instanceof Stub stub ? stub.connection : null;
+    return handlerOf(proxy) instanceof Stub stub ? stub.connection : null;
   }
 
   /** The ID of the remote object behind one of this connection's proxies, or -1. */
   final int remoteIdOf(Object object) {
-    return stubOf(object) instanceof Stub(Connection owner, int id) && owner.equals(this) ? id : -1;
+    return handlerOf(object) instanceof Stub(Connection owner, int id) && owner.equals(this)
+        ? id
+        : -1;
   }
 
-  private static @Nullable InvocationHandler stubOf(Object object) {
+  private static @Nullable InvocationHandler handlerOf(Object object) {
     return Proxy.isProxyClass(object.getClass()) ? Proxy.getInvocationHandler(object) : null;
   }
 
   // ---- Outgoing calls
 
-  /** Matches by name, because the labs' interfaces, including custom ones, share no supertype. */
+  /**
+   * Whether this is a server's kill(). It is matched by name, because each lab's interface declares
+   * its own kill(), and they share no supertype.
+   */
   protected static boolean isKill(Method method) {
     return method.getName().equals("kill");
   }
 
+  /** Receives each call to a proxy. Subclasses intercept some calls, and forward the rest. */
   protected @Nullable Object invoke(int objectId, Method method, @Nullable Object... arguments)
       throws Throwable {
     return call(objectId, method, arguments);
@@ -262,13 +268,13 @@ public abstract class Connection {
 
   /** Registers an action to run when the connection closes. */
   final void onClose(Runnable action) {
-    onClose.add(action);
+    closeActions.add(action);
   }
 
   /** Fails all outstanding and future calls, because the other end has exited. */
   public final void close() {
     isClosed = true;
     pendingCalls.values().forEach(call -> call.completeExceptionally(new ProcessGoneException()));
-    List.copyOf(onClose).forEach(Runnable::run);
+    List.copyOf(closeActions).forEach(Runnable::run);
   }
 }

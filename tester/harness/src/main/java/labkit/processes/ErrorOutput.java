@@ -10,9 +10,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/**
- * Forwards the lines of a process's standard error, truncating long ones, and keeps the last few.
- */
+/** Forwards a process's standard error by line, truncating long lines, and keeps the last few. */
 final class ErrorOutput {
 
   private static final int MAX_KEPT_LINES = 3;
@@ -65,7 +63,7 @@ final class ErrorOutput {
   }
 
   /** Waits up to {@code waitMs} for the output to end, and returns the last lines. */
-  List<String> lastLines(long waitMs) {
+  List<String> awaitLastLines(long waitMs) {
     try {
       reader.join(waitMs);
     } catch (InterruptedException _) {

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * One message between the test's process and a node, a server's or clerk's process. On the wire:
- * the length of what follows (4 bytes), the kind (1 byte), the number (4 bytes), and each part
+ * the length of what follows (4 bytes), the kind (1 byte), the call ID (4 bytes), and each part
  * after its length (4 bytes; -1 if the part is null). Numbers are big-endian.
  *
  * @param callId identifies a call and its answer; 0 for a call without an answer
@@ -34,11 +34,7 @@ public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
   private static final int HEADER_BYTES = 5;
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /**
-   * Serializes the frame.
-   *
-   * @throws IllegalArgumentException if it is too long
-   */
+  /** Serializes the frame, or throws IllegalArgumentException if it exceeds {@link #MAX_BYTES}. */
   public byte[] toBytes() {
     long length = HEADER_BYTES;
     for (byte[] part : parts) {
@@ -91,7 +87,7 @@ public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
     if (kind < 0 || kind >= Kind.values().length) {
       throw new BadFrameException("a frame of an unknown kind: " + kind);
     }
-    int number = in.getInt();
+    int callId = in.getInt();
     List<byte @Nullable []> parts = new ArrayList<>();
     while (in.remaining() >= 4) {
       int length = in.getInt();
@@ -108,6 +104,6 @@ public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
     if (in.hasRemaining()) {
       throw new BadFrameException("a frame with " + in.remaining() + " extra bytes");
     }
-    return new Frame(Kind.values()[kind], number, parts);
+    return new Frame(Kind.values()[kind], callId, parts);
   }
 }

@@ -15,7 +15,7 @@ public interface Node {
    * @param name the name for its threads
    * @param factory the name of the interface that creates the code under test
    * @param lambda the serialized factory, or empty to get it from a method of the test class
-   * @param initialized classes to initialize first, because they may register types
+   * @param initialized classes to initialize first, because they may register types with the codec
    * @param topics the solution's log topics to forward
    * @param reportsApplied whether to report applied commands, if the test cannot see them itself
    */
@@ -38,5 +38,5 @@ public interface Node {
   long usedMemory() throws InterruptedException;
 
   /** Exports an object's RPC handlers as a {@link labrpc.RemoteService}, and returns its ID. */
-  int service(int object);
+  int service(int objectId);
 }

@@ -102,15 +102,15 @@ public final class NodeAotTraining {
     Pipe toTest = Pipe.open();
     Pipe toNode = Pipe.open();
     TestEnd test = new TestEnd(toNode);
-    Thread.ofPlatform()
-        .daemon()
-        .start(() -> test.readAll(Channels.newInputStream(toTest.source())));
+    startReading(test, toTest);
     NodeSideConnection node = new NodeSideConnection(Channels.newOutputStream(toTest.sink()));
     ClassPreloader.run();
-    Thread.ofPlatform()
-        .daemon()
-        .start(() -> node.readAll(Channels.newInputStream(toNode.source())));
+    startReading(node, toNode);
     test.train();
     System.exit(0);
+  }
+
+  private static void startReading(Connection end, Pipe pipe) {
+    Thread.ofPlatform().daemon().start(() -> end.readAll(Channels.newInputStream(pipe.source())));
   }
 }

@@ -12,10 +12,7 @@ import labkit.KitJar;
 import labkit.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Builds the command that starts a {@link Node}. By default, it uses this process's JVM and class
- * path.
- */
+/** Builds the command that starts a {@link Node}, by default on this JVM and class path. */
 public final class NodeCommand {
 
   /** Names a file that holds a replacement command; see {@link #write}. */
@@ -69,6 +66,7 @@ public final class NodeCommand {
   /** Gson is the library that the kit's codec uses. */
   private static final String GSON_JAR = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
+  /** The JVM's ahead-of-time cache of loaded classes, which {@link #main} creates. */
   private static final Path AOT_CACHE = ProjectLayout.CURRENT.target().resolve("node.aot");
 
   private NodeCommand() {}
@@ -78,19 +76,14 @@ public final class NodeCommand {
     if (OVERRIDE_FILE != null) {
       return read(Path.of(OVERRIDE_FILE));
     }
-    List<String> command = javaCommand();
-    if (moreFlags.isEmpty()) {
-      command.addAll(cacheFlags());
-    }
-    command.addAll(moreFlags);
-    return withMainClass(command, System.getProperty("java.class.path"));
+    List<String> flags = moreFlags.isEmpty() ? cacheFlags() : moreFlags;
+    return javaCommand(
+        flags, orderForStartup(System.getProperty("java.class.path")), NodeMain.class);
   }
 
   /** Returns the command for a node with a different class path. */
   public static List<String> withClassPath(String classPath) {
-    List<String> command = javaCommand();
-    command.addAll(cacheFlags());
-    return withMainClass(command, classPath);
+    return javaCommand(cacheFlags(), orderForStartup(classPath), NodeMain.class);
   }
 
   private static List<String> cacheFlags() {
@@ -100,17 +93,15 @@ public final class NodeCommand {
         : List.of();
   }
 
-  private static List<String> javaCommand() {
+  private static List<String> javaCommand(
+      List<String> flags, List<String> classPath, Class<?> main) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(FLAGS);
     command.addAll(RESOURCE_LIMITS);
     command.addAll(EXTRA_FLAGS);
-    return command;
-  }
-
-  private static List<String> withMainClass(List<String> command, String classPath) {
-    command.addAll(List.of("-cp", orderForStartup(classPath), NodeMain.class.getName()));
+    command.addAll(flags);
+    command.addAll(List.of("-cp", String.join(File.pathSeparator, classPath), main.getName()));
     return List.copyOf(command);
   }
 
@@ -118,17 +109,15 @@ public final class NodeCommand {
    * Puts the kit and its codec first, followed by the code under test. Other libraries are then
    * opened only on a miss, which cuts startup time by a fifth.
    */
-  private static String orderForStartup(String classPath) {
+  private static List<String> orderForStartup(String classPath) {
     List<String> entries = List.of(classPath.split(File.pathSeparator, -1));
     List<String> ordered = new ArrayList<>(kitJars(entries));
     entries.stream().filter(entry -> !entry.endsWith(".jar")).forEach(ordered::add);
     entries.stream().filter(entry -> !ordered.contains(entry)).forEach(ordered::add);
-    return String.join(File.pathSeparator, ordered);
+    return ordered;
   }
 
-  /**
-   * The jars of the kit and Gson. The AOT cache is valid for any class path that starts with them.
-   */
+  /** The kit's and Gson's jars. The AOT cache suits any class path that starts with them. */
   private static List<String> kitJars(List<String> entries) {
     return entries.stream()
         .filter(entry -> entry.endsWith(KitJar.path().toString()) || entry.matches(GSON_JAR))
@@ -141,23 +130,13 @@ public final class NodeCommand {
    * @param arguments the JVM options that record the cache
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    List<String> command = javaCommand();
     List<String> entries =
         List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
-    command.addAll(List.of(arguments));
-    command.addAll(
-        List.of(
-            "-cp",
-            String.join(File.pathSeparator, kitJars(entries)),
-            NodeAotTraining.class.getName()));
+    List<String> command = javaCommand(List.of(arguments), kitJars(entries), NodeAotTraining.class);
     System.exit(new ProcessBuilder(command).inheritIO().start().waitFor());
   }
 
-  /**
-   * Writes a command to a file.
-   *
-   * @return the JVM flag that makes another process start its nodes with this command
-   */
+  /** Saves a command, and returns the JVM flag that makes a process start its nodes with it. */
   public static String write(List<String> command, Path file) throws IOException {
     Files.writeString(file, String.join(SEPARATOR, command));
     return "-D" + OVERRIDE_PROPERTY + "=" + file.toAbsolutePath();

@@ -19,14 +19,15 @@ public final class NodeMain {
 
   public static void main(String[] arguments) {
     InputStream in = new FileInputStream(FileDescriptor.in);
-    NodeSideConnection program = new NodeSideConnection(new FileOutputStream(FileDescriptor.out));
+    NodeSideConnection connection =
+        new NodeSideConnection(new FileOutputStream(FileDescriptor.out));
     System.setOut(System.err);
     Locale.setDefault(Locale.US); // as in the test's process
     System.setIn(InputStream.nullInputStream());
     ClassPreloader.run();
     try {
-      program.test.ready();
-      program.readAll(in);
+      connection.test.ready();
+      connection.readAll(in);
       ProcessEvents.killChildren();
     } catch (RuntimeException | Error e) {
       e.printStackTrace(System.err); // the test's process reads this, if it is still running

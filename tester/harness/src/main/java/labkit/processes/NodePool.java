@@ -5,8 +5,7 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Keeps idle {@link Node} processes ready, so that starting a server does not have to wait for a
- * JVM.
+ * Keeps idle {@link Node} processes ready, so that starting a server need not wait for a JVM.
  *
  * <p>Each process is replaced as soon as it exits. That is a good time, because its server has
  * crashed and the CPU is free until the restart. All nodes exit when this process does, since their

@@ -34,10 +34,11 @@ public final class NodeProcess {
    * thread that started it exits.
    */
   private static final ExecutorService STARTER =
-      Executors.newSingleThreadExecutor(threadsOfNoTest("starts nodes"));
+      Executors.newSingleThreadExecutor(unownedThreads("starts nodes"));
 
+  /** Runs the {@link #onExit} actions, with which the pool replaces nodes. */
   private static final ExecutorService REPLACER =
-      Executors.newSingleThreadExecutor(threadsOfNoTest("replaces nodes"));
+      Executors.newSingleThreadExecutor(unownedThreads("replaces nodes"));
 
   private final Process process;
   private final ErrorOutput errorOutput;
@@ -50,7 +51,7 @@ public final class NodeProcess {
           0,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          threadsOfNoTest("writes to a node"),
+          unownedThreads("writes to a node"),
           new DiscardPolicy());
 
   private final AtomicInteger queuedBytes = new AtomicInteger();
@@ -67,7 +68,8 @@ public final class NodeProcess {
   /** Whether the node has started a process. If not, the slow search for descendants is skipped. */
   private boolean hasChildren;
 
-  private static ThreadFactory threadsOfNoTest(String name) {
+  /** Creates threads that belong to no test or server, so that no crash interrupts them. */
+  private static ThreadFactory unownedThreads(String name) {
     return Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name(name).factory();
   }
 
@@ -135,10 +137,10 @@ public final class NodeProcess {
       hasChildren = true;
       process.toHandle().onExit().thenRun(this::killChildren);
     }
-    findChildren();
+    recordChildren();
   }
 
-  private synchronized void findChildren() {
+  private synchronized void recordChildren() {
     if (hasChildren && process.toHandle().isAlive()) {
       process.toHandle().descendants().forEach(children::add);
     }
@@ -153,7 +155,7 @@ public final class NodeProcess {
    * the pipe, and so lose saves that have not been read yet.
    */
   public void kill() {
-    findChildren();
+    recordChildren();
     process.toHandle().destroyForcibly();
     killChildren();
   }
@@ -170,15 +172,15 @@ public final class NodeProcess {
     }
   }
 
-  public List<String> lastLines() {
-    return errorOutput.lastLines(OUTPUT_WAIT_MS);
+  public List<String> awaitLastLines() {
+    return errorOutput.awaitLastLines(OUTPUT_WAIT_MS);
   }
 
   /** Releases the resources of a process. Call this after all its output has been read. */
   public void close() {
     writer.shutdownNow();
     if (isOpen) {
-      errorOutput.lastLines(OUTPUT_WAIT_MS); // drains the remaining output
+      errorOutput.awaitLastLines(OUTPUT_WAIT_MS); // drains the remaining output
     }
     process.destroyForcibly();
   }

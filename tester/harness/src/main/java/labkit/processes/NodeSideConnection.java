@@ -70,6 +70,7 @@ final class NodeSideConnection extends Connection implements Node {
       throws Throwable {
     if (method.getDeclaringClass() == Servers.class) {
       String key = objectId + " " + arguments[0];
+      // Not computeIfAbsent, which would hold a lock during the remote call.
       ClientEnd known = endpointCache.get(key);
       if (known == null) {
         known = (ClientEnd) Objects.requireNonNull(call(objectId, method, arguments));
@@ -86,6 +87,7 @@ final class NodeSideConnection extends Connection implements Node {
     try {
       return call(objectId, method, arguments);
     } catch (RuntimeException thrown) {
+      // An exception from another process keeps its class only as part of its text.
       if (thrown.toString().startsWith(IllegalArgumentException.class.getName())) {
         throw new IllegalArgumentException(thrown.getMessage(), thrown); // an invalid RPC
       }

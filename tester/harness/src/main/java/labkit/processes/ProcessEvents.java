@@ -43,7 +43,7 @@ final class ProcessEvents {
     });
   }
 
-  /** The throwable's message looks like {@code Runtime.exit(3)}. */
+  /** Reports a call to exit(). The message of {@code stack} looks like {@code Runtime.exit(3)}. */
   private static void reportExit(Reports test, Throwable stack) {
     // The JDK also calls exit() on SIGTERM or SIGINT, which is not the solution's doing.
     boolean isSignal =

@@ -59,8 +59,9 @@ record Signature(
         Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class));
   }
 
-  /** Whether it needs a platform thread, so that spinning virtual threads cannot starve it. */
+  /** Whether a call needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean needsPlatformThread() {
+    // Node.places() is the only method of Node that returns a String.
     boolean isThreadDump =
         method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
     return Connection.isKill(method) || isThreadDump;

@@ -64,14 +64,7 @@ final class Values {
           ClientEnd.class,
           new Converter<>(Transport.class, ClientEnd::transport, ClientEnd::over),
           ClientEnds.class.getRecordComponents()[0].getGenericType(),
-          new Converter<List<ClientEnd>, int[]>(
-              int[].class,
-              ends ->
-                  ends.stream().mapToInt(end -> export(Transport.class, end.transport())).toArray(),
-              numbers ->
-                  IntStream.of(numbers)
-                      .mapToObj(number -> ClientEnd.over(proxy(Transport.class, number)))
-                      .toList()),
+          new Converter<>(int[].class, this::exportEnds, this::toEnds),
           Persister.class,
           new Converter<>(Disk.class, this::export, this::toPersister),
           ApplyChannel.class,
@@ -111,7 +104,7 @@ final class Values {
     }
     if (isPassedByReference(declared)) {
       int remoteId = connection.remoteIdOf(value);
-      // A complemented ID refers to one of the receiver's own objects.
+      // A negative number (~id) refers to one of the receiver's own objects.
       return encodeInt(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
     }
     return Json.encodeAs(declared, value);
@@ -144,10 +137,10 @@ final class Values {
       return converter.toObject.apply(Objects.requireNonNull(toObject(converter.data, bytes)));
     }
     if (isPassedByReference(declared)) {
-      int number = decodeInt(bytes);
-      return number >= 0
-          ? connection.proxy((Class<?>) declared, number)
-          : connection.exported(~number);
+      int objectId = decodeInt(bytes);
+      return objectId >= 0
+          ? connection.proxy((Class<?>) declared, objectId)
+          : connection.exported(~objectId);
     }
     return decodeJson(declared, bytes);
   }
@@ -191,8 +184,18 @@ final class Values {
     return connection.export(contract, object);
   }
 
-  private <T> T proxy(Class<T> contract, int number) {
-    return connection.proxy(contract, number);
+  private <T> T proxy(Class<T> contract, int objectId) {
+    return connection.proxy(contract, objectId);
+  }
+
+  private int[] exportEnds(List<ClientEnd> ends) {
+    return ends.stream().mapToInt(end -> export(Transport.class, end.transport())).toArray();
+  }
+
+  private List<ClientEnd> toEnds(int[] objectIds) {
+    return IntStream.of(objectIds)
+        .mapToObj(id -> ClientEnd.over(proxy(Transport.class, id)))
+        .toList();
   }
 
   private Disk export(Persister disk) {
@@ -231,8 +234,8 @@ final class Values {
   }
 
   /** Forwards one message at a time, so that Raft never runs ahead of its service. */
-  private ApplyChannel toChannel(int number) {
-    ApplySink service = proxy(ApplySink.class, number);
+  private ApplyChannel toChannel(int objectId) {
+    ApplySink service = proxy(ApplySink.class, objectId);
     ApplyChannel channel = new ApplyChannel();
     Thread.ofVirtual()
         .name("service")
@@ -250,7 +253,10 @@ final class Values {
     return channel;
   }
 
-  /** An unserializable command cannot be one of the test's, so its class name is enough. */
+  /**
+   * Forwards a message. A command that cannot be serialized is replaced with its class name, which
+   * is enough because it cannot be one of the test's commands.
+   */
   private static void forward(ApplyMsg message, ApplySink service) throws InterruptedException {
     try {
       service.take(message);

@@ -36,7 +36,7 @@ class NodeProcessTest {
     NodeProcess process = start("for i in 1 2 3 4 5; do echo word $i >&2; done; exit 3");
 
     assertThat(process.awaitExit()).hasValue(3);
-    assertThat(process.lastLines()).containsExactly("word 3", "word 4", "word 5");
+    assertThat(process.awaitLastLines()).containsExactly("word 3", "word 4", "word 5");
   }
 
   @Test

@@ -24,6 +24,7 @@ import labkit.events.Plurals;
 public final class ClerkTrials {
 
   private static final String CLERK_VALUE = "mine";
+  private static final GetReply NO_KEY = new GetReply("", 0, Err.ErrNoKey);
 
   private enum KeyState {
     MATCHING_VERSION,
@@ -153,10 +154,7 @@ public final class ClerkTrials {
     boolean exists = state == KeyState.MATCHING_VERSION || state == KeyState.WRONG_VERSION;
     long version = exists ? otherClerk.putAtLeastOnce(key, "old", 0) : 0;
     boolean versionMatches = state == KeyState.MATCHING_VERSION || state == KeyState.NEW;
-    checkGet(
-        key,
-        exists ? new GetReply("old", version, Err.OK) : new GetReply("", 0, Err.ErrNoKey),
-        List.of());
+    checkGet(key, exists ? new GetReply("old", version, Err.OK) : NO_KEY, List.of());
     return new KvInput.Put(key, CLERK_VALUE, versionMatches ? version : version + 1);
   }
 
@@ -168,6 +166,7 @@ public final class ClerkTrials {
     }
   }
 
+  /** Reads the key with the other clerk, to find out whether the Put took effect. */
   private boolean isExecuted(KvInput.Put put) {
     GetReply found = otherClerk.get(put.key());
     return found.version() == put.version() + 1 && found.value().equals(CLERK_VALUE);
@@ -198,8 +197,7 @@ public final class ClerkTrials {
   /** Checks that Gets return the stored value, and only after a server has replied. */
   public void checkGets() {
     String key = "k" + nextKeyNumber++;
-    GetReply missing = new GetReply("", 0, Err.ErrNoKey);
-    GET_LOSSES.forEach(lost -> checkGet(key, missing, lost));
+    GET_LOSSES.forEach(lost -> checkGet(key, NO_KEY, lost));
     GetReply present = new GetReply("found", otherClerk.putAtLeastOnce(key, "found", 0), Err.OK);
     GET_LOSSES.forEach(lost -> checkGet(key, present, lost));
   }

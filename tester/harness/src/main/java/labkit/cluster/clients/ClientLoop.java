@@ -9,11 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import labkit.cluster.TestRun;
 
-/**
- * The loop that a client runs until it is told to stop.
- *
- * @param <C> the type of the client's clerk
- */
+/** The loop that a client runs with its clerk, of type {@code C}, until it is told to stop. */
 @FunctionalInterface
 public interface ClientLoop<C extends RecordedStore> {
 

@@ -21,7 +21,7 @@ import labkit.cluster.environment.ClientPace;
  */
 public final class PutLoop implements ClientLoop<RecordedStore> {
 
-  /** The value that a client puts, as JSON: its ID and the version {@code v} that it overwrites. */
+  /** The value that a client puts, as JSON: the client's number and the version it overwrites. */
   private record Entry(int id, long v) {
 
     String toJson() {

@@ -54,51 +54,36 @@ public final class RecordedLocks {
 
   /** Creates a client's lock. */
   public DistributedLock make(RecordedStore clerk, String name) {
+    int client = clerk.client();
     // answered() fails the test if the result is null.
     DistributedLock lock =
         CheckFailedError.answered(
-            factory.make(clerk, name),
-            "the factory for lock %s of client %d",
-            name,
-            clerk.client());
-    return new RecordedLock(lock, name, clerk.client());
+            factory.make(clerk, name), "the factory for lock %s of client %d", name, client);
+    return new DistributedLock() {
+      @Override
+      public void acquire() {
+        int operation = recordCall(client, OperationText.acquire(name));
+        onAcquireCalled(name, client);
+        lock.acquire();
+        run.events().add(new Event.Returned(operation, Event.Answer.DONE, OperationText.HAS_LOCK));
+        onAcquired(name, client);
+      }
+
+      @Override
+      public void release() {
+        int operation = recordCall(client, OperationText.release(name));
+        onReleaseCalled(name, client);
+        lock.release();
+        onReleased(name, client);
+        run.events().add(new Event.Returned(operation, Event.Answer.DONE, "done"));
+      }
+    };
   }
 
-  private final class RecordedLock implements DistributedLock {
-
-    private final DistributedLock lock;
-    private final String name;
-    private final int client;
-
-    private RecordedLock(DistributedLock lock, String name, int client) {
-      this.lock = lock;
-      this.name = name;
-      this.client = client;
-    }
-
-    @Override
-    public void acquire() {
-      int operation = recordCall(OperationText.acquire(name));
-      onAcquireCalled(name, client);
-      lock.acquire();
-      run.events().add(new Event.Returned(operation, Event.Answer.DONE, OperationText.HAS_LOCK));
-      onAcquired(name, client);
-    }
-
-    @Override
-    public void release() {
-      int operation = recordCall(OperationText.release(name));
-      onReleaseCalled(name, client);
-      lock.release();
-      onReleased(name, client);
-      run.events().add(new Event.Returned(operation, Event.Answer.DONE, "done"));
-    }
-
-    private int recordCall(String what) {
-      int operation = nextOperationId.getAndIncrement();
-      run.events().add(new Event.Called(client, operation, "", what));
-      return operation;
-    }
+  private int recordCall(int client, String what) {
+    int operation = nextOperationId.getAndIncrement();
+    run.events().add(new Event.Called(client, operation, "", what));
+    return operation;
   }
 
   private LockState state(String name) {

@@ -23,11 +23,7 @@ public class RecordedStore implements VersionedStore {
   private final VersionedStore clerk;
   private final KvHistoryRecorder history;
 
-  /**
-   * Starts recording a clerk's calls.
-   *
-   * @param client the number of the client that uses the clerk
-   */
+  /** Starts recording a clerk's calls as those of the numbered client. */
   public RecordedStore(int client, Cluster cluster, VersionedStore clerk, ClientHistory history) {
     this.client = client;
     this.cluster = cluster;

@@ -15,20 +15,13 @@ public interface RequestRelay {
   /** A request to a server, with the names of its types. */
   record Request(String server, String method, String argsType, String replyType, byte[] message) {
 
-    /**
-     * Sends the request over the given connections, and waits for the reply. Returns null if there
-     * is none.
-     */
+    /** Sends the request over the given connections, and returns the reply or null. */
     public byte @Nullable [] sendBy(Servers connections) throws InterruptedException {
       return connections.named(server).transport().exchange(method, argsType, replyType, message);
     }
   }
 
-  /**
-   * Handles a request on the sending client's thread.
-   *
-   * @return the reply, or null if the client gets none
-   */
+  /** Handles a request on the client's thread. Returns the reply, or null if there is none. */
   byte @Nullable [] relay(Request request) throws InterruptedException;
 
   /** Returns connections that route all requests through this relay. */

@@ -26,11 +26,7 @@ public final class ClientPace {
     this(clients, PUTS_PER_SECOND);
   }
 
-  /**
-   * The same with a custom rate, for long-running tests.
-   *
-   * @param putsPerSecond the combined rate of all clients
-   */
+  /** The same with a custom combined rate, for long-running tests. */
   public ClientPace(int clients, int putsPerSecond) {
     turnIntervalNanos = clients * PUTS_PER_TURN * TimeUnit.SECONDS.toNanos(1) / putsPerSecond;
   }

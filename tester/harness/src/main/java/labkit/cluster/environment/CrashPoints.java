@@ -44,11 +44,7 @@ public final class CrashPoints {
   @FunctionalInterface
   public interface Action {
 
-    /**
-     * Performs the action.
-     *
-     * @param server the server that reached the moment
-     */
+    /** Receives the server that reached the moment. */
     void at(int server) throws InterruptedException;
   }
 

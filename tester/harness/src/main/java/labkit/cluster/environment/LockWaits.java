@@ -46,15 +46,15 @@ final class LockWaits {
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {
       switch (owned.thread().getState()) {
-        case WAITING -> waits.put(owned, all.parked(owned));
-        case BLOCKED -> waits.put(owned, all.blockedOnMonitor(owned));
+        case WAITING -> waits.put(owned, all.waitOfParked(owned));
+        case BLOCKED -> waits.put(owned, all.waitOfBlocked(owned));
         case NEW, RUNNABLE, TIMED_WAITING, TERMINATED -> {}
       }
     }
     return new WaitGraph<>(waits);
   }
 
-  private Wait<OwnedThread> parked(OwnedThread owned) {
+  private Wait<OwnedThread> waitOfParked(OwnedThread owned) {
     Thread thread = owned.thread();
     Object blocker = LockSupport.getBlocker(thread);
     if (blocker instanceof AbstractOwnableSynchronizer lock && isLock(lock)) {
@@ -90,7 +90,7 @@ final class LockWaits {
         : Optional.empty();
   }
 
-  private Wait<OwnedThread> blockedOnMonitor(OwnedThread owned) {
+  private Wait<OwnedThread> waitOfBlocked(OwnedThread owned) {
     long id = owned.thread().threadId();
     ThreadInfo info =
         owned.thread().isVirtual() ? null : ManagementFactory.getThreadMXBean().getThreadInfo(id);

@@ -70,7 +70,7 @@ public final class OldRequests {
     return List.copyOf(replies);
   }
 
-  /** Picks a random old request. Picks the RPC method first, or heartbeats would dominate. */
+  /** Picks a random old request, choosing its RPC method first so heartbeats do not dominate. */
   public synchronized Optional<OldRequest> pickRandom(int server, Random random) {
     List<OldRequest> candidates = requests.stream().filter(old -> old.server == server).toList();
     List<String> methods =

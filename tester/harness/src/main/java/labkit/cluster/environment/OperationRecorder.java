@@ -20,21 +20,13 @@ public final class OperationRecorder {
   /** Guarded by this. */
   private final BitSet busyLanes = new BitSet();
 
-  /**
-   * Creates a recorder.
-   *
-   * @param firstId the first operation number; the test's recorders must use disjoint ranges
-   */
+  /** Numbers operations from {@code firstId}. A test's recorders must use disjoint ranges. */
   public OperationRecorder(EventLog events, int firstId) {
     this.events = events;
     nextOperationId = new AtomicInteger(firstId);
   }
 
-  /**
-   * Records the start of an operation.
-   *
-   * @param what the operation's label on the timeline
-   */
+  /** Records the start of an operation, with {@code what} as its label on the timeline. */
   public Running call(String what) {
     return call(takeLane(), what);
   }

@@ -60,12 +60,16 @@ public final class StallWatch implements AutoCloseable {
     }
 
     synchronized long longestStallMs() {
-      longestNanos = Math.max(longestNanos, System.nanoTime() - asleepSince - SLEEP_TIME.toNanos());
-      return Duration.ofNanos(longestNanos).toMillis();
+      return Duration.ofNanos(longestStallNanos()).toMillis();
+    }
+
+    /** Includes the current sleep, which may still be stalled. */
+    private long longestStallNanos() {
+      return Math.max(longestNanos, System.nanoTime() - asleepSince - SLEEP_TIME.toNanos());
     }
 
     private synchronized void wakeUp() {
-      longestStallMs(); // updates the maximum
+      longestNanos = longestStallNanos();
       asleepSince = System.nanoTime();
     }
 

@@ -37,8 +37,8 @@ final class Agreement {
     Optional<T> run() throws InterruptedException;
   }
 
-  /** Injected faults may have used up the time, so a failed attempt is repeated without them. */
-  private <T> Optional<T> retryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
+  /** Runs an attempt. If it fails and injected faults may be why, runs it again without them. */
+  private <T> Optional<T> runOrRetryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
       return result;
@@ -51,7 +51,7 @@ final class Agreement {
 
   /** Retries until the command is applied or time runs out. */
   Optional<Integer> tryUntilAgreed() throws InterruptedException {
-    return retryWithoutFaults(() -> {
+    return runOrRetryWithoutFaults(() -> {
       Optional<Integer> index = awaitApplied(startOnLeader());
       while (index.isEmpty() && isTimeLeft()) {
         index = awaitApplied(startOnLeader());
@@ -66,13 +66,13 @@ final class Agreement {
    * @return the command's index; empty if there was no agreement in time, or no leader
    */
   Optional<Integer> tryOnce() throws InterruptedException {
-    return awaitApplied(retryWithoutFaults(this::startOnLeader));
+    return awaitApplied(runOrRetryWithoutFaults(this::startOnLeader));
   }
 
   private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
     // A retry asks the next server first, in case this one is a deposed leader.
     firstToAsk = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
-    return started.isPresent() && isAppliedSoon(started.get().index())
+    return started.isPresent() && awaitAppliedAt(started.get().index())
         ? started.map(Started::index)
         : Optional.empty();
   }
@@ -95,7 +95,7 @@ final class Agreement {
     return Optional.empty();
   }
 
-  private boolean isAppliedSoon(int index) throws InterruptedException {
+  private boolean awaitAppliedAt(int index) throws InterruptedException {
     long end = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
     while (System.nanoTime() < end) {
       if (cluster.nCommitted(index) >= expectedServers

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppliedLog {
 
+  private static final int MAX_SHOWN = 20; // characters of a command in a message
+
   /** A command, and the server instance that applied it first. */
   private record Applied(Object command, int firstServer, ThreadOwner firstOwner) {
 
-    /**
-     * Says who applied this command, for the message about a conflicting apply by {@code owner}.
-     */
+    /** Says who applied this command first, for the message about a conflict with it. */
     String describeFirstApply(ThreadOwner owner, int server) {
       boolean hasRestarted = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
       return (hasRestarted ? "server %d had applied %s before a restart" : "server %d applied %s")
@@ -144,7 +144,7 @@ final class AppliedLog {
       return "an object of " + command.getClass();
     }
     String text = String.valueOf(command);
-    String shortened = text.length() <= 20 ? text : text.substring(0, 20) + "...";
+    String shortened = text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
     return command instanceof String ? '"' + shortened + '"' : shortened; // quotes show spaces
   }
 }

@@ -19,10 +19,8 @@ public interface AttackTarget extends RaftGroup {
   }
 
   /**
-   * Submits commands to a server, if it accepts them, and waits until the given number of servers
-   * have executed them.
-   *
-   * @param time the maximum time to wait
+   * Submits commands to a server, if it accepts them, and waits at most {@code time} until the
+   * given number of servers have executed them.
    */
   void execute(int server, int commands, int servers, Duration time) throws InterruptedException;
 

@@ -34,7 +34,7 @@ public final class Attacker extends AttackRounds {
   private final int server;
 
   /** Resumes the server that was paused at a repeat of the violation; null until then. */
-  private volatile @Nullable Runnable resume;
+  private volatile @Nullable Runnable resumeAfterRepeat;
 
   private Attacker(AttackTarget target, AttackPlan attack) {
     super(target, target.cluster().run().settings().limit());
@@ -43,10 +43,7 @@ public final class Attacker extends AttackRounds {
     server = violation.servers().getFirst();
   }
 
-  /**
-   * Arms targeted fault injection if the run's settings ask for it. Call this when creating the
-   * cluster.
-   */
+  /** Arms targeted fault injection if the settings ask for it. Call it when creating a cluster. */
   public static void watch(AttackTarget target) {
     TestRun run = target.cluster().run();
     run.settings()
@@ -202,16 +199,16 @@ public final class Attacker extends AttackRounds {
       return super.awaitCrashPoint(watched, timeout, action);
     }
     EventLog events = run().events();
-    resume = null;
+    resumeAfterRepeat = null;
     events.onNextViolation(
         found -> found.rule().equals(violation.rule()) && found.servers().contains(watched),
-        () -> resume = SimulatedHost.suspendCurrentHost());
+        () -> resumeAfterRepeat = SimulatedHost.suspendCurrentHost());
     for (long limit = System.nanoTime() + timeout.toNanos();
-        resume == null && System.nanoTime() < limit; ) {
+        resumeAfterRepeat == null && System.nanoTime() < limit; ) {
       Thread.sleep(POLL);
     }
     events.onNextViolation(_ -> false, () -> {}); // cancels the callback above
-    Runnable paused = resume;
+    Runnable paused = resumeAfterRepeat;
     if (paused != null) {
       action.at(watched);
       paused.run();

@@ -30,9 +30,7 @@ public final class ClientActions<S extends RecordedStore> {
   private final Supplier<S> clerks;
   private final List<Client<S>> clients = new ArrayList<>();
 
-  /**
-   * @param clerks creates the next client's clerk, starting with C0
-   */
+  /** {@code clerks} creates the next client's clerk, starting with C0's. */
   public ClientActions(TestRun run, Supplier<S> clerks) {
     this.run = run;
     this.clerks = clerks;
@@ -48,16 +46,16 @@ public final class ClientActions<S extends RecordedStore> {
 
     // Guarded by this.
     private int unfinishedRequests;
-    private @Nullable Request last;
-    private String answer = "";
+    private @Nullable Request lastRequest;
+    private String lastAnswer = "";
 
     Client(S clerk) {
       this.clerk = clerk;
     }
 
-    synchronized void ask(Request request) {
+    synchronized void enqueue(Request request) {
       unfinishedRequests++;
-      last = request;
+      lastRequest = request;
       requests.add(request);
     }
 
@@ -67,7 +65,7 @@ public final class ClientActions<S extends RecordedStore> {
         String result = requests.take().call.get();
         synchronized (this) {
           unfinishedRequests--;
-          answer = result;
+          lastAnswer = result;
         }
       }
     }
@@ -78,19 +76,20 @@ public final class ClientActions<S extends RecordedStore> {
 
     /** Such as {@code C0 got OK for 'put k v 0'}. */
     synchronized String describe(int number) {
-      if (last == null) {
+      if (lastRequest == null) {
         return "C%d has not made any call".formatted(number);
       }
       return unfinishedRequests > 0
-          ? "C%d is still waiting for '%s'".formatted(number, last.what)
-          : "C%d got %s for '%s'".formatted(number, answer, last.what);
+          ? "C%d is still waiting for '%s'".formatted(number, lastRequest.what)
+          : "C%d got %s for '%s'".formatted(number, lastAnswer, lastRequest.what);
     }
 
     synchronized boolean hasAnswer(String expected) {
-      return unfinishedRequests == 0 && last != null && answer.equals(expected);
+      return unfinishedRequests == 0 && lastRequest != null && lastAnswer.equals(expected);
     }
   }
 
+  /** Returns a client, first starting it and all lower-numbered ones if necessary. */
   private Client<S> client(int number) {
     while (clients.size() <= number) {
       Client<S> client = new Client<>(clerks.get());
@@ -104,14 +103,9 @@ public final class ClientActions<S extends RecordedStore> {
     return client(client).clerk;
   }
 
-  /**
-   * Queues an operation for a client, after all of its earlier ones.
-   *
-   * @param what describes the operation
-   * @param call performs the operation and returns its result
-   */
+  /** Queues a client's operation, described by {@code what}, after all of its earlier ones. */
   public void ask(int client, String what, Supplier<String> call) {
-    client(client).ask(new Request(what, call));
+    client(client).enqueue(new Request(what, call));
   }
 
   /** Executes one script line. See {@link ScriptPlay.Performer}. */

@@ -74,10 +74,7 @@ public class ClusterActions {
     Thread.sleep(random.nextInt(ms + 1));
   }
 
-  /**
-   * Sleeps for a random time: usually less than an agreement takes, but sometimes as long as an
-   * election.
-   */
+  /** Sleeps at random: usually less than an agreement takes, sometimes as long as an election. */
   public final void pause() throws InterruptedException {
     double nanos = MIN_PAUSE_NANOS * Math.pow(MAX_PAUSE_FACTOR, random.nextDouble());
     Thread.sleep(Duration.ofNanos((long) nanos));
@@ -150,6 +147,7 @@ public class ClusterActions {
     return Optional.empty();
   }
 
+  /** Checks Election Safety once. */
   public final void checkLeaders() {
     leaderOf(0); // no server leads term 0, so this checks every server
   }
@@ -231,9 +229,7 @@ public class ClusterActions {
     return false;
   }
 
-  /**
-   * Makes a server the leader by cutting every link except those between it and the given servers.
-   */
+  /** Tries to make a server the leader by cutting every link except its own to {@code others}. */
   public final boolean makeLeader(int server, List<Integer> others) throws InterruptedException {
     servers().star(server, others);
     return leads(server, Duration.ofSeconds(4));

@@ -22,9 +22,7 @@ final class Election {
   /** How long a quick step sleeps: so briefly that almost no time passes for the others. */
   private static final Duration QUICK_STEP_SLEEP = Duration.ofNanos(10_000);
 
-  /**
-   * The first steps are all quick. They cover most election timeouts (1 s on the server's clock).
-   */
+  /** The first steps are all quick, and cover most election timeouts (1 s of server time). */
   private static final int QUICK_STEPS = 100;
 
   /** How long a slow step sleeps: long enough for a delayed thread of the server to run. */
@@ -58,9 +56,7 @@ final class Election {
   private final int serverId;
   private final int numberInGroup;
 
-  /**
-   * @param serverId the {@link ServerId} of the chosen server
-   */
+  /** Prepares an election for the server with this {@link ServerId}. */
   Election(RaftGroup group, NetworkActions network, int serverId) {
     this.group = group;
     this.network = network;
@@ -76,7 +72,7 @@ final class Election {
     return group.state(numberInGroup).map(RaftState::term).orElse(0);
   }
 
-  /** Returns an error message if the server does not request votes. */
+  /** Makes the server request votes, or returns an error message. */
   Optional<String> campaign() throws InterruptedException {
     if (!group.servers().isRunning(numberInGroup)) {
       return Optional.of("S%d is not running".formatted(serverId));
@@ -104,7 +100,7 @@ final class Election {
             .formatted(serverId, CLOCK_STEP.multipliedBy(MAX_STEPS).toSeconds()));
   }
 
-  /** Returns an error message if the server does not become leader. */
+  /** Makes the server the leader, or returns an error message. */
   Optional<String> elect() throws InterruptedException {
     long deadline = System.nanoTime() + ELECT_TIMEOUT.toNanos();
     int elections = 0;

@@ -3,6 +3,7 @@ package labkit.cluster.raft;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
@@ -54,16 +55,13 @@ final class HeldMessages {
   }
 
   void deliverCopyAfter(Duration delay, Request request) {
-    var _ =
-        cluster
-            .run()
-            .fork(
-                "brings a late request",
-                () -> {
-                  Thread.sleep(delay);
-                  deliverCopy(request);
-                  return request;
-                });
+    Callable<Request> deliverLater =
+        () -> {
+          Thread.sleep(delay);
+          deliverCopy(request);
+          return request;
+        };
+    var _ = cluster.run().fork("brings a late request", deliverLater);
   }
 
   private void deliverCopy(Request request) {

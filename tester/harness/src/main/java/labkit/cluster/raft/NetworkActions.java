@@ -99,7 +99,7 @@ public final class NetworkActions {
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);
       case Disturb disturb -> {
         messageKinds.refreshRole(disturb.from());
-        add(disturb);
+        addPendingFault(disturb);
       }
       case ExpectHeld() -> {
         return firstPendingHold()
@@ -117,7 +117,7 @@ public final class NetworkActions {
     return Optional.empty();
   }
 
-  private synchronized void add(Disturb disturb) {
+  private synchronized void addPendingFault(Disturb disturb) {
     pendingFaults.add(disturb);
   }
 
@@ -199,10 +199,10 @@ public final class NetworkActions {
   }
 
   private synchronized Optional<Disturb> takeMatchingFault(Request request) {
-    for (Iterator<Disturb> rules = pendingFaults.iterator(); rules.hasNext(); ) {
-      Disturb fault = rules.next();
+    for (Iterator<Disturb> faults = pendingFaults.iterator(); faults.hasNext(); ) {
+      Disturb fault = faults.next();
       if (matches(fault, request)) {
-        rules.remove();
+        faults.remove();
         return Optional.of(fault);
       }
     }

@@ -13,8 +13,6 @@ import java.lang.annotation.Target;
 @Retention(RetentionPolicy.RUNTIME)
 public @interface PlaysScript {
 
-  /**
-   * The script's name in the folder {@code scripts/PACKAGE}, where PACKAGE is the test's package.
-   */
+  /** The script's name in {@code scripts/PACKAGE}, where PACKAGE is the test's package. */
   String value();
 }

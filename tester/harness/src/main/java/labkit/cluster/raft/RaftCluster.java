@@ -232,10 +232,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return index.get();
   }
 
-  /**
-   * How many servers have applied the command at an index. Crashed servers count until they
-   * restart.
-   */
+  /** How many servers have applied an index. Crashed servers count until they restart. */
   public int nCommitted(int index) {
     return appliedLog.countServersThatApplied(index);
   }
@@ -252,9 +249,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
     long pauseMs = 10;
-    for (int poll = 0;
-        poll < MAX_COMMIT_POLLS && appliedLog.countServersThatApplied(index) < expectedServers;
-        poll++) {
+    for (int poll = 0; poll < MAX_COMMIT_POLLS && nCommitted(index) < expectedServers; poll++) {
       Thread.sleep(pauseMs);
       pauseMs = Math.min(2 * pauseMs, 1280); // the course's exponential backoff
       if (servers().all().stream()
@@ -263,7 +258,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         return Optional.empty();
       }
     }
-    int servers = appliedLog.countServersThatApplied(index);
+    int servers = nCommitted(index);
     if (servers < expectedServers) {
       throw CheckFailedError.fatal(
           "only %d servers committed at index %d; wanted %d", servers, index, expectedServers);

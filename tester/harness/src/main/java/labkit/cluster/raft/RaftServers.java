@@ -28,9 +28,7 @@ import raft.RaftPeer;
 import raft.RaftState;
 import raft.StartResult;
 
-/**
- * The servers of a {@link RaftCluster}, and the methods that a test uses to control and query them.
- */
+/** The servers of a {@link RaftCluster}, and a test's methods to control and query them. */
 abstract class RaftServers {
 
   private final RaftPeer.Factory factory;
@@ -44,10 +42,7 @@ abstract class RaftServers {
   private final Cluster cluster;
   final AppliedLog appliedLog;
 
-  /**
-   * @param snapshotPlan when the services take snapshots
-   * @param commandDelay how long each server's service takes per command
-   */
+  /** {@code commandDelay} gives the time that each server's service takes per command. */
   RaftServers(
       int size,
       Cluster.Net net,
@@ -111,17 +106,14 @@ abstract class RaftServers {
 
   /** The state that a server's Raft reports, or empty if the server is not running. */
   public Optional<RaftState> state(int server) {
-    // answered() fails the test if the result is null.
-    Optional<RaftState> state =
-        servers()
-            .ask(
-                server,
-                () ->
-                    CheckFailedError.answered(
-                        raft(server).getState(), "getState() on server %d", server));
+    Optional<RaftState> state = servers().ask(server, () -> nonNullState(server));
     state.ifPresent(
         now -> run().events().add(new Event.StateObserved(server, now.term(), now.isLeader())));
     return state;
+  }
+
+  private RaftState nonNullState(int server) {
+    return CheckFailedError.answered(raft(server).getState(), "getState() on server %d", server);
   }
 
   public int term(int server) {
@@ -148,9 +140,7 @@ abstract class RaftServers {
     return appliedLog.commandsUpTo(appliedLog.lastApplied(server));
   }
 
-  /**
-   * The persisted state size that a server's Raft reports, or empty if the server is not running.
-   */
+  /** The persisted size that a server's Raft reports, or empty if the server is not running. */
   public Optional<Integer> persistBytes(int server) {
     return servers().ask(server, () -> raft(server).persistBytes());
   }
@@ -224,9 +214,7 @@ abstract class RaftServers {
     return result;
   }
 
-  /**
-   * Starts some random commands on a server, and returns the last one that it accepted as leader.
-   */
+  /** Starts random commands on a server, and returns the last one that it accepted as leader. */
   public Optional<Started> startSome(int server, int commands) {
     Optional<Started> last = Optional.empty();
     for (int i = 0; i < commands; i++) {
@@ -236,26 +224,19 @@ abstract class RaftServers {
     return last;
   }
 
-  /**
-   * Starts a command on every running server, connected or not. Several may accept it as leaders.
-   */
+  /** Starts a command on every running server, connected or not. Several leaders may accept it. */
   public List<Started> startOnAll(Object command) {
     return startOnAll(() -> command);
   }
 
-  /**
-   * The same, with a different command for each server, so that conflicting leaders are detected.
-   */
+  /** The same, with a different command for each server, to expose conflicting leaders. */
   public List<Started> startOnAll(Supplier<Object> commands) {
     return servers().all().stream()
         .flatMap(server -> start(server, commands.get()).stream())
         .toList();
   }
 
-  /**
-   * Kills a Raft peer a second time, and checks that it rejects commands, which it could never
-   * apply.
-   */
+  /** Kills a Raft peer again, and checks that it rejects commands, which it could never apply. */
   public void checkRefusesAfterKill(int server) {
     // askTheDead() returns empty if the server's process has already exited.
     ServerGroup.askTheDead(() -> {

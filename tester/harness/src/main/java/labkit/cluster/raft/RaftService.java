@@ -42,7 +42,6 @@ final class RaftService {
   /**
    * Starts a Raft peer and its service. Call this on one of the server's threads.
    *
-   * @param plan when the service takes snapshots
    * @param commandDelay how long the service takes per command
    */
   RaftService(

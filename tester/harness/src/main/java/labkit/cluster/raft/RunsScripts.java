@@ -6,10 +6,7 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import labkit.script.Action;
 
-/**
- * Marks a test class that can run the scenario script given in the {@link
- * labkit.cluster.RunSettings}.
- */
+/** Marks a test class that can run a scenario script supplied by the user. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RunsScripts {

@@ -19,6 +19,7 @@ import labkit.script.Script;
 import labkit.script.Script.Line;
 import labkit.script.Script.Role;
 import labkit.script.ScriptException;
+import labkit.script.ScriptFile;
 import org.opentest4j.TestAbortedException;
 
 /**
@@ -57,16 +58,13 @@ public final class ScriptPlay {
 
   /** Returns the current test's script, ready to run. */
   public static ScriptPlay current() {
+    Optional<ScriptFile> file = TestRun.current().settings().script();
+    if (file.isEmpty()) {
+      throw new TestAbortedException(
+          "scripts run only in simulation; use make SIM=1 raft1, or SCRIPT=FILE");
+    }
     try {
-      return new ScriptPlay(
-          Script.parse(
-              TestRun.current()
-                  .settings()
-                  .script()
-                  .orElseThrow(() ->
-                      new TestAbortedException(
-                          "scripts run only in simulation; use make SIM=1 raft1, or"
-                              + " SCRIPT=FILE"))));
+      return new ScriptPlay(Script.parse(file.get()));
     } catch (ScriptException e) {
       throw CheckFailedError.fatal("%s", e.getMessage());
     }

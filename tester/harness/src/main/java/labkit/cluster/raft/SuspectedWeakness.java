@@ -4,7 +4,7 @@ import java.util.Set;
 import labkit.events.RuleId;
 import labkit.events.Violation;
 
-/** Which Raft guarantee a server probably broke, judging by the monitor that reported it. */
+/** Which of Raft's promises a server probably broke, judging by the monitor that reported it. */
 enum SuspectedWeakness {
   /** To remember its vote and its term. */
   VOTE(RuleId.ONE_VOTE, RuleId.SAVED_TERM_AND_VOTE, RuleId.TERMS_GROW, RuleId.UP_TO_DATE_VOTES),

@@ -126,14 +126,14 @@ final class NodeReports implements Reports {
       isExitExpected = true;
       String locations = owner.testRun().testThreadLocations();
       String test = locations.isEmpty() ? "" : "; the test was" + locations;
-      failTest.accept(new CheckFailedError(name + " " + what + lastLines() + test, stack));
+      failTest.accept(new CheckFailedError(name + " " + what + describeLastOutput() + test, stack));
     }
     process.kill();
   }
 
-  private String lastLines() {
+  private String describeLastOutput() {
     String lines =
-        process.lastLines().stream()
+        process.awaitLastLines().stream()
             .map(String::strip)
             .filter(line -> line.chars().anyMatch(Character::isLetter))
             .collect(Collectors.joining(" | "));

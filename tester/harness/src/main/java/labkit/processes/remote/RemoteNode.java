@@ -71,7 +71,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   private final Node node = proxy(Node.class, 0); // the node exports itself as object 0
 
   /** Maps an object's ID to the ID of the service that has its RPC handlers. */
-  private final Map<Integer, Integer> services = new ConcurrentHashMap<>();
+  private final Map<Integer, Integer> serviceIds = new ConcurrentHashMap<>();
 
   private final AtomicInteger pendingSubmits = new AtomicInteger();
 
@@ -125,15 +125,16 @@ final class RemoteNode extends Connection implements ProcessControl {
     return proxy(factory, node.load(program));
   }
 
+  private boolean runsClients() {
+    return owner instanceof TestRun;
+  }
+
   // ---- Calls to the node
 
-  /**
-   * A server's proxies also offer RPC handling and memory use. A client's (owned by the test) do
-   * not.
-   */
+  /** A server's proxies also handle RPCs and report memory use, unlike a client's. */
   @Override
   protected Class<?>[] proxyInterfaces(Class<?> contract) {
-    return owner instanceof TestRun
+    return runsClients()
         ? super.proxyInterfaces(contract)
         : Stream.of(contract, RemoteService.class, ServerMemory.class)
             .distinct()
@@ -147,7 +148,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       return node.usedMemory();
     }
     if (method.getDeclaringClass() == RemoteService.class) {
-      return callOrFallBack(services.computeIfAbsent(objectId, node::service), method, arguments);
+      return callOrFallBack(serviceIds.computeIfAbsent(objectId, node::service), method, arguments);
     }
     if (isKill(method)) {
       return callKill(objectId, method);
@@ -161,6 +162,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     }
   }
 
+  /** Calls the node, and falls back on {@link #resultAfterExit} if it has exited or misbehaved. */
   private @Nullable Object callOrFallBack(
       int objectId, Method method, @Nullable Object... arguments) throws InterruptedException {
     try {
@@ -171,7 +173,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       }
       return answer;
     } catch (BadFrameException e) {
-      reports.failTestAndKill("sent " + e.getMessage());
+      onBadFrame(e);
     } catch (ProcessGoneException _) {
       // Handled below.
     }
@@ -181,7 +183,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   /** What a call returns once the node is gone, if its interface has a way to say so. */
   private @Nullable Object resultAfterExit(Method method) {
     Class<?> type = method.getReturnType();
-    if (owner instanceof TestRun) { // client processes exit only when the test is over
+    if (runsClients()) { // client processes exit only when the test is over
       throw new NetworkClosedException();
     }
     if (type == SubmitResult.class) {
@@ -197,7 +199,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     throw new ProcessGoneException();
   }
 
-  /** Also checks that every blocked submit() returns after kill(). */
+  /** Calls the server's kill(), and checks that every blocked submit() then returns. */
   private @Nullable Object callKill(int objectId, Method kill) throws InterruptedException {
     reports.expectExit();
     Object answer = callOrFallBack(objectId, kill);
@@ -230,7 +232,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     return elapsed / loadFactor() >= time.toNanos();
   }
 
-  /** The number of runnable threads per CPU, clamped to between 1 and a limit. */
+  /** How overloaded the machine is: runnable threads per CPU, from 1 to a limit. */
   private static double loadFactor() {
     OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
     double load = system.getSystemLoadAverage() / system.getAvailableProcessors();
@@ -246,7 +248,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     Duration extended = limit.multipliedBy((long) loadFactor());
     try {
       String locations =
-          CompletableFuture.supplyAsync(node::places, task -> Thread.ofVirtual().start(task))
+          CompletableFuture.supplyAsync(node::places, Thread::startVirtualThread)
               .get(extended.toNanos(), TimeUnit.NANOSECONDS);
       return Optional.of(
           locations.substring(0, Math.min(MAX_LOCATIONS_LENGTH, locations.length())));
@@ -296,7 +298,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       readAll(process.output());
       reports.onOutputClosed();
     } catch (BadFrameException e) {
-      reports.failTestAndKill("sent " + e.getMessage());
+      onBadFrame(e);
     } finally {
       synchronized (reports) { // let a fault be reported before its consequences
         close();

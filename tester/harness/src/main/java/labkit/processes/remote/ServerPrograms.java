@@ -44,12 +44,7 @@ public final class ServerPrograms {
 
   // ---- Servers
 
-  /**
-   * Returns a server factory: {@code local} itself, or one that runs each server in its own
-   * process.
-   *
-   * @param count the number of servers
-   */
+  /** Returns {@code local}, or a factory that runs each of the servers in its own process. */
   public static <F> F servers(Class<F> factory, F local, int count) {
     return mode().which() == Which.NONE ? local : inProcesses(factory, FROM_TEST_CLASS, count);
   }
@@ -95,7 +90,7 @@ public final class ServerPrograms {
     }
   }
 
-  /** The first process waits until the debugger attaches; later ones do not. */
+  /** Starts a process that a debugger can attach to. Only the first such process waits for it. */
   private static NodeProcess startDebugged(int port) {
     boolean waits = FIRST_DEBUGGEE_STARTED.compareAndSet(false, true);
     // quiet=y, because the node's stdout carries protocol messages

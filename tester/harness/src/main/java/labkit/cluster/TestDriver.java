@@ -22,23 +22,23 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread, but {@link #run} is called once.
  */
-final class TestTime {
+final class TestDriver {
 
   private final TestRun test;
   private final boolean isVirtual = Simulation.isRunning();
-  private final long start = isVirtual ? 0 : System.nanoTime();
+  private final long startNanos = isVirtual ? 0 : System.nanoTime();
 
   /** The RPCs in flight. Empty in a simulation, which tracks them itself. */
   final Optional<InFlightRpcs> inFlightRpcs =
       isVirtual ? Optional.empty() : Optional.of(new InFlightRpcs());
 
-  TestTime(TestRun test) {
+  TestDriver(TestRun test) {
     this.test = test;
   }
 
   /** Nanoseconds since the test began, unaffected by any simulated server's clock skew. */
   long nanosSinceStart() {
-    return isVirtual ? Simulation.nanosSinceStart() : System.nanoTime() - start;
+    return isVirtual ? Simulation.nanosSinceStart() : System.nanoTime() - startNanos;
   }
 
   Random random(long seed) {
@@ -46,8 +46,8 @@ final class TestTime {
   }
 
   /**
-   * Calling the result pauses its caller's server; run the Runnable that it gives back to resume.
-   * In real time, neither does anything.
+   * Returns a function that pauses its caller's server and returns an action to resume that server.
+   * In real time, it does nothing.
    */
   Supplier<Runnable> serverPauser() {
     return isVirtual ? SimulatedHost::suspendCurrentHost : () -> () -> {};
@@ -69,7 +69,7 @@ final class TestTime {
   }
 
   /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
-  Optional<String> deadlock() {
+  Optional<String> blameDeadlockIfAny() {
     Optional<String> found =
         isVirtual ? Simulation.stallCause().map(why -> why.summary().text()) : Optional.empty();
     found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
@@ -126,7 +126,7 @@ final class TestTime {
     if (failure != null) {
       beginFailureOutput();
     }
-    print("", Simulation.findings());
+    warnOf("", Simulation.findings());
     if (failure == null) {
       failure = stopSimulated(bodyThread);
     } else if (!(failure instanceof DataRaces)) {
@@ -147,7 +147,7 @@ final class TestTime {
     boolean wasDeadlocked = !deadlockWarnings().isEmpty();
     test.stop(bodyThread);
     if (!wasDeadlocked) {
-      print("after kill(): ", deadlockWarnings());
+      warnOf("after kill(): ", deadlockWarnings());
       ServerThreads.warnOfLeakedThreads(test);
     }
     return DataRaces.found().orElse(null);
@@ -162,7 +162,7 @@ final class TestTime {
   private Throwable timeoutFailure(Thread bodyThread) {
     StackTraceElement[] frames = bodyThread.getStackTrace();
     beginFailureOutput();
-    Optional<String> deadlock = deadlock();
+    Optional<String> deadlock = blameDeadlockIfAny();
     Optional<String> blockedOn = deadlock.or(test.events()::describeBlockedClient);
     if (blockedOn.isEmpty()) {
       test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
@@ -197,7 +197,7 @@ final class TestTime {
         .toList();
   }
 
-  private void print(String prefix, List<Event.Warned> findings) {
+  private void warnOf(String prefix, List<Event.Warned> findings) {
     for (Event.Warned finding : findings) {
       test.warn(prefix + finding.summary().text());
       finding.details().forEach(detail -> TestOutput.print("    " + detail.text()));
