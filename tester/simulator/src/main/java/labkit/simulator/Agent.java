@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class Agent {
 
   /** Why this JVM cannot detect races. Determined before any solution class is loaded. */
-  private static final Optional<String> RACE_DETECTION_OFF_REASON = findRaceDetectionOffReason();
+  static final Optional<String> RACE_DETECTION_OFF_REASON = findRaceDetectionOffReason();
 
   private static final RaceInstrumentation INSTRUMENTATION =
       RACE_DETECTION_OFF_REASON.isPresent()
@@ -82,7 +82,7 @@ public final class Agent {
   }
 
   private static void loadNestedClasses(Class<?> type) {
-    Objects.requireNonNull(type.getDeclaredClasses());
+    Objects.requireNonNull(type.getDeclaredClasses()); // called only for its side effect
   }
 
   private static byte[] bytesOf(Class<?> type) {
@@ -93,7 +93,7 @@ public final class Agent {
     }
   }
 
-  /** Must not throw, because simulation works without race detection. */
+  /** Returns a failure instead of throwing it, because simulation works without race detection. */
   private static Optional<String> findRaceDetectionOffReason() {
     if (!Boolean.getBoolean(Simulation.RACES_PROPERTY)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES_PROPERTY + "=true");
@@ -109,10 +109,6 @@ public final class Agent {
     } catch (RuntimeException | LinkageError e) {
       return Optional.of("this JVM is not supported: " + e.getMessage());
     }
-  }
-
-  static Optional<String> raceDetectionOffReason() {
-    return RACE_DETECTION_OFF_REASON;
   }
 
   static boolean isPresent() {
@@ -132,17 +128,18 @@ public final class Agent {
         return null;
       }
       try {
-        // A null loader means a JDK class.
+        // A null loader means a JDK class, and a null result leaves the class unchanged.
         if (loader == null ? !JdkRewriter.rewrites(name) : !CodeUnderTest.contains(name, domain)) {
           return CodeUnderTest.needsVirtualClock(name, bytes) ? JdkRewriter.rewrite(bytes) : null;
         }
         byte[] cached =
             loader == null || CodeUnderTest.isInKit(domain) ? CACHED_CLASSES.get(name) : null;
-        return cached != null
-            ? cached
-            : loader == null
-                ? JdkRewriter.rewrite(bytes)
-                : ClassRewriter.rewrite(bytes, loader, INSTRUMENTATION);
+        if (cached != null) {
+          return cached;
+        }
+        return loader == null
+            ? JdkRewriter.rewrite(bytes)
+            : ClassRewriter.rewrite(bytes, loader, INSTRUMENTATION);
       } catch (Throwable failure) { // the JVM would swallow it and load the original class
         System.err.println("simulator: cannot rewrite " + name + ": " + failure);
         Runtime.getRuntime().halt(2);

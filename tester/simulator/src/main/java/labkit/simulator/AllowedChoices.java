@@ -36,18 +36,14 @@ public sealed interface AllowedChoices {
   AllowedChoices ALL = new All();
   AllowedChoices NONE = new None();
 
-  /**
-   * Whether a choice may be adverse.
-   *
-   * @param number its index among the run's choices that drew an adverse value
-   */
-  default boolean allows(long number, long id, ChoiceKind kind) {
+  /** Whether a choice may be adverse. The parameters are as in {@link AdverseChoice}. */
+  default boolean allows(long drawIndex, long id, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;
       case None _ -> false;
       case Kinds allowed -> allowed.kinds.contains(kind);
       case Only allowed -> allowed.ids.contains(id);
-      case Prefix prefix -> number < prefix.count;
+      case Prefix prefix -> drawIndex < prefix.count;
     };
   }
 }

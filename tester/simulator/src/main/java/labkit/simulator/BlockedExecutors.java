@@ -18,7 +18,7 @@ import labkit.simulator.hooks.JdkInternals;
  */
 final class BlockedExecutors {
 
-  /** Shorter waits are normal. */
+  /** A thread counts as blocked only after this long, because shorter waits are normal. */
   private static final long MIN_BLOCKED_NANOS = 300_000_000;
 
   private static final int MAX_WARNINGS = 3;

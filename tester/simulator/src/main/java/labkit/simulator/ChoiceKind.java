@@ -1,5 +1,7 @@
 package labkit.simulator;
 
+import java.util.Locale;
+
 /**
  * What one of a run's {@link Choices} decides. A choice takes its default unless the seed overrides
  * it; for a fault, the default is that it does not happen.
@@ -57,14 +59,13 @@ public enum ChoiceKind {
 
   /** Describes a chosen value, such as {@code absence of 8.5 ms}. */
   String describe(long value) {
-    String name = name().toLowerCase(java.util.Locale.ROOT).replace('_', ' ');
+    String name = name().toLowerCase(Locale.ROOT).replace('_', ' ');
     return switch (unit) {
       case NONE -> name;
       case POSITION -> name + ": place " + value;
       case PERCENT -> name + " of " + value + " %";
       case MILLIS -> name + " of " + value + " ms";
-      case NANOS ->
-          String.format(java.util.Locale.ROOT, "%s of %.3f ms", name, value / NANOS_PER_MS);
+      case NANOS -> String.format(Locale.ROOT, "%s of %.3f ms", name, value / NANOS_PER_MS);
     };
   }
 }

@@ -45,19 +45,20 @@ public final class Choices {
     return HashRandom.mix(HashRandom.mix(HOST_SALT, name.hashCode()), instance);
   }
 
+  /** The random bits for a choice, which depend only on the seed and the choice's ID. */
   long hashFor(long id) {
     return HashRandom.mix(seed, id);
   }
 
   /** Returns whether a choice may take its adverse value, and records the choice if so. */
   boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
-    long number = adverseDrawCount++;
-    boolean isAllowed = allowed.allows(number, id, kind);
+    long drawIndex = adverseDrawCount++;
+    boolean isAllowed = allowed.allows(drawIndex, id, kind);
     if (isAllowed && recordingLevel != ChoiceRecordingLevel.NONE) {
       boolean hasDetails = recordingLevel == ChoiceRecordingLevel.DETAILS;
       recorded.add(
           new AdverseChoice(
-              number,
+              drawIndex,
               id,
               kind,
               value,

@@ -183,11 +183,19 @@ final class FindingCollector {
 
   private static Event.Warned describeBlocker(
       SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
-    return waiting.stream()
-        .filter(wait -> wait.resource() == Resource.RECEIVER)
-        .findFirst()
-        .map(wait -> describeBlockedReceiver(holder, wait.waiter()))
-        .orElseGet(() -> describeBlockedHolder(holder, waiting));
+    for (Wait<SimulatedThread> wait : waiting) {
+      if (wait.resource() == Resource.RECEIVER) {
+        return describeBlockedReceiver(holder, wait.waiter());
+      }
+    }
+    return finding(
+        Event.Warning.LOCK_IN_DEMAND,
+        holder.asServerThread(),
+        "%s holds a lock that is blocking %s: %s"
+            .formatted(
+                holder.thread().isAlive() ? holder.locationSuffix() : " has exited but still",
+                Plurals.of(waiting.size(), "thread", "threads"),
+                WaitGraph.describeWaiters(waiting)));
   }
 
   /**
@@ -206,18 +214,6 @@ final class FindingCollector {
         receiver.asServerThread(),
         " to receive a message, but the receiver is blocked%s%s"
             .formatted(call, receiver.locationSuffix()));
-  }
-
-  private static Event.Warned describeBlockedHolder(
-      SimulatedThread holder, List<Wait<SimulatedThread>> waiting) {
-    return finding(
-        Event.Warning.LOCK_IN_DEMAND,
-        holder.asServerThread(),
-        "%s holds a lock that is blocking %s: %s"
-            .formatted(
-                holder.thread().isAlive() ? holder.locationSuffix() : " has exited but still",
-                Plurals.of(waiting.size(), "thread", "threads"),
-                WaitGraph.describeWaiters(waiting)));
   }
 
   static Event.Warned finding(Event.Warning kind, Object... parts) {

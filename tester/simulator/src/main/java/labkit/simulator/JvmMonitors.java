@@ -86,6 +86,7 @@ final class JvmMonitors {
    * JVM then unblocked this thread, rather than another one.
    */
   private boolean tryResumeBlocked(SimulatedThread thread) {
+    // If the JVM has already unblocked the thread, the thread stands in for the unknown monitor.
     Contention contention = contentionFor(JdkInternals.blockedOn(thread.thread()).orElse(thread));
     contention.blocked.add(thread);
     Optional<SimulatedThread> next = awaitSuccessorIfPossible(contention);
@@ -105,6 +106,7 @@ final class JvmMonitors {
     return contention;
   }
 
+  /** Returns empty at once if the JVM has no reason to unblock another thread yet. */
   private Optional<SimulatedThread> awaitSuccessorIfPossible(Contention contention) {
     if (contention.successor != null
         || contention.blocked.isEmpty()

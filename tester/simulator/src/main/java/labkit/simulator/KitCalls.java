@@ -15,14 +15,11 @@ final class KitCalls {
   private final Scheduler scheduler;
 
   private @Nullable Object lastAwaitedRpc;
-
   private @Nullable Object servedRpc;
-
   private @Nullable Object lastSendChannel;
-
   private @Nullable Object lastReceiveChannel;
 
-  /** Whether the thread is waiting for a message in flight. Clock skew does not affect latency. */
+  /** Whether the thread is waiting for a message in flight, a wait that ignores clock skew. */
   private boolean isInNetwork;
 
   /** Zero if the thread has made no RPC. */

@@ -14,11 +14,9 @@ final class OperationCosts {
   /** The ratio of typical to minimum message latency. */
   static final int TYPICAL_TO_MIN_LATENCY_RATIO = 3;
 
-  /** A small write to a fast disk. */
+  // The range of times for a write of up to SMALL_WRITE_BYTES to a fast disk.
   static final int MIN_PERSIST_NANOS = 20_000;
-
   static final int MAX_PERSIST_NANOS = 60_000;
-
   static final int SMALL_WRITE_BYTES = 4096;
 
   /**

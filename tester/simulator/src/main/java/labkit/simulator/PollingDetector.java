@@ -10,10 +10,10 @@ package labkit.simulator;
  */
 final class PollingDetector {
 
-  /** The time step while every runnable thread is polling. */
+  /** How far virtual time advances per context switch while every runnable thread is polling. */
   static final long STEP_NANOS = 50_000;
 
-  /** The time step while all are in busy loops, where small steps would take minutes. */
+  /** The step once they are all in busy loops. Small steps would take minutes of real time. */
   static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
   /** Every loop is forced to yield this often, whether or not it polls. */
@@ -33,12 +33,16 @@ final class PollingDetector {
   /** Computing for longer than this is a busy loop too, probably on a non-volatile field. */
   private static final long MAX_COMPUTING_NANOS = 500_000_000;
 
+  // These three describe the time since the last yield.
   private int iterations;
   private int sharedReads;
   private boolean isYieldForced;
+
+  // These three are totals since the thread last blocked or slept.
   private int pollingIterations;
   private long pollingNanos;
   private long computingNanos;
+
   private long lastYieldNanos;
   private boolean isPolling;
 

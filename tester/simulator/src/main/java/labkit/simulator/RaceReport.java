@@ -61,12 +61,10 @@ public record RaceReport(
     race.first().stack().ifPresent(first -> lines.add(timingLine(race, first.nanos())));
 
     String variable = race.variable().isEmpty() ? "an " + race.containerType() : race.variable();
-    DataRace.Key pair = race.key();
+    DataRace.Key key = race.key();
     String places =
-        pair.firstPlace()
-            + (pair.firstPlace().equals(pair.secondPlace())
-                ? " twice"
-                : " and " + pair.secondPlace());
+        key.firstPlace()
+            + (key.firstPlace().equals(key.secondPlace()) ? " twice" : " and " + key.secondPlace());
     List<ThreadSentence> details = List.of(describeAccess(culprit), describeAccess(other));
     return new RaceReport(
         variable,

@@ -17,7 +17,7 @@ final class RunLog {
   private static final long FNV_PRIME = 0x100000001B3L;
   private static final long FNV_OFFSET_BASIS = 0xCBF29CE484222325L;
 
-  /** A context switch, whose value is the thread's number, or data, whose value is ~checksum. */
+  /** The value is the thread's number for a context switch, or ~checksum (negative) for data. */
   private record Event(long nanos, long value) {}
 
   /** Null if only the hash is kept. */

@@ -12,7 +12,7 @@ final class RunQueue {
 
   static final long NOT_PREEMPTED = -1;
 
-  /** Each thread waits for all the others to run, so a longer queue would take minutes. */
+  /** With more, a run would take minutes, because each thread waits for all the others to run. */
   private static final int MAX_RUNNABLE_THREADS = 3000;
 
   /** The middle of the range [0, 1) from which ranks are drawn. */
@@ -37,6 +37,8 @@ final class RunQueue {
     boolean isRankPreset;
 
     boolean wasPreempted;
+
+    /** Under the WEIGHTS policy, a heavier thread is more likely to jump ahead. */
     double weight = 1;
 
     /** The ID of the choice that decides what happens when the current time slice ends. */
@@ -115,26 +117,26 @@ final class RunQueue {
     }
     long id = thread.nextChoiceId(ChoiceKind.ORDER);
     switch (parameters.policy()) {
-      case UNIFORM -> addAt(thread, id, uniformPosition(thread, id));
-      case WEIGHTS -> addAt(thread, id, weightedPosition(thread, id));
+      case UNIFORM -> addAtOrLast(thread, id, uniformPosition(thread, id));
+      case WEIGHTS -> addAtOrLast(thread, id, weightedPosition(thread, id));
       case THREAD_PRIORITIES -> threads.add(rankPosition(thread), thread);
       case EVENT_PRIORITIES -> addByRank(thread, id);
     }
   }
 
-  private void addAt(SimulatedThread thread, long id, int position) {
+  private void addAtOrLast(SimulatedThread thread, long id, int position) {
     boolean overtakes =
         position < threads.size() && choices.tryAdverse(thread, id, ChoiceKind.ORDER, position);
     threads.add(overtakes ? position : threads.size(), thread);
   }
 
   private int uniformPosition(SimulatedThread thread, long id) {
-    int first = minPosition(thread);
+    int first = takeMinPosition(thread);
     return first + HashRandom.below(choices.hashFor(id), threads.size() + 1 - first);
   }
 
-  /** A preempted thread must not run next, unless it is the only runnable thread. */
-  private int minPosition(SimulatedThread thread) {
+  /** Consumes {@code wasPreempted}: a preempted thread must not run next if another one can. */
+  private int takeMinPosition(SimulatedThread thread) {
     boolean mustWait = thread.wasPreempted && !threads.isEmpty();
     thread.wasPreempted = false;
     return mustWait ? 1 : 0;
@@ -145,7 +147,7 @@ final class RunQueue {
    * the weight from there on.
    */
   private int weightedPosition(SimulatedThread thread, long id) {
-    int first = minPosition(thread);
+    int first = takeMinPosition(thread);
     double remainingWeight = 0;
     for (int position = first; position < threads.size(); position++) {
       remainingWeight += threads.get(position).weight;

@@ -75,7 +75,7 @@ public record ScheduleParameters(
 
   /**
    * Stalls must not fail TestSpeed4B, which limits the time per key/value operation. This is that
-   * limit, less a small margin. What messages leave of it is the <em>stall budget</em>.
+   * limit, less a small margin. The <em>stall budget</em> is what remains after message latency.
    */
   private static final double OPERATION_LIMIT_NANOS = 28e6;
 
@@ -94,11 +94,10 @@ public record ScheduleParameters(
 
   private static final double MAX_STALL_CAP_LATENCIES = 100;
 
-  /** A fifth of a heartbeat interval. */
+  /** No stall is longer than this, which is a fifth of a Raft heartbeat interval. */
   private static final double MAX_STALL_CAP_NANOS = 20_000_000;
 
   private static final int FAULT_BITS = 16;
-
   private static final long FAULTS_SALT = 7;
 
   /** The independently sampled dimensions, with their irrational constants. */
@@ -135,13 +134,13 @@ public record ScheduleParameters(
         hasStalls
             ? meanStall(latency, longestStall) / stallNanosPerStep(seed, latency)
             : Double.POSITIVE_INFINITY;
-    double stepsPerTurn =
+    double stepsPerSlice =
         HashRandom.logUniform(Dimension.TIME_SLICE.sample(seed), MIN_SLICE_STEPS, MAX_SLICE_STEPS);
     SchedulingPolicy[] policies = SchedulingPolicy.values();
     return new ScheduleParameters(
         policies[Math.floorMod(seed, policies.length)],
         (long) latency,
-        Math.min(stepsPerTurn, stepsPerStall),
+        Math.min(stepsPerSlice, stepsPerStall),
         stepsPerStall,
         (long) longestStall,
         profile == FaultProfile.TORTURE

@@ -26,7 +26,6 @@ final class Scheduler {
   final SimulatedThreads threads = new SimulatedThreads();
   final FindingCollector findings = new FindingCollector(this);
   final Timers timers = new Timers(this);
-
   final RunQueue queue;
 
   /** Makes choices while no thread is running. */
@@ -39,7 +38,7 @@ final class Scheduler {
       };
 
   private final JvmMonitors jvmMonitors;
-  private long durationAtStopNanos;
+  private long durationAtStopNanos; // zero until stopClock()
 
   // Read by the watchdog.
   private volatile @Nullable SimulatedThread running;
@@ -114,7 +113,7 @@ final class Scheduler {
     return thread == null ? idleChooser : thread;
   }
 
-  /** Reads the running thread's (possibly skewed) clock. A loop that does so is polling. */
+  /** Reads the running thread's (possibly skewed) clock. The read counts toward polling. */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {

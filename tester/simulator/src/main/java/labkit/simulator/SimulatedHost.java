@@ -178,7 +178,7 @@ public final class SimulatedHost extends Chooser {
     } finally {
       me.host = host;
       if (host != null && host.crashed) {
-        SimulatedThread.yieldNow();
+        SimulatedThread.yieldNow(); // never returns
       }
     }
   }
@@ -236,7 +236,7 @@ public final class SimulatedHost extends Chooser {
     if (crashed) {
       return;
     }
-    if (ms > 0) {
+    if (ms > 0) { // zero if minimization has ruled out this pause
       isPausedByFault = true;
       scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {

@@ -39,7 +39,6 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
 
   final KitCalls kitCalls;
   final HeldLocks heldLocks = new HeldLocks(this);
-
   final PollingDetector polling = new PollingDetector();
 
   /** Null if race detection is off. */
@@ -60,6 +59,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   /** How long {@link #tryYield} asked to pause. {@link #execute} consumes the request. */
   private long pauseNanos = NO_PAUSE_REQUESTED;
 
+  /** Whether the requested pause is a preemption, as opposed to a wait for the network or disk. */
   private boolean isPreempted;
 
   SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread platformThread) {
@@ -197,9 +197,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     }
   }
 
-  /**
-   * A preemption point. Returns whether the thread was preempted, which does not count as waiting.
-   */
+  /** Lets the schedule decide whether to preempt the thread here, and returns whether it did. */
   boolean tryPreempt() {
     if (InitializerHooks.initializerDepth() > 0) {
       return false;
@@ -300,7 +298,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     return platformThread == null ? thread : platformThread;
   }
 
-  /** The JVM gives all objects the same identity hash here, which would make lookups linear. */
+  /** Overridden because all identity hashes are 1 in this JVM, which would make lookups linear. */
   @Override
   public int hashCode() {
     return number;

@@ -14,7 +14,7 @@ final class SimulatedThreads {
 
   private static final int FIRST_PRUNE_SIZE = 1000;
 
-  /** More live threads than this is a leak, which would take minutes to fill the heap. */
+  /** More live threads than this is a leak. Waiting for it to fill the heap would take minutes. */
   private static final int MAX_THREADS = 50_000;
 
   /** May include threads that have ended, until the next {@link #removeEnded}. */

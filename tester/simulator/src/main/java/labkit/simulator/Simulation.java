@@ -43,7 +43,6 @@ public final class Simulation {
    * The result of a run.
    *
    * @param failure what the body threw, or why it could not finish; null if it returned normally
-   * @param virtualTime how long the run took in virtual time
    * @param switches the number of context switches
    * @param hash a hash of the run's log; always the same for a given seed
    * @param difference where the run first diverged from an earlier one, if they were compared
@@ -90,7 +89,7 @@ public final class Simulation {
 
   /** Why race detection is off in this JVM; empty if it is on. */
   public static Optional<String> raceDetectionOffReason() {
-    return Agent.raceDetectionOffReason();
+    return Agent.RACE_DETECTION_OFF_REASON;
   }
 
   /** Whether the calling thread is simulated. */
@@ -142,9 +141,9 @@ public final class Simulation {
 
   /** Runs the body twice and compares the runs, event by event. */
   public static Outcome runTwice(long seed, SimulationOptions options, Body body) {
-    RunLog mainThread = RunLog.recording();
-    run(seed, options, mainThread, List.of(), body);
-    return run(seed, options, RunLog.comparing(mainThread), List.of(), body);
+    RunLog firstLog = RunLog.recording();
+    run(seed, options, firstLog, List.of(), body);
+    return run(seed, options, RunLog.comparing(firstLog), List.of(), body);
   }
 
   private static Outcome run(

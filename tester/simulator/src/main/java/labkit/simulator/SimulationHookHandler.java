@@ -178,7 +178,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeStart(Thread thread) {
     if (scheduler.runningOrNull() == null && threads.startedCount() > 0) {
-      return; // started by a real thread, outside the simulation
+      return; // a real thread is starting it, and it is not the run's main thread
     }
     Thread platform = platformThreadBeingStarted;
     platformThreadBeingStarted = null;
@@ -221,7 +221,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public long nextThreadId() {
     boolean isSimulated =
-        threads.startedCount() == 0
+        threads.startedCount() == 0 // the run's main thread
             || (scheduler.runningOrNull() != null && Thread.currentThread().isVirtual());
     return isSimulated ? ++lastThreadId : JVM_CHOOSES_ID;
   }

@@ -48,12 +48,11 @@ public record SimulationOptions(
     return new SimulationOptions(faults, newProfile, allowed, recordingLevel, preemption);
   }
 
-  public SimulationOptions with(
-      AllowedChoices replacement, ChoiceRecordingLevel newRecordingLevel) {
-    return new SimulationOptions(faults, faultProfile, replacement, newRecordingLevel, preemption);
+  public SimulationOptions with(AllowedChoices newAllowed, ChoiceRecordingLevel newLevel) {
+    return new SimulationOptions(faults, faultProfile, newAllowed, newLevel, preemption);
   }
 
-  public SimulationOptions with(Preemption replacement) {
-    return new SimulationOptions(faults, faultProfile, allowed, recordingLevel, replacement);
+  public SimulationOptions with(Preemption newPreemption) {
+    return new SimulationOptions(faults, faultProfile, allowed, recordingLevel, newPreemption);
   }
 }

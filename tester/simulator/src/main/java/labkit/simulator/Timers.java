@@ -62,7 +62,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     }
   }
 
-  /** Returns false if no timer is pending. */
+  /** Advances the clock to the next timer. Returns false if none is pending. */
   boolean jumpToNextTimer() {
     Timer next = pending.peek();
     while (next != null && next.isCancelled()) {

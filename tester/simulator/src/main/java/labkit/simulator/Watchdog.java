@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Watchdog {
 
   private static final int CHECKS_PER_TIMEOUT = 10;
-  private static final int TIMEOUTS_IF_UNKNOWN = 10;
+  private static final int GRACE_TIMEOUTS = 10;
   private static final Path LINUX_THREADS_DIRECTORY = Path.of("/proc/self/task");
 
   private final Duration timeout;
@@ -80,18 +80,9 @@ public final class Watchdog {
     }
   }
 
-  /** Returns whether a thread is stuck, given the time since the previous check. */
+  /** Accounts for the time since the previous check, and returns whether a thread is stuck. */
   private boolean check(Duration interval) {
     blocked = isProcessRunnable() ? blocked : blocked.plus(interval);
-    return isHanging();
-  }
-
-  private static boolean isDebugged() {
-    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
-        .anyMatch(argument -> argument.contains("jdwp"));
-  }
-
-  private boolean isHanging() {
     Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
     long switches = scheduler == null ? 0 : scheduler.log.switches();
@@ -105,15 +96,19 @@ public final class Watchdog {
     return running != null && (isLooping() || blocked.compareTo(timeout) > 0);
   }
 
+  private static boolean isDebugged() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments().stream()
+        .anyMatch(argument -> argument.contains("jdwp"));
+  }
+
   private boolean isLooping() {
     return cpuNanos() - cpuNanosAtLastSwitch > timeout.toNanos();
   }
 
-  /** If the operating system cannot tell us, assumes that it is, until ten timeouts have passed. */
+  /** If the operating system cannot tell us, assumes true until several timeouts have passed. */
   private boolean isProcessRunnable() {
     return isOtherThreadRunnable()
-        .orElseGet(
-            () -> System.nanoTime() - lastSwitchNanos < TIMEOUTS_IF_UNKNOWN * timeout.toNanos());
+        .orElseGet(() -> System.nanoTime() - lastSwitchNanos < GRACE_TIMEOUTS * timeout.toNanos());
   }
 
   private Throwable describe(SimulatedThread hanging) {
@@ -145,7 +140,7 @@ public final class Watchdog {
     return Arrays.stream(threads.getAllThreadIds()).map(threads::getThreadCpuTime).sum();
   }
 
-  /** Empty if the operating system does not expose thread states. */
+  /** Ignores the calling thread. Empty if the operating system does not expose thread states. */
   private static Optional<Boolean> isOtherThreadRunnable() {
     try (Stream<Path> threads = Files.list(LINUX_THREADS_DIRECTORY)) {
       Path me = Path.of("/proc/thread-self").toRealPath().getFileName();

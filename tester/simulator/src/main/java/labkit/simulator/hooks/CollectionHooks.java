@@ -64,7 +64,7 @@ public final class CollectionHooks {
 
   private static void getOrSetElement(
       @Nullable Object object, @Nullable Object key, int site, Access.Kind kind) {
-    if (TrackedCollections.isAccessOrdered(object)) {
+    if (TrackedCollections.isAccessOrdered(object)) { // even a get reorders the entries
       writeStructure(object, site);
     } else {
       access(object, key, site, kind);
@@ -93,7 +93,7 @@ public final class CollectionHooks {
     return backing instanceof Map<?, ?> map ? map.size() : UNKNOWN_SIZE;
   }
 
-  /** An unchanged size means that nothing was added or removed. */
+  /** After a call such as {@code Set.add}, which counts as a write only if the size changed. */
   public static void afterAddOrRemove(@Nullable Object object, int sizeBefore, int site) {
     if (sizeBefore != UNKNOWN_SIZE && sizeOf(object) == sizeBefore) {
       readStructure(object, site);
@@ -102,7 +102,7 @@ public final class CollectionHooks {
     }
   }
 
-  /** An unchanged size means that the put replaced a value. */
+  /** After {@code Map.put}. An unchanged size means that it replaced a value. */
   public static void afterPut(
       @Nullable Object object, @Nullable Object key, int sizeBefore, int site) {
     if (sizeBefore != UNKNOWN_SIZE && sizeOf(object) == sizeBefore) {
@@ -123,7 +123,7 @@ public final class CollectionHooks {
       Object monitor = TrackedCollections.enterMonitor(thread, object, backing);
       thread.maybeYieldBefore(shadow.structure());
       shadow.structure().read(thread, site, backing, VariableState.NO_INDEX);
-      if (key != null && object == backing) {
+      if (key != null && object == backing) { // a view may number its elements differently
         accessElement(thread, shadow, backing, key, site, kind);
       }
       TrackedCollections.exitMonitor(thread, monitor);

@@ -46,7 +46,7 @@ public final class FieldHooks {
   }
 
   /**
-   * After a volatile read. If it came before, another thread could write in between.
+   * After a volatile read. If the hook ran first, it could miss a write that the read then sees.
    *
    * @param object the receiver; null for a static field
    */
@@ -95,7 +95,7 @@ public final class FieldHooks {
 
   // ---- Stale reads
 
-  /** Before a write to a plain field. */
+  /** Before a write to a plain field: saves the value that {@link #maybeStaleValue} may return. */
   public static void saveOldValue(@Nullable Object old, @Nullable VariableState variable) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null) {

@@ -4,7 +4,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Hooks for happens-before edges: monitors, volatile fields in java.util.concurrent, interrupts and
- * joins. Releasing an object happens-before every later acquire of it.
+ * joins. Releasing an object happens-before every later acquire of it. An <em>edge</em> is one such
+ * ordering between two threads.
  */
 public final class HappensBeforeHooks {
 
@@ -28,9 +29,8 @@ public final class HappensBeforeHooks {
       MapHooks.reacquire(thread);
     }
     ShadowState shadow = thread.detector.shadows.find(object);
-    SyncObject sync = shadow == null ? null : shadow.syncOrNull();
-    if (sync != null) {
-      thread.acquire(sync);
+    if (shadow != null) {
+      thread.acquire(shadow.syncOrNull());
     }
   }
 
@@ -54,10 +54,8 @@ public final class HappensBeforeHooks {
     acquire(lock);
     ThreadState thread = edgeRecordingThread();
     ShadowState shadow = thread == null ? null : thread.detector.shadows.find(lock);
-    SyncObject readers =
-        shadow == null ? null : shadow.syncsByKey().get(MapHooks.SpecialKey.READERS);
-    if (thread != null && readers != null) {
-      thread.acquire(readers);
+    if (thread != null && shadow != null) {
+      thread.acquire(shadow.syncsByKey().get(MapHooks.SpecialKey.READERS));
     }
   }
 
@@ -133,7 +131,7 @@ public final class HappensBeforeHooks {
    * Recomputes the depth where the two hooks above do not run: after an initializer throws, and in
    * a class that has no race detection hooks.
    */
-  static void syncInitializerDepth() {
+  static void recomputeInitializerDepth() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.initializerDepth = InitializerHooks.initializerDepth();
@@ -177,9 +175,7 @@ public final class HappensBeforeHooks {
 
   // ---- StampedLock
 
-  /**
-   * An optimistic read may race by design, so reads are ignored until the next call to the lock.
-   */
+  /** An optimistic read races by design, so reads are ignored until the next call to the lock. */
   public static void beginOptimisticRead() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {

@@ -190,7 +190,7 @@ public final class Hooks {
     return millis >= 0 && active().tryJoin(thread, millis);
   }
 
-  /** Returns the thread to unpark: the virtual thread that runs in place of a platform thread. */
+  /** Returns the thread to unpark: the virtual twin of a platform thread, if it has one. */
   public static @Nullable Thread beforeUnpark(@Nullable Thread thread) {
     Thread twin = twinOf(thread);
     Thread woken = twin == null ? thread : twin;

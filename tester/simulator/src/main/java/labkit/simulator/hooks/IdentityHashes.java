@@ -162,7 +162,7 @@ public final class IdentityHashes {
   private static boolean overridesHashCode(Class<?> type) {
     for (Class<?> next = type; next != null && next != Object.class; next = next.getSuperclass()) {
       try {
-        return next.getDeclaredMethod("hashCode").getParameterCount() == 0;
+        return next.getDeclaredMethod("hashCode").getParameterCount() == 0; // always true
       } catch (NoSuchMethodException _) {
         // A superclass may declare it.
       } catch (LinkageError _) {

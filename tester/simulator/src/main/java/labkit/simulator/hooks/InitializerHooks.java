@@ -84,6 +84,7 @@ public final class InitializerHooks {
    */
   public static void ensureInitialized(int id) {
     Entry entry = byId[id];
+    // A real thread may run an initializer for the first time, but never reruns one.
     if (entry.completedInRun != currentRun && (entry.startedInRun == 0 || Hooks.isActive())) {
       initialize(entry);
     }
@@ -109,15 +110,17 @@ public final class InitializerHooks {
    * any other trigger, such as reflection, it runs the initializer now.
    */
   public static void onFirstUse(int id) {
-    if (!StackWalker.getInstance()
-        .walk(frames ->
-            frames
-                .skip(2) // this hook and the static initializer
-                .map(StackFrame::getClassName)
-                .dropWhile(Class.class.getName()::equals)
-                .limit(1)
-                .anyMatch(caller ->
-                    caller.equals(InitializerHooks.class.getName()) || find(caller) != null))) {
+    boolean isFromRewrittenCode =
+        StackWalker.getInstance()
+            .walk(frames ->
+                frames
+                    .skip(2) // this hook and the static initializer
+                    .map(StackFrame::getClassName)
+                    .dropWhile(Class.class.getName()::equals)
+                    .limit(1)
+                    .anyMatch(caller ->
+                        caller.equals(InitializerHooks.class.getName()) || find(caller) != null));
+    if (!isFromRewrittenCode) {
       ensureInitialized(id);
     }
   }
@@ -127,13 +130,13 @@ public final class InitializerHooks {
     byId[id].startedInRun = currentRun;
     byId[id].failure = null;
     INITIALIZING.add(Thread.currentThread());
-    HappensBeforeHooks.syncInitializerDepth();
+    HappensBeforeHooks.recomputeInitializerDepth();
   }
 
   public static void exitInitializer(int id) {
     byId[id].completedInRun = byId[id].failure == null ? currentRun : 0;
     INITIALIZING.remove(Thread.currentThread());
-    HappensBeforeHooks.syncInitializerDepth();
+    HappensBeforeHooks.recomputeInitializerDepth();
   }
 
   // ---- Helpers

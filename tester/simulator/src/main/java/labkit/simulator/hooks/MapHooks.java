@@ -62,7 +62,7 @@ public final class MapHooks {
     }
   }
 
-  /** A write both releases and acquires its key. A null key means that any may be written. */
+  /** A write both releases and acquires its key. A null key stands for every key. */
   public static void beforeMapWrite(@Nullable Object object, @Nullable Object key) {
     if (tryRelease(object, key)) {
       beforeMapRead(object, key);
@@ -111,15 +111,9 @@ public final class MapHooks {
       for (SyncObject sync : shadow.syncsByKey().values()) {
         thread.acquire(sync);
       }
-      return;
-    }
-    SyncObject keySync = shadow.syncsByKey().get(syncKey);
-    if (keySync != null) {
-      thread.acquire(keySync);
-    }
-    SyncObject allKeysSync = shadow.syncsByKey().get(SpecialKey.ALL);
-    if (allKeysSync != null) {
-      thread.acquire(allKeysSync);
+    } else {
+      thread.acquire(shadow.syncsByKey().get(syncKey));
+      thread.acquire(shadow.syncsByKey().get(SpecialKey.ALL));
     }
   }
 

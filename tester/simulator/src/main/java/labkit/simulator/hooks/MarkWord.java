@@ -43,13 +43,13 @@ final class MarkWord {
     return Long.numberOfTrailingZeros(bit);
   }
 
-  /** Zero if the object has no hash yet, and negative if the mark word has been moved. */
+  /** Zero if the object has no hash yet, and negative if its lock is {@link #INFLATED}. */
   static int hash(Object object) {
     long word = get(object);
     return (word & LOCK_MASK) == INFLATED ? -1 : (int) (word >>> HASH_SHIFT & HASH_MASK);
   }
 
-  /** Also true if the mark word has been moved, since the hash cannot be set then. */
+  /** Also true if the object's lock is inflated, since the hash cannot be set then. */
   static boolean hasHash(Object object) {
     return hasHash(get(object));
   }

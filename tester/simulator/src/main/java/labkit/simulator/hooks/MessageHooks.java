@@ -66,7 +66,7 @@ public final class MessageHooks {
     for (Field field : FIELDS.get(object.getClass())) {
       Object value = JdkMembers.get(field, object);
       if (value instanceof VariableState variable) {
-        FieldHooks.readField(variable, site);
+        FieldHooks.readField(variable, site); // reports a read of the field that it shadows
       } else {
         readRecursively(value, site, depth + 1);
       }

@@ -26,21 +26,21 @@ public final class ObjectNames {
     return ("AEIOaeio".indexOf(noun.charAt(0)) >= 0 ? "an " : "a ") + noun;
   }
 
-  static void assignName(ShadowTable objects, Object value, String field) {
+  static void assignName(ShadowTable shadows, Object value, String field) {
     Object synchronizer = synchronizerOf(value);
     if (synchronizer != null) {
-      nameIfUnnamed(objects.getOrCreate(synchronizer), field);
+      nameIfUnnamed(shadows.getOrCreate(synchronizer), field);
     } else if (TrackedCollections.isSynchronizedWrapper(value)) {
-      ShadowState wrapper = objects.getOrCreate(value);
+      ShadowState wrapper = shadows.getOrCreate(value);
       nameIfUnnamed(wrapper, field);
       Object wrapped = wrapper.backingCollection();
       if (wrapped != null) {
-        nameIfUnnamed(objects.getOrCreate(wrapped), field);
+        nameIfUnnamed(shadows.getOrCreate(wrapped), field);
       }
     } else if (value.getClass() == Object.class
         || value.getClass().isArray()
         || TrackedCollections.isTracked(value)) {
-      nameIfUnnamed(objects.getOrCreate(value), field);
+      nameIfUnnamed(shadows.getOrCreate(value), field);
     }
   }
 

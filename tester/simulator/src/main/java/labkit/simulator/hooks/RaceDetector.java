@@ -55,7 +55,6 @@ public final class RaceDetector {
   final int runNumber = ++runCount;
 
   final ShadowTable shadows = new ShadowTable();
-
   final AccessStacks stacks;
 
   /** Whether this run has created a view of a concurrent map. If not, lookups can be skipped. */
@@ -73,9 +72,7 @@ public final class RaceDetector {
     stacks = new AccessStacks(knownRaces);
   }
 
-  /**
-   * Preloads the detector through the given loader, because hooks must not trigger class loading.
-   */
+  /** Preloads the detector's classes, because hooks must not trigger class loading. */
   public static void load(ClassLoader loader) {
     try {
       for (Class<?> type : PRELOADED) {
@@ -115,8 +112,9 @@ public final class RaceDetector {
     }
     System.gc(); // moves the objects
     for (int i = 0; i < objects.length; i++) {
-      // An object's ID takes the place of its hash, and IDs start at 2.
-      if (table.find(objects[i]) != entries[i] || objects[i].hashCode() != i + 2) {
+      // An object's ID takes the place of its hash.
+      if (table.find(objects[i]) != entries[i]
+          || objects[i].hashCode() != i + ShadowTable.FIRST_ID) {
         throw new IllegalStateException("the race detector cannot assign ids to objects");
       }
     }
@@ -179,7 +177,7 @@ public final class RaceDetector {
     running = thread;
   }
 
-  /** The thread has terminated or crashed. */
+  /** Called when a thread terminates or its host crashes. */
   public static void onThreadEnd(@Nullable ThreadState thread) {
     if (thread != null) {
       thread.markDead();
@@ -215,21 +213,19 @@ public final class RaceDetector {
    * The running thread starts serving an RPC. The network creates no edges, so the handler is
    * ordered only after its server's construction.
    */
-  public static void onHandlerStart(@Nullable SyncObject published) {
+  public static void onHandlerStart(@Nullable SyncObject construction) {
     ThreadState thread = running;
     if (thread != null) {
       thread.resetClock();
-      acquireConstruction(published);
+      acquireConstruction(construction);
     }
   }
 
-  /**
-   * Orders the running thread after a server's construction, when it moves to that server's host.
-   */
-  public static void acquireConstruction(@Nullable SyncObject published) {
+  /** Orders the running thread after the construction of the server whose host it moves to. */
+  public static void acquireConstruction(@Nullable SyncObject construction) {
     ThreadState thread = running;
-    if (thread != null && published != null) {
-      thread.acquire(published);
+    if (thread != null) {
+      thread.acquire(construction);
     }
   }
 
@@ -243,10 +239,10 @@ public final class RaceDetector {
     ThreadState thread = running;
     running = null; // ignore the accesses made while reporting
     try {
-      DataRace.Key pair = DataRace.Key.of(first, second);
-      if (!races.containsKey(pair)) {
+      DataRace.Key key = DataRace.Key.of(first, second);
+      if (!races.containsKey(key)) {
         races.put(
-            pair,
+            key,
             new DataRace(
                 container == null ? second.site().field() : shadows.nameOf(container),
                 container == null ? "" : container.getClass().getSimpleName(),

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The race detector's state for a lock, array or collection. Unlike a user's class, a JDK class
  * cannot be given extra fields for it. The reference to the object is weak, because a run creates
- * millions of arrays, iterators and futures.
+ * millions of arrays, iterators and futures. For the same reason, each part of the state is created
+ * on first use.
  */
 final class ShadowState extends WeakReference<Object> {
 
@@ -22,13 +23,12 @@ final class ShadowState extends WeakReference<Object> {
    * The backing collection, if the object is a view such as an iterator or key set. A strong
    * reference would keep collections in memory after the solution has dropped them.
    */
-  private @Nullable WeakReference<Object> viewed;
+  private @Nullable WeakReference<Object> backing;
 
   /** For a collection: the variable that represents which elements exist. */
   private @Nullable VariableState structure;
 
   private @Nullable CollectionElements elements;
-
   private @Nullable IndexedElements indexed;
   private @Nullable SyncObject sync;
   private @Nullable Map<Object, SyncObject> syncsByKey;
@@ -37,13 +37,13 @@ final class ShadowState extends WeakReference<Object> {
     super(object);
   }
 
-  /** The backing collection; null if the object is not a view. */
+  /** Null if the object is not a view. */
   @Nullable Object backingCollection() {
-    return viewed == null ? null : viewed.get();
+    return backing == null ? null : backing.get();
   }
 
   void setBackingCollection(Object collection) {
-    viewed = new WeakReference<>(collection);
+    backing = new WeakReference<>(collection);
   }
 
   /** The object's vector clock as a lock; null if no thread has released it yet. */

@@ -18,7 +18,7 @@ final class ShadowTable {
   private static final int FIRST_PRUNE_ID = 1 << 16;
 
   /** Not 1, which is the identity hash that the JVM gives every object; see IdentityHashes. */
-  private static final int FIRST_ID = 2;
+  static final int FIRST_ID = 2;
 
   /** All Class objects share this bucket, whether or not they have a hash yet. */
   private static final int CLASS_BUCKET = 1;
@@ -53,7 +53,6 @@ final class ShadowTable {
     return entry;
   }
 
-  /** Creates the entry if necessary. */
   ShadowState getOrCreate(Object object) {
     ShadowState found = find(object);
     return found != null ? found : add(object);
@@ -87,7 +86,7 @@ final class ShadowTable {
     int alive = 0;
     for (int i = FIRST_ID; i < byId.length; i++) {
       ShadowState entry = byId[i];
-      if (entry != null && entry.refersTo(null)) {
+      if (entry != null && entry.refersTo(null)) { // the object was garbage collected
         byId[i] = null;
       } else if (entry != null) {
         alive++;
@@ -127,8 +126,6 @@ final class ShadowTable {
     byId = new ShadowState[INITIAL_CAPACITY];
     byHash.clear();
   }
-
-  // ---- Names
 
   /** The first field in which the object was stored; empty if unknown. */
   String nameOf(Object object) {

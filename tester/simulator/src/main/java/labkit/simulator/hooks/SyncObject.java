@@ -14,7 +14,7 @@ public final class SyncObject {
   /** The last releaser's index in {@link #clock}. */
   int slot = NO_SINGLE_SLOT;
 
-  /** When that thread released. A thread that has seen this time can skip merging the clock. */
+  /** The last releaser's logical time. A thread that has seen it can skip merging the clock. */
   int time;
 
   boolean isUnreleased() {

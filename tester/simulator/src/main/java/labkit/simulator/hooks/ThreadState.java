@@ -8,15 +8,15 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadState {
 
+  /** From high bits to low, an epoch holds the run's number, a slot and a time. */
   private static final int SLOT_SHIFT = 32;
 
-  /** An epoch includes the run's number, so accesses left over from earlier runs never match. */
+  /** The run's number ensures that accesses left over from earlier runs never match. */
   private static final int RUN_SHIFT = 52;
 
   private static final int SLOT_MASK = (1 << (RUN_SHIFT - SLOT_SHIFT)) - 1;
 
   final HeldLocks heldLocks;
-
   final RaceDetector detector;
   private final long runBits;
   private final int slot;
@@ -129,8 +129,9 @@ public final class ThreadState {
     }
   }
 
-  void acquire(SyncObject sync) {
-    if (!hasSeenAllOf(sync)) {
+  /** Null stands for an object that no thread has released yet. */
+  void acquire(@Nullable SyncObject sync) {
+    if (sync != null && !hasSeenAllOf(sync)) {
       clock = VectorClock.join(clock, sync.clock, sync.slot, sync.time);
       hasUnreleasedWork = true;
     }
@@ -153,6 +154,7 @@ public final class ThreadState {
     }
   }
 
+  /** Makes everything that this thread has done so far happen-before the child's start. */
   void fork(ThreadState child) {
     child.join(this);
     tick();
@@ -173,9 +175,7 @@ public final class ThreadState {
 
   /** Called when the thread notices an interrupt. */
   void acquireInterrupts() {
-    if (interrupts != null) {
-      acquire(interrupts);
-    }
+    acquire(interrupts);
   }
 
   boolean isDead() {

@@ -96,7 +96,7 @@ final class CallInstrumenter {
     }
   }
 
-  /** Logging and shared random generators synchronize internally, which must not hide a race. */
+  /** True for loggers and random generators, whose internal synchronization would hide races. */
   private boolean ignoresEdges() {
     return owner.equals("java/io/PrintStream")
         || owner.equals("java/util/Random")
@@ -209,19 +209,16 @@ final class CallInstrumenter {
   /** Handles {@code System.arraycopy(source, from, target, to, count)}. */
   private void emitArraycopy() {
     Arguments arguments = new Arguments(code, call.typeSymbol(), freeSlot);
-    for (int array = 0; array <= 2; array += 2) {
-      arguments.load(array); // source, then target
-      arguments.load(array + 1); // from, then to
-      arguments.load(4); // count
-      String hook = array == 0 ? "readArrayRange" : "writeArrayRange";
-      HookEmitter.call(code, hook, site.register(NO_FIELD));
-    }
+    arguments.load(0); // source
+    arguments.load(1); // from
+    HookEmitter.call(arguments.load(4), "readArrayRange", site.register(NO_FIELD));
+    arguments.load(2); // target
+    arguments.load(3); // to
+    HookEmitter.call(arguments.load(4), "writeArrayRange", site.register(NO_FIELD));
     arguments.loadAll().with(call);
   }
 
-  /**
-   * The name of a VarHandle or Unsafe method gives the memory order. Plain access needs no hook.
-   */
+  /** A VarHandle or Unsafe method's name gives its memory order. Plain access needs no hook. */
   private void emitVarHandleCall() {
     FieldHooks.markHandlesUsed();
     boolean reads = method.matches("get.*Volatile|getAcquire");

@@ -143,6 +143,7 @@ final class ClassFiles {
     return descriptor.substring(1, descriptor.length() - 1);
   }
 
+  /** Whether the class is rewritten for simulation; see {@link CodeUnderTest}. */
   boolean isSimulated(String internalName) {
     return info(internalName).isSimulated;
   }

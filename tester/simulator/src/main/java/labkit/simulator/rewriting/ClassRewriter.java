@@ -69,9 +69,7 @@ public final class ClassRewriter implements ClassTransform {
         "a method of " + name + " is too large to instrument: " + why, tooLarge);
   }
 
-  /**
-   * Checks that every {@link KitMethod} exists, since a renamed one would silently lose its hook.
-   */
+  /** Checks that each {@link KitMethod} exists; a renamed one would silently lose its hook. */
   public static void checkKitMethods(ClassLoader loader) {
     for (KitMethod kitMethod : KitMethod.values()) {
       if (ClassFiles.parse(loader, kitMethod.owner).stream()
@@ -123,9 +121,7 @@ public final class ClassRewriter implements ClassTransform {
     return version.majorVersion() < needed ? ClassFileVersion.of(needed, 0) : version;
   }
 
-  /**
-   * Static fields and the fields of enum constants must be assignable so that they can be reset.
-   */
+  /** Static fields and the fields of enum constants must be assignable in order to be reset. */
   private boolean needsFinalRemoved(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
         ? !initializerCopy.isConstant(field)

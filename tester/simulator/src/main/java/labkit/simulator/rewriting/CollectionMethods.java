@@ -83,6 +83,7 @@ final class CollectionMethods {
 
   private CollectionMethods() {}
 
+  /** Splits a space-separated list. */
   static Set<String> words(String text) {
     return Set.of(text.split(" "));
   }
@@ -137,6 +138,7 @@ final class CollectionMethods {
     };
   }
 
+  /** Whether the call only reads, should its receiver turn out to be a concurrent map. */
   static boolean isReadOnly(String owner, String method) {
     return MAP_READERS.contains(method) || isStream(owner);
   }

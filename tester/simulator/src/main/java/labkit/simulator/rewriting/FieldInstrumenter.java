@@ -24,7 +24,6 @@ final class FieldInstrumenter {
 
   private final TypeKind kind;
   private final boolean isStatic;
-
   private final boolean allowsStaleReads;
 
   FieldInstrumenter(
@@ -39,8 +38,12 @@ final class FieldInstrumenter {
     this.freeSlot = freeSlot;
     classes = type.classes();
     kind = TypeKind.from(field.typeSymbol()).asLoadable();
-    isStatic = field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
+    isStatic = isStatic(field);
     allowsStaleReads = type.instrumentation() == RaceInstrumentation.RACES_AND_STALE_READS;
+  }
+
+  static boolean isStatic(FieldInstruction field) {
+    return field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
   }
 
   static boolean isWrite(FieldInstruction field) {
@@ -85,7 +88,7 @@ final class FieldInstrumenter {
   }
 
   private void emitRead() {
-    ShadowFields.emitLoad(dupReceiver(), field, isStatic);
+    ShadowFields.emitLoad(dupReceiver(), field);
     if (allowsStaleReads) {
       code.dup().astore(freeSlot);
     }
@@ -101,7 +104,7 @@ final class FieldInstrumenter {
   private void emitWrite() {
     int valueSlot = freeSlot + 1;
     code.storeLocal(kind, valueSlot);
-    ShadowFields.emitLoad(dupReceiver(), field, isStatic);
+    ShadowFields.emitLoad(dupReceiver(), field);
     if (allowsStaleReads) {
       code.astore(freeSlot);
       dupReceiver().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
@@ -116,10 +119,10 @@ final class FieldInstrumenter {
   /** The hook must follow the read, or another thread could write in between. */
   private void emitVolatileRead() {
     if (isStatic) {
-      ShadowFields.emitLoad(code.with(field), field, /* isStatic= */ true).aconst_null();
+      ShadowFields.emitLoad(code.with(field), field).aconst_null();
     } else {
       code.dup().astore(freeSlot).with(field);
-      ShadowFields.emitLoad(code.aload(freeSlot), field, /* isStatic= */ false).aload(freeSlot);
+      ShadowFields.emitLoad(code.aload(freeSlot), field).aload(freeSlot);
     }
     HookEmitter.call(code, "afterVolatileRead");
   }
@@ -127,9 +130,9 @@ final class FieldInstrumenter {
   private void emitVolatileWrite() {
     code.storeLocal(kind, freeSlot);
     if (isStatic) {
-      ShadowFields.emitLoad(code, field, /* isStatic= */ true).aconst_null();
+      ShadowFields.emitLoad(code, field).aconst_null();
     } else {
-      ShadowFields.emitLoad(code.dup().dup(), field, /* isStatic= */ false).swap();
+      ShadowFields.emitLoad(code.dup().dup(), field).swap();
     }
     HookEmitter.call(code, "beforeVolatileWrite");
     code.loadLocal(kind, freeSlot).with(field);

@@ -24,6 +24,7 @@ record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodMode
     }
   }
 
+  /** Whether calling the method triggers its class's initialization, so its entry has a guard. */
   private boolean initializesOwnClass() {
     return method.flags().has(AccessFlag.STATIC)
         || method.methodName().equalsString(ConstantDescs.INIT_NAME);

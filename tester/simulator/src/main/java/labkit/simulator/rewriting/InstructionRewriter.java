@@ -131,6 +131,7 @@ final class InstructionRewriter implements CodeTransform {
       if (name.equals("hashCode")
           && call.type().equalsString("()I")
           && call.opcode() != Opcode.INVOKESTATIC) {
+        // super.hashCode() may need an identity hash even though the class overrides the method.
         HookEmitter.call(
             code.dup(),
             call.opcode() == Opcode.INVOKESPECIAL ? "beforeIdentityHash" : "beforeHashCode");
@@ -187,7 +188,7 @@ final class InstructionRewriter implements CodeTransform {
     ConstantDesc[] arguments = lambda.bootstrapArgs().toArray(ConstantDesc[]::new);
     for (int i = 0; i < arguments.length; i++) {
       if (arguments[i] instanceof DirectMethodHandleDesc method) {
-        refuseIfNeeded(code, method.owner(), nameOf(method));
+        refuseIfNeeded(code, method.owner(), method.methodName());
         arguments[i] =
             HookedCalls.replacement(classes, method)
                 .<ConstantDesc>map(Hook::asHandle)
@@ -207,11 +208,5 @@ final class InstructionRewriter implements CodeTransform {
     return !isKit && HookedCalls.mayUpdateAtomic(classes, method)
         ? Optional.of((code, call, _) -> emitWithYields(code, call))
         : Optional.empty();
-  }
-
-  private static String nameOf(DirectMethodHandleDesc method) {
-    return method.kind() == DirectMethodHandleDesc.Kind.CONSTRUCTOR
-        ? ConstantDescs.INIT_NAME
-        : method.methodName();
   }
 }

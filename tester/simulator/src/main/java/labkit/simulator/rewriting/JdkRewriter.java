@@ -117,6 +117,7 @@ public final class JdkRewriter {
 
   private static void rewriteInstruction(
       CodeBuilder code, String owner, boolean callsWait, CodeElement element) {
+    // Classes such as Thread keep their real monitors, because the simulator is built on them.
     boolean isJavaLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
       case MonitorInstruction monitor when !isJavaLang -> rewriteMonitor(code, callsWait, monitor);
@@ -147,7 +148,7 @@ public final class JdkRewriter {
       HookEmitter.call(code.dup(), "beforeHashCode");
       code.with(call);
     } else if (called.equals("java/lang/Class.getName") && owner.equals("java/lang/Object")) {
-      HookEmitter.call(code, "getName");
+      HookEmitter.call(code, "getName"); // so that toString() hides a lambda's address
     } else if (called.equals("java/lang/System.nanoTime")) {
       boolean isSeed = owner.equals("java/util/Random");
       HookEmitter.call(code, isSeed ? "nanoTimeForSeed" : "nanoTimeInJdk");

@@ -72,6 +72,7 @@ final class RaceInstrumenter {
                     () -> new UserMethodInstrumenter(type, references, name, freeSlot)));
   }
 
+  /** Inserts a hook at the start of every exception handler. */
   private static CodeTransform catchHooks() {
     Set<Label> handlers = new HashSet<>();
     return (code, element) -> {
@@ -141,6 +142,7 @@ final class RaceInstrumenter {
     if (owner.equals("labkit/simulator/hooks/Hooks")) {
       return method.startsWith("monitor");
     }
+    // These interfaces run user code, whose edges must count.
     boolean callsBack = owner.endsWith("/Callable") || owner.endsWith("/ThreadFactory");
     if (callsBack || method.equals(ConstantDescs.INIT_NAME)) {
       return false;

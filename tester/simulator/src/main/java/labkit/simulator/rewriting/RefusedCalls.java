@@ -144,8 +144,6 @@ final class RefusedCalls {
           "com/sun/management/",
           "jdk/internal/");
 
-  private static final String THROWABLE = "java/lang/Throwable";
-
   private static final ClassDesc SCANNER = ClassDesc.of("java.util.Scanner");
 
   private RefusedCalls() {}
@@ -153,7 +151,7 @@ final class RefusedCalls {
   /** The name to report if a call is refused. Exception classes are always allowed. */
   static Optional<String> refusedName(ClassFiles classes, ClassDesc owner, String method) {
     Collection<String> ancestors = classes.ancestors(owner);
-    if (ancestors.contains(THROWABLE)) {
+    if (ancestors.contains("java/lang/Throwable")) {
       return Optional.empty();
     }
     return ancestors.stream()

@@ -27,11 +27,11 @@ final class ShadowFields {
   private ShadowFields() {}
 
   /** Pushes a field's state. For an instance field, this consumes the receiver on the stack. */
-  static CodeBuilder emitLoad(CodeBuilder code, FieldInstruction field, boolean isStatic) {
+  static CodeBuilder emitLoad(CodeBuilder code, FieldInstruction field) {
     return code.invokestatic(
         field.owner().asSymbol(),
         PREFIX + field.name().stringValue(),
-        isStatic ? STATIC_GETTER : INSTANCE_GETTER);
+        FieldInstrumenter.isStatic(field) ? STATIC_GETTER : INSTANCE_GETTER);
   }
 
   static void add(ClassBuilder builder, ClassModel model) {

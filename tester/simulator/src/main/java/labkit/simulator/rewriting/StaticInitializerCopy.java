@@ -154,6 +154,7 @@ final class StaticInitializerCopy {
     }
   }
 
+  /** Makes the original initializer tell the simulator when it has finished. */
   private CodeTransform reportCompletion() {
     return HookEmitter.beforeReturn(code ->
         lazyResetId.ifPresentOrElse(

@@ -60,7 +60,7 @@ public final class StaticState {
   /** Initializes the classes for the first time. */
   public void initialize() throws ClassNotFoundException {
     Hooks.initializedEarly().forEach(this::registerInitializer);
-    Set<String> reachable = reachable();
+    Set<String> reachable = findReachableClasses();
     // The JVM initializes a class only once, perhaps already for an earlier StaticState.
     for (Class<?> type : INITIALIZED) {
       if (reachable.contains(type.getName())) {
@@ -112,9 +112,7 @@ public final class StaticState {
     }
   }
 
-  /**
-   * Overwrites an object's fields or elements with those of a fresh one. Called by rewritten code.
-   */
+  /** Overwrites an object's fields or elements with a fresh one's. Called by rewritten code. */
   @SuppressWarnings("ReferenceEquality")
   public static void renew(@Nullable Object fresh, @Nullable Object old) {
     if (fresh == null || old == null || fresh == old || fresh.getClass() != old.getClass()) {
@@ -161,7 +159,7 @@ public final class StaticState {
   }
 
   /** The roots and every class under test that they refer to, transitively. */
-  private Set<String> reachable() {
+  private Set<String> findReachableClasses() {
     Set<String> found = new LinkedHashSet<>(roots);
     Deque<String> toRead = new ArrayDeque<>(roots);
     while (!toRead.isEmpty()) {

@@ -60,7 +60,7 @@ final class UserMethodInstrumenter implements CodeTransform {
             .findAttribute(Attributes.sourceFile())
             .map(attribute -> attribute.sourceFile().stringValue())
             .orElse(type.name());
-    site = new AccessSite("", file, 0, type.name(), method);
+    site = new AccessSite(NO_FIELD, file, 0, type.name(), method);
     isBeforeSuperCall = method.equals(ConstantDescs.INIT_NAME);
     isStaticInitializer = method.equals(ConstantDescs.CLASS_INIT_NAME);
   }
@@ -127,9 +127,7 @@ final class UserMethodInstrumenter implements CodeTransform {
             || type.model().superclass().filter(other::equals).isPresent());
   }
 
-  /**
-   * The body of a method that replaces a reference such as {@code list::add}, if it needs hooks.
-   */
+  /** The body of a wrapper for a reference such as {@code list::add}; empty if none is needed. */
   private Optional<MethodReferenceRewriter.Body> hookedBody(DirectMethodHandleDesc method) {
     AccessSite here = site;
     return switch (method.kind()) {
