@@ -46,34 +46,24 @@ final class ApplyRules {
 
     /** Returns evidence for a more specific cause, or else the fallback. */
     private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence fallback) {
+      int leaderTerm = leader.leadership().term;
       int term = leader.leadership().termAt(index);
       int acks = leader.leadership().countFollowersWith(index);
-      long recipients = leader.countRecipientsOf(index);
       RaftExchange staleAck = leader.leadership().lastStaleAck();
       Evidence evidence = fallback;
       // The leader counts itself (+ 1), and may also have counted a stale acknowledgment (+ 2).
-      if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership().term) {
+      if (acks + 1 >= facts.majority() && term > 0 && term < leaderTerm) {
         evidence =
-            evidenceNaming(
-                leader,
-                ViolationKind.COMMITTED_OLD_TERM_ENTRY,
-                index,
-                term,
-                leader.leadership().term);
+            evidenceNaming(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leaderTerm);
       } else if (staleAck != null
           && staleAck.lastCoveredIndex() >= index
           && acks + 2 >= facts.majority()) {
         evidence =
             evidenceNaming(
-                leader,
-                ViolationKind.COMMITTED_WITH_STALE_REPLY,
-                leader.leadership().term,
-                staleAck.term,
-                index);
-      } else if (recipients + 1 < facts.majority()) {
+                leader, ViolationKind.COMMITTED_WITH_STALE_REPLY, leaderTerm, staleAck.term, index);
+      } else if (leader.countRecipientsOf(index) + 1 < facts.majority()) {
         evidence =
-            evidenceNaming(
-                leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership().term, index);
+            evidenceNaming(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leaderTerm, index);
       }
       return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex must not exceed %d",

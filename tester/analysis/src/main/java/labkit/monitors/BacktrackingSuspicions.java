@@ -80,37 +80,25 @@ final class BacktrackingSuspicions {
             ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.prevLogIndex, rpc.to);
       }
       RaftExchange snapshot = facts.server(rpc.to).lastInstallSnapshot();
-      if (snapshot != null
-          && snapshot.from == rpc.from
-          && snapshot.lastIndex == rpc.prevLogIndex
-          && snapshot.lastTerm != rpc.prevLogTerm) {
-        return Evidence.of(
-            ViolationKind.WRONG_LAST_INCLUDED_TERM,
-            rpc.from,
-            rpc.to,
-            rpc.prevLogIndex,
-            snapshot.lastTerm,
-            rpc.prevLogTerm);
-      }
-      if (isAtSnapshotEnd(facts.server(rpc.to), rpc)) {
-        return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
-      }
-      // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
-      return facts.areIndicesOneBased() && rpc.prevLogIndex <= facts.server(rpc.to).lastApplied()
-          ? Evidence.of(
-              ViolationKind.REJECTS_AT_APPLIED_ENTRY,
+      if (snapshot != null && snapshot.lastIndex == rpc.prevLogIndex) {
+        if (snapshot.lastTerm != rpc.prevLogTerm && snapshot.from == rpc.from) {
+          return Evidence.of(
+              ViolationKind.WRONG_LAST_INCLUDED_TERM,
+              rpc.from,
               rpc.to,
               rpc.prevLogIndex,
-              facts.server(rpc.to).lastApplied())
+              snapshot.lastTerm,
+              rpc.prevLogTerm);
+        }
+        if (snapshot.lastTerm == rpc.prevLogTerm && snapshot.isAccepted()) {
+          return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
+        }
+      }
+      // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
+      int applied = facts.server(rpc.to).lastApplied();
+      return facts.areIndicesOneBased() && rpc.prevLogIndex <= applied
+          ? Evidence.of(ViolationKind.REJECTS_AT_APPLIED_ENTRY, rpc.to, rpc.prevLogIndex, applied)
           : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.prevLogIndex);
-    }
-
-    private static boolean isAtSnapshotEnd(ServerFacts follower, RaftExchange rpc) {
-      RaftExchange snapshot = follower.lastInstallSnapshot();
-      return snapshot != null
-          && snapshot.isAccepted()
-          && snapshot.lastIndex == rpc.prevLogIndex
-          && snapshot.lastTerm == rpc.prevLogTerm;
     }
   }
 
@@ -138,7 +126,7 @@ final class BacktrackingSuspicions {
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      if (!rpc.isAppend() || !rpc.isRejectedForLogMismatch() || rpc.prevLogIndex <= 0) {
+      if (!rpc.isRejectedForLogMismatch() || rpc.prevLogIndex <= 0) {
         steps.remove(rpc.link());
         return;
       }
@@ -188,7 +176,7 @@ final class BacktrackingSuspicions {
       implements Listener.RequestSent, Listener.ReplyReceived, Listener.AnyEvent {
 
     private static final int RESENDS_TO_REPORT = 5;
-    private static final long MAX_RESEND_PERIOD_NANOS = 1_000_000_000;
+    private static final long RESENDING_NANOS_TO_REPORT = 1_000_000_000;
 
     private record Acknowledged(int term, int lastIncludedIndex, long atNanos, int resends) {}
 
@@ -227,7 +215,7 @@ final class BacktrackingSuspicions {
       boolean hasMoreToSend = from.log.lastIndex() > last.lastIncludedIndex;
       if (resends >= RESENDS_TO_REPORT
           && hasMoreToSend
-          && facts.nowNanos() - last.atNanos > MAX_RESEND_PERIOD_NANOS) {
+          && facts.nowNanos() - last.atNanos > RESENDING_NANOS_TO_REPORT) {
         ServerFacts follower = facts.server(rpc.to);
         reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.lastIncludedIndex)
             .because(

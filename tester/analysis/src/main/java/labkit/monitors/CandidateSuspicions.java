@@ -22,6 +22,10 @@ final class CandidateSuspicions {
 
   private CandidateSuspicions() {}
 
+  private static boolean knowsNoLeaderSince(ServerFacts server, int term) {
+    return server.maxTermFromLeaders() < term && server.leadership().term < term;
+  }
+
   /**
    * A candidate asks one server for its vote and then stalls, or starts its next election before it
    * has asked everyone. It must send RequestVote in parallel (§5.2).
@@ -81,9 +85,7 @@ final class CandidateSuspicions {
                 "%.1f s have passed since it became a candidate in term %d; send the requests to all peers in parallel",
                 MAX_STALL_NANOS / 1e9, campaign.term)
             .since(campaign.sinceNanos)
-            .lastsWhile(() ->
-                candidate.maxTermFromLeaders() < campaign.term
-                    && candidate.leadership().term < campaign.term);
+            .lastsWhile(() -> knowsNoLeaderSince(candidate, campaign.term));
         campaigns.remove(id);
       }
     }
@@ -131,7 +133,7 @@ final class CandidateSuspicions {
     /** Longer than a candidate takes to count a vote. */
     private static final long GRACE_NANOS = 100_000_000;
 
-    /** A server's latest win, and how many wins in a row before it did not make the server lead. */
+    /** A server's latest win. {@code earlierWins} counts the unused wins right before this one. */
     private record Win(int term, long atNanos, int earlierWins) {}
 
     private final Map<Integer, Win> unusedWins = new HashMap<>();
@@ -172,8 +174,7 @@ final class CandidateSuspicions {
                 "it has %s, out of %d servers, yet it starts another election",
                 VoteRules.LeadersVotes.describeVotes(from.voters(last.term)), facts.serverCount())
             .since(last.atNanos)
-            .lastsWhile(
-                () -> from.maxTermFromLeaders() < last.term && from.leadership().term < last.term);
+            .lastsWhile(() -> knowsNoLeaderSince(from, last.term));
       }
     }
 
@@ -246,7 +247,7 @@ final class CandidateSuspicions {
 
     private record Refusal(int candidate, int term, int voter) {}
 
-    private final Set<Refusal> refusals = new HashSet<>();
+    /** How often the candidate has asked again since each refusal. */
     private final Map<Refusal, Integer> repeatCounts = new HashMap<>();
 
     @Override
@@ -255,7 +256,7 @@ final class CandidateSuspicions {
           && rpc.hasReadableResult()
           && !rpc.isVoteGranted()
           && rpc.replyTerm() <= rpc.term) {
-        refusals.add(new Refusal(sender.id, rpc.term, rpc.to));
+        repeatCounts.putIfAbsent(new Refusal(sender.id, rpc.term, rpc.to), 0);
       }
     }
 
@@ -263,7 +264,7 @@ final class CandidateSuspicions {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Refusal refusal = new Refusal(from.id, rpc.term, rpc.to);
       if (rpc.isRequestVote()
-          && refusals.contains(refusal)
+          && repeatCounts.containsKey(refusal)
           && repeatCounts.merge(refusal, 1, Integer::sum) == REPEATS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTION_WITHOUT_NEW_TERM, rpc.term)
             .because(

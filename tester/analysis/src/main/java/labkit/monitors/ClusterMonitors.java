@@ -34,7 +34,7 @@ public final class ClusterMonitors implements EventListener {
   private final ClusterFacts crossGroupFacts = new ClusterFacts();
 
   private final ShardMonitors shardMonitors = new ShardMonitors(crossGroupFacts);
-  private final WaitingCalls waitingCalls = shardMonitors.waitingCalls();
+  private final WaitingCalls waitingCalls = shardMonitors.newWaitingCalls();
   private final List<Violation> removedGroupViolations = new ArrayList<>();
 
   /** Replayed to each new group's monitors. */
@@ -59,27 +59,27 @@ public final class ClusterMonitors implements EventListener {
   }
 
   @Override
-  public void onEvent(RecordedEvent entry) {
-    waitingCalls.onEvent(entry);
-    switch (entry.event()) {
+  public void onEvent(RecordedEvent recorded) {
+    waitingCalls.onEvent(recorded);
+    switch (recorded.event()) {
       case Event.GroupAdded(int group, int _) -> addGroup(group);
       case Event.GroupRemoved(int group) -> removeGroup(group);
-      case Event.NetworkModeChanged _ -> networkModeEvents.add(entry);
+      case Event.NetworkModeChanged _ -> networkModeEvents.add(recorded);
       default -> {}
     }
     if (isSingleGroup) {
-      groupZero.onEvent(entry);
+      groupZero.onEvent(recorded);
       return;
     }
-    shardMonitors.onEvent(entry);
-    int group = groupOf(entry.event());
+    shardMonitors.onEvent(recorded);
+    int group = groupOf(recorded.event());
     MonitorRunner runner = runnersByGroup.get(group);
     if (group == ALL_GROUPS) {
       lastNotified = runnersByGroup.values();
     } else {
       lastNotified = runner == null ? List.of() : List.of(runner);
     }
-    lastNotified.forEach(monitors -> monitors.onEvent(entry));
+    lastNotified.forEach(monitors -> monitors.onEvent(recorded));
   }
 
   private void addGroup(int group) {

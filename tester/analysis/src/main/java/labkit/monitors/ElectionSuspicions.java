@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -131,14 +132,14 @@ final class ElectionSuspicions {
       }
       checkAfterHeartbeat(rpc, from);
       if (consecutiveTies >= TIES_TO_REPORT) {
-        reportSuspicion(evidenceInvolving(from, ViolationKind.SIMULTANEOUS_ELECTIONS))
+        reportSuspicion(Evidence.of(ViolationKind.SIMULTANEOUS_ELECTIONS).involving(from.id))
             .because(
                 "%d times in a row, two started within 10 ms of each other; randomize the"
                     + " election timeout to avoid split votes",
                 consecutiveTies);
       } else if (failedElectionTerms.size() >= FAILED_ELECTIONS_TO_REPORT
           && facts.nowNanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
-        reportSuspicion(evidenceInvolving(from, ViolationKind.ENDLESS_ELECTIONS))
+        reportSuspicion(Evidence.of(ViolationKind.ENDLESS_ELECTIONS).involving(from.id))
             .because(
                 "%d elections since %.3f s, although a majority of the servers can communicate",
                 failedElectionTerms.size(), leaderlessSinceNanos / 1e9)
@@ -146,6 +147,7 @@ final class ElectionSuspicions {
       }
     }
 
+    /** A tie is two candidates starting the same term at almost the same time. */
     private void countTies(int term, Map<Integer, Long> startTimes) {
       if (startTimes.size() > 1) {
         long first = startTimes.values().stream().mapToLong(Long::longValue).min().orElseThrow();
@@ -185,20 +187,18 @@ final class ElectionSuspicions {
 
     private void checkAfterHeartbeat(RaftExchange rpc, ServerFacts from) {
       Long heartbeatNanos = lastHeartbeatNanos.get(from.id);
-      if (heartbeatNanos == null
-          || facts.nowNanos() - heartbeatNanos >= MIN_ELECTION_TIMEOUT_NANOS
-          || from.leadership().term >= rpc.term - 1) {
+      long pauseNanos = heartbeatNanos == null ? Long.MAX_VALUE : facts.nowNanos() - heartbeatNanos;
+      if (pauseNanos >= MIN_ELECTION_TIMEOUT_NANOS || from.leadership().term >= rpc.term - 1) {
         return;
       }
       electionsRightAfterHeartbeat++;
       if (electionsRightAfterHeartbeat >= EARLY_ELECTIONS_TO_REPORT) {
-        reportSuspicion(evidenceInvolving(from, ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
+        reportSuspicion(Evidence.of(ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
+            .involving(from.id)
             .because(
                 "S%d started one %d ms after a heartbeat, and this has happened %d times;"
                     + " check the election timeout and when it is reset",
-                from.id,
-                (facts.nowNanos() - heartbeatNanos) / 1_000_000,
-                electionsRightAfterHeartbeat);
+                from.id, pauseNanos / 1_000_000, electionsRightAfterHeartbeat);
       }
     }
   }
@@ -216,10 +216,7 @@ final class ElectionSuspicions {
 
     private static final long MAX_QUIET_NANOS = 3_000_000_000L;
 
-    /**
-     * For each running server, when its election timer was last reset, on the clock that skips
-     * pauses of the host.
-     */
+    /** For each running server, {@code facts.unpausedNanos()} at its last election timer reset. */
     private final Map<Integer, Long> quietSinceNanos = new HashMap<>();
 
     /** The latest term that each server has received or started. */

@@ -44,12 +44,12 @@ public final class GuardedMonitors implements EventListener {
   }
 
   @Override
-  public void onEvent(RecordedEvent entry) {
+  public void onEvent(RecordedEvent recorded) {
     if (isDisabled) {
       return;
     }
     try {
-      monitors.onEvent(entry);
+      monitors.onEvent(recorded);
     } catch (RuntimeException | Error thrown) {
       disable(thrown);
     }

@@ -135,8 +135,7 @@ final class LeaderSuspicions {
       if (facts.serverCount() > 1) {
         silentSinceNanos.forEach((server, since) -> {
           if (facts.nowNanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
-            reportSilence(
-                server, since, evidenceNaming(facts.server(server), ViolationKind.SILENT_LEADER));
+            reportSilence(facts.server(server), since, ViolationKind.SILENT_LEADER);
           }
         });
       }
@@ -158,18 +157,19 @@ final class LeaderSuspicions {
       reportedLeaders.remove(server);
     }
 
-    private void reportSilence(int server, long sinceNanos, Evidence fallback) {
-      int awaitedPeer = awaitedPeer(server);
+    /** Reports the given kind of silence, unless the leader is evidently blocked on one reply. */
+    private void reportSilence(
+        ServerFacts leader, long sinceNanos, ViolationKind kind, Object... headlineArgs) {
+      int awaited = awaitedPeer(leader.id);
       reportSuspicion(
-              awaitedPeer == OpenCalls.NOBODY
-                  ? fallback
-                  : evidenceNaming(
-                      facts.server(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaitedPeer))
+              awaited == OpenCalls.NOBODY
+                  ? evidenceNaming(leader, kind, headlineArgs)
+                  : evidenceNaming(leader, ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
           .because("the gap has lasted %.1f s", (facts.nowNanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
-          .lastsWhile(() -> reportedLeaders.contains(server));
-      silentSinceNanos.replace(server, facts.nowNanos());
-      reportedLeaders.add(server);
+          .lastsWhile(() -> reportedLeaders.contains(leader.id));
+      silentSinceNanos.replace(leader.id, facts.nowNanos());
+      reportedLeaders.add(leader.id);
     }
 
     /** The peer whose reply may be holding up the leader's other RPCs, or {@code NOBODY}. */
@@ -206,10 +206,7 @@ final class LeaderSuspicions {
       }
 
       if (facts.nowNanos() - sinceNanos > MAX_HEARTBEAT_GAP_NANOS) {
-        reportSilence(
-            leader.id,
-            sinceNanos,
-            evidenceNaming(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
+        reportSilence(leader, sinceNanos, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id);
         return;
       }
       LastRequest last = lastRequests.get(new Link(leader.id, follower.id));
@@ -217,16 +214,14 @@ final class LeaderSuspicions {
           && last.rpc.term == leader.leadership().term
           && last.rpc.isReplyReceived() // otherwise the follower may be unreachable or slow
           && facts.nowNanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
-        int awaitedPeer = awaitedPeer(leader.id);
-        reportSuspicion(
-                awaitedPeer == OpenCalls.NOBODY
-                    ? evidenceNaming(
-                        leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
-                    : evidenceNaming(
-                        leader,
-                        ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY,
-                        follower.id,
-                        awaitedPeer))
+        int awaited = awaitedPeer(leader.id);
+        Evidence evidence =
+            awaited == OpenCalls.NOBODY
+                ? evidenceNaming(
+                    leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
+                : evidenceNaming(
+                    leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id, awaited);
+        reportSuspicion(evidence)
             .because("the gap has lasted %.1f s", (facts.nowNanos() - last.atNanos) / 1e9)
             .since(last.atNanos);
       }

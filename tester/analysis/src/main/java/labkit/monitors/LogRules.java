@@ -51,7 +51,7 @@ final class LogRules {
       if (rpc.reasonToReject() != null
           && rpc.isAppend()
           && rpc.isAccepted()
-          && receiver.leaderRpcsReceived() == rpc.receiverLeaderRpcCount()) {
+          && receiver.isLatestLeaderRpc(rpc)) {
         reportViolation(receiver, ViolationKind.LOG_MATCHING)
             .involvingEntries(rpc.prevLogIndex)
             .because(
@@ -166,9 +166,7 @@ final class LogRules {
         return evidenceNaming(
             server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.lastIndex);
       }
-      if (server.hasRestarted()
-          && server.firstAcceptEventNumber() < 0
-          && server.log.hadEntryBefore(index, server.crashEventNumber())) {
+      if (server.mayHaveLostInRestart(index)) {
         return evidenceNaming(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
       return server.shortAppendLastIndex() < index

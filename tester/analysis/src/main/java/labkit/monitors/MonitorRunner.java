@@ -28,7 +28,7 @@ public final class MonitorRunner implements EventListener {
             AllMonitors.create(pace),
             (monitor, thrown) -> {
               if (AllMonitors.isSharedTracker(monitor)) {
-                ExceptionUtils.rethrow(thrown);
+                ExceptionUtils.rethrow(thrown); // so that GuardedMonitors disables all monitors
               }
               onFailure.monitorThrew(monitor, thrown);
             });
@@ -54,12 +54,12 @@ public final class MonitorRunner implements EventListener {
   }
 
   void dropSingleGroupMonitors() {
-    monitors.removeIf(Monitor::requiresSingleGroup);
+    monitors.removeIf(Monitor.SingleGroup.class::isInstance);
   }
 
   @Override
-  public void onEvent(RecordedEvent entry) {
-    updater.update(entry);
+  public void onEvent(RecordedEvent recorded) {
+    updater.update(recorded);
   }
 
   @Override

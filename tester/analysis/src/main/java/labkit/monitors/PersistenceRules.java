@@ -123,7 +123,7 @@ final class PersistenceRules {
   static final class SavedFirst extends Monitor
       implements Listener.RequestSent, Listener.ReplySent {
 
-    /** How long to wait for a RequestVote that would show a suspect to be innocent. */
+    /** How long to wait for a RequestVote showing that a suspect had persisted the term. */
     private static final long CONFIRMATION_NANOS = 1_000_000_000;
 
     /** A server that replied with a term without having persisted since it first saw that term. */
@@ -152,15 +152,15 @@ final class PersistenceRules {
       }
       int electionCount =
           from.campaignTerms().size() + (from.campaignTerms().contains(rpc.term) ? 0 : 1);
-      if (from.saveCount() - from.saveCountAtStart() < electionCount) {
+      int saves = from.saveCountSinceStart();
+      if (saves < electionCount) {
         reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
                 "since it came up, it has started %s and %s",
                 Plurals.of(electionCount, "election", "elections"),
-                from.saveCount() == from.saveCountAtStart()
+                saves == 0
                     ? "never persisted its state"
-                    : "persisted its state "
-                        + Plurals.times(from.saveCount() - from.saveCountAtStart()));
+                    : "persisted its state " + Plurals.times(saves));
       }
     }
 
@@ -244,17 +244,17 @@ final class PersistenceRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isRequestVote() || from.savedState().term() < 0) {
+      SavedState saved = from.savedState();
+      if (!rpc.isRequestVote() || saved.term() < 0) {
         return;
       }
-      isTermFieldConfirmed |= from.savedState().term() == rpc.term;
+      isTermFieldConfirmed |= saved.term() == rpc.term;
+      // A vote for server 0 confirms nothing, because 0 might be just the field's default value.
       isVoteFieldConfirmed |=
-          from.savedState().term() == rpc.term
-              && from.savedState().vote() == from.id
-              && ServerId.numberOf(from.id) > 0; // 0 might be just the field's default value
-      if (isTermFieldConfirmed && from.savedState().term() < rpc.term) {
+          saved.term() == rpc.term && saved.vote() == from.id && ServerId.numberOf(from.id) > 0;
+      if (isTermFieldConfirmed && saved.term() < rpc.term) {
         reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
-            .because("the last term it persisted is %d", from.savedState().term())
+            .because("the last term it persisted is %d", saved.term())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> from.savedState().term() < rpc.term);
       }
@@ -287,26 +287,24 @@ final class PersistenceRules {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (receiver.savedState().term() < 0 || !isTermFieldConfirmed) {
+      SavedState saved = receiver.savedState();
+      if (saved.term() < 0 || !isTermFieldConfirmed) {
         return;
       }
       int repliedTerm = rpc.isVoteGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (repliedTerm > receiver.savedState().term()) {
+      if (repliedTerm > saved.term()) {
         reportViolation(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm)
-            .because("the last term it persisted is %d", receiver.savedState().term())
+            .because("the last term it persisted is %d", saved.term())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> receiver.savedState().term() < repliedTerm);
       } else if (isVoteFieldConfirmed
           && rpc.isVoteGrantedInTerm()
-          && receiver.savedState().term() == rpc.term
-          && receiver.savedState().vote() != SavedState.UNKNOWN_VOTE
-          && receiver.savedState().vote() != rpc.from) {
-        String saved =
-            receiver.savedState().vote() < 0
-                ? "no vote"
-                : "a vote for S" + receiver.savedState().vote();
+          && saved.term() == rpc.term
+          && saved.vote() != SavedState.UNKNOWN_VOTE
+          && saved.vote() != rpc.from) {
+        String savedVote = saved.vote() < 0 ? "no vote" : "a vote for S" + saved.vote();
         reportViolation(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
-            .because("it votes for S%d, but its persisted state has %s", rpc.from, saved)
+            .because("it votes for S%d, but its persisted state has %s", rpc.from, savedVote)
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() ->
                 receiver.savedState().term() == rpc.term

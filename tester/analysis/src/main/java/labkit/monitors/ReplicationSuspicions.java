@@ -7,7 +7,6 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
-import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
@@ -30,7 +29,11 @@ final class ReplicationSuspicions {
    * <p>Not checked in Lab 5, where a request may be waiting for its shard to move.
    */
   static final class DelayedEntries extends Monitor
-      implements Listener.RequestSent, Listener.ReplyReceived, Listener.Applied, Listener.AnyEvent {
+      implements Listener.RequestSent,
+          Listener.ReplyReceived,
+          Listener.Applied,
+          Listener.AnyEvent,
+          Monitor.SingleGroup {
 
     private static final long SLOW_NANOS = 8_000_000;
     private static final int SAMPLE_SIZE = 60;
@@ -60,7 +63,7 @@ final class ReplicationSuspicions {
        * Adds a delay to the sample. If that completes the sample and at least a third of it is
        * slow, returns the mean of the slow delays in ms. Otherwise returns 0.
        */
-      private long add(long nanos) {
+      private long addAndAssess(long nanos) {
         count++;
         if (nanos >= SLOW_NANOS) {
           slowCount++;
@@ -78,19 +81,10 @@ final class ReplicationSuspicions {
     }
 
     @Override
-    public boolean requiresSingleGroup() {
-      return true;
-    }
-
-    @Override
     public void onEvent(Event event) {
       switch (event) {
         case Event.Delivered(long rpc, int server)
-            when leaders.containsKey(server)
-                && facts
-                    .clientRequest()
-                    .filter(ClientExchange::isDeliveredWhileAwaited)
-                    .isPresent() ->
+            when leaders.containsKey(server) && facts.isClientRequestAwaited() ->
             leaders.get(server).requestNanos.put(rpc, facts.nowNanos());
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
             leaders.get(answered.server()).requestNanos.remove(answered.rpc());
@@ -112,7 +106,8 @@ final class ReplicationSuspicions {
       if (!timings.requestNanos.isEmpty()) {
         // Use the latest request, because an earlier one may be waiting for something else.
         long meanDelayMs =
-            timings.sendDelays.add(facts.nowNanos() - timings.requestNanos.lastEntry().getValue());
+            timings.sendDelays.addAndAssess(
+                facts.nowNanos() - timings.requestNanos.lastEntry().getValue());
         timings.requestNanos.clear();
         if (meanDelayMs > 0) {
           reportSuspicion(from, ViolationKind.SLOW_REPLICATION, meanDelayMs)
@@ -147,7 +142,7 @@ final class ReplicationSuspicions {
       if (since == null) {
         return;
       }
-      long meanDelayMs = timings.applyDelays.add(facts.nowNanos() - since);
+      long meanDelayMs = timings.applyDelays.addAndAssess(facts.nowNanos() - since);
       if (meanDelayMs > 0) {
         reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
@@ -210,15 +205,10 @@ final class ReplicationSuspicions {
 
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.isStalledAfterShortAppend()
-          ? stalledAfterTruncation(follower)
+          ? evidenceNaming(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())
           : Evidence.of(
               ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.lastCoveredIndex());
     }
-  }
-
-  private static Evidence stalledAfterTruncation(ServerFacts server) {
-    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.lastApplied())
-        .involving(server.id);
   }
 
   /**
@@ -273,7 +263,8 @@ final class ReplicationSuspicions {
           && facts.nowNanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
         Evidence evidence =
             server.isStalledAfterShortAppend()
-                ? stalledAfterTruncation(server)
+                ? evidenceNaming(
+                    server, ViolationKind.STALLED_AFTER_TRUNCATION, server.lastApplied())
                 : evidenceNaming(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
         reportSuspicion(evidence)
             .because(

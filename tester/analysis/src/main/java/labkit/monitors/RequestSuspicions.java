@@ -10,7 +10,6 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.Plurals;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -91,7 +90,7 @@ final class RequestSuspicions {
               facts.unpausedNanos()));
     }
 
-    /** Restarts the wait while the server still has entries to apply. */
+    /** Returns the request, with its timer restarted if it was reported or the server is busy. */
     private Waiting checkTimeout(long key, Waiting request) {
       ServerFacts server = facts.server(request.server);
       if (server.log.lastIndex() <= server.lastApplied()) {
@@ -169,11 +168,8 @@ final class RequestSuspicions {
                 returned.operation(),
                 returned.text().equals(OperationText.WRONG_LEADER),
                 "callers of submit()");
-        case Event.Delivered(long rpc, int server) ->
-            facts
-                .clientRequest()
-                .filter(ClientExchange::isDeliveredWhileAwaited)
-                .ifPresent(_ -> onRequest(-rpc, server));
+        case Event.Delivered(long rpc, int server) when facts.isClientRequestAwaited() ->
+            onRequest(-rpc, server);
         case Event.Answered answered ->
             facts
                 .clientRequest()
@@ -223,11 +219,10 @@ final class RequestSuspicions {
         return;
       }
       Refusals before = refusals.get(leader.id);
-      Refusals now =
-          (before != null && before.term == request.term
-                  ? before
-                  : new Refusals(request.term, 0, 0, facts.nowNanos(), new HashSet<>()))
-              .plusOne(leader.lastApplied() > request.lastApplied);
+      if (before == null || before.term != request.term) {
+        before = new Refusals(request.term, 0, 0, facts.nowNanos(), new HashSet<>());
+      }
+      Refusals now = before.plusOne(leader.lastApplied() > request.lastApplied);
       refusals.put(leader.id, now);
       if (now.count >= REFUSALS_TO_REPORT && now.followers.size() + 1 >= facts.majority()) {
         reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callerDescription)

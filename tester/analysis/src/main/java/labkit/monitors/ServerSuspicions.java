@@ -3,6 +3,7 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Event;
@@ -289,7 +290,7 @@ final class ServerSuspicions {
      */
     private static final long MAX_HANDLER_NANOS = 900_000_000;
 
-    private final Map<RaftExchange, Long> unansweredSince = new LinkedHashMap<>();
+    private final SequencedMap<RaftExchange, Long> unansweredSince = new LinkedHashMap<>();
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
@@ -306,24 +307,17 @@ final class ServerSuspicions {
       if (!facts.isPeriodicCheckDue()) {
         return;
       }
-      unansweredSince
-          .keySet()
-          .removeIf(rpc ->
-              !facts.server(rpc.to).isUp()
-                  || facts.server(rpc.to).incarnation() != rpc.receiverIncarnation());
-      if (!unansweredSince.isEmpty()) {
-        Map.Entry<RaftExchange, Long> oldest = unansweredSince.entrySet().iterator().next();
+      unansweredSince.keySet().removeIf(rpc -> !facts.server(rpc.to).hasStayedUpSinceDelivery(rpc));
+      Map.Entry<RaftExchange, Long> oldest = unansweredSince.firstEntry();
+      if (oldest != null && facts.unpausedNanos() - oldest.getValue() > MAX_HANDLER_NANOS) {
         RaftExchange rpc = oldest.getKey();
-        if (facts.unpausedNanos() - oldest.getValue() > MAX_HANDLER_NANOS) {
-          long waitingCount =
-              unansweredSince.keySet().stream().filter(other -> other.to == rpc.to).count();
-          reportSuspicion(facts.server(rpc.to), ViolationKind.HANDLER_BLOCKED)
-              .because(
-                  "its %s handler, called by S%d in term %d, has been blocked for %.1f s (%d unanswered so far)",
-                  rpc.kind.paperName, rpc.from, rpc.term, MAX_HANDLER_NANOS / 1e9, waitingCount)
-              .since(facts.unpausedToTestNanos(oldest.getValue()));
-          unansweredSince.keySet().removeIf(other -> other.to == rpc.to);
-        }
+        long waitingCount = unansweredSince.keySet().stream().filter(it -> it.to == rpc.to).count();
+        reportSuspicion(facts.server(rpc.to), ViolationKind.HANDLER_BLOCKED)
+            .because(
+                "its %s handler, called by S%d in term %d, has been blocked for %.1f s (%d unanswered so far)",
+                rpc.kind.paperName, rpc.from, rpc.term, MAX_HANDLER_NANOS / 1e9, waitingCount)
+            .since(facts.unpausedToTestNanos(oldest.getValue()));
+        unansweredSince.keySet().removeIf(it -> it.to == rpc.to);
       }
     }
   }

@@ -136,21 +136,17 @@ final class SnapshotRules {
    * A snapshot contains the service's data (§7). Otherwise even a correct Raft loses data.
    *
    * <p>Checked when the service applies its next command, so this misses a snapshot that Raft
-   * persists later on another thread.
+   * persists later on another thread. Not checked in Lab 5, where a group that has given away all
+   * its shards may really be empty.
    */
-  static final class EmptySnapshots extends Monitor implements Listener.Applied, Listener.AnyEvent {
+  static final class EmptySnapshots extends Monitor
+      implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
     private final AppliedOperations operations;
     private final Map<Integer, Integer> emptySnapshotIndexes = new HashMap<>();
 
     EmptySnapshots(AppliedOperations operations) {
       this.operations = operations;
-    }
-
-    /** A Lab 5 group that has given away all its shards may really be empty. */
-    @Override
-    public boolean requiresSingleGroup() {
-      return true;
     }
 
     @Override

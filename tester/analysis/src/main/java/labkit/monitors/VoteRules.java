@@ -49,12 +49,11 @@ final class VoteRules {
           votes.putIfAbsent(
               new ServerTerm(server.id, term), new Vote(candidate, server.incarnation()));
       if (before != null && before.candidate != candidate) {
-        reportViolation(
-                server,
-                before.incarnation == server.incarnation()
-                    ? ViolationKind.VOTED_TWICE
-                    : ViolationKind.VOTED_TWICE_ACROSS_RESTART,
-                term)
+        ViolationKind kind =
+            before.incarnation == server.incarnation()
+                ? ViolationKind.VOTED_TWICE
+                : ViolationKind.VOTED_TWICE_ACROSS_RESTART;
+        reportViolation(server, kind, term)
             .because("first for S%d, then for S%d", before.candidate, candidate);
       }
     }
@@ -212,49 +211,41 @@ final class VoteRules {
       }
     }
 
-    /**
-     * The voter may have compared the logs correctly, but only after it had wrongly lost entries.
-     */
-    private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
-      RaftExchange snapshot = receiver.lastInstallSnapshot();
+    /** Checks whether the voter compared the logs correctly but had wrongly lost entries. */
+    private static Evidence diagnose(RaftExchange rpc, ServerFacts voter, int lastIndex) {
+      RaftExchange snapshot = voter.lastInstallSnapshot();
       if (snapshot != null
           && 0 < snapshot.lastIndex
           && snapshot.lastIndex < lastIndex
-          && receiver.log.hadEntryBefore(lastIndex, snapshot.deliveryEventNumber())
+          && voter.log.hadEntryBefore(lastIndex, snapshot.deliveryEventNumber())
           && !isCandidateBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
         return evidenceNaming(
-            receiver,
+            voter,
             ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
             rpc.from,
             rpc.term,
             snapshot.lastIndex);
       }
-      if (receiver.hasRestarted()
-          && receiver.firstAcceptEventNumber() < 0
-          && receiver.log.hadEntryBefore(lastIndex, receiver.crashEventNumber())
-          && !receiver.hasLogSurvivedRestart()) {
-        return evidenceNaming(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
+      if (voter.mayHaveLostInRestart(lastIndex) && !voter.hasLogSurvivedRestart()) {
+        return evidenceNaming(voter, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
       // A short append ends before the receiver's log does. A buggy server truncates there.
-      if (!receiver.log.hadEntryBefore(lastIndex, receiver.shortAppendEventNumber())) {
-        return evidenceNaming(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
+      if (!voter.log.hadEntryBefore(lastIndex, voter.shortAppendEventNumber())) {
+        return evidenceNaming(voter, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
-      int truncatedAt = receiver.shortAppendLastIndex();
-      boolean isTruncated =
-          0 < truncatedAt
-              && truncatedAt < lastIndex
-              && !isCandidateBehind(rpc, truncatedAt, receiver.log.termAt(truncatedAt));
-      if (isTruncated) {
+      int truncatedAt = voter.shortAppendLastIndex();
+      if (0 < truncatedAt
+          && truncatedAt < lastIndex
+          && !isCandidateBehind(rpc, truncatedAt, voter.log.termAt(truncatedAt))) {
         return evidenceNaming(
-            receiver, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
+            voter, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
       }
-      int removedIndex = receiver.log.lastRemovedIndex();
+      int removedIndex = voter.log.lastRemovedIndex();
       return removedIndex > lastIndex
-              && !isCandidateBehind(rpc, removedIndex, receiver.log.formerTermAt(removedIndex))
+              && !isCandidateBehind(rpc, removedIndex, voter.log.formerTermAt(removedIndex))
           ? evidenceNaming(
-              receiver, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
-          : evidenceNaming(
-              receiver, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
+              voter, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
+          : evidenceNaming(voter, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
     private static int lastIndexKnownBefore(long eventNumber, KnownLog log) {

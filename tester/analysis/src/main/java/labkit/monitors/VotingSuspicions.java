@@ -70,6 +70,7 @@ final class VotingSuspicions {
         return;
       }
       ServerTerm voterTerm = new ServerTerm(receiver.id, rpc.term);
+      // The vote may have gone to another request from this term that is still unanswered.
       boolean isOnlyRequest = unansweredCounts.merge(voterTerm, -1, Integer::sum) == 0;
       if (rpc.isVoteGranted()) {
         termsWithVote.add(voterTerm);

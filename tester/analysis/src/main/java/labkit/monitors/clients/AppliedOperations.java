@@ -90,11 +90,9 @@ public final class AppliedOperations extends Monitor
     executedPuts.add(put.describe());
   }
 
-  /** The correct result at this index, or "" if unknown. Absent if no server has applied it. */
-  Optional<String> resultAt(int index) {
-    return index < results.size()
-        ? Optional.of(knowsAllPuts() ? results.get(index) : "")
-        : Optional.empty();
+  /** The correct result at this index, or "" if it is unknown or no server has applied it. */
+  String resultAt(int index) {
+    return index < results.size() && knowsAllPuts() ? results.get(index) : "";
   }
 
   /** The result that the operation at {@code index} would have if an earlier entry were skipped. */
@@ -113,9 +111,7 @@ public final class AppliedOperations extends Monitor
   /** Whether a Put at or before this index succeeded. */
   public boolean hasDataAt(int index) {
     return IntStream.rangeClosed(1, Math.min(index, log.size() - 1))
-        .anyMatch(i ->
-            log.get(i).stream().anyMatch(KvOperation::isPut)
-                && results.get(i).equals(KvModelState.OK));
+        .anyMatch(i -> results.get(i).equals(KvModelState.OK)); // only a Put has this result
   }
 
   /** Whether the store is certainly empty after the entry at this index. */

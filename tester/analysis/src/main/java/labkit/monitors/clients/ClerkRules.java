@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Event;
@@ -30,7 +31,8 @@ public final class ClerkRules {
    * <p>Results that are wrong only in combination are left to the linearizability checker.
    * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
    */
-  public static final class ClerkAnswers extends Monitor implements Listener.AnyEvent {
+  public static final class ClerkAnswers extends Monitor
+      implements Listener.AnyEvent, Monitor.SingleGroup {
 
     /** A call, when it began, and the version that its key had certainly reached by then. */
     private record Call(Event.Called called, long eventNumber, long minVersion) {}
@@ -47,11 +49,6 @@ public final class ClerkRules {
     public ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
       this.operations = operations;
       this.requestIds = requestIds;
-    }
-
-    @Override
-    public boolean requiresSingleGroup() {
-      return true;
     }
 
     @Override
@@ -141,27 +138,21 @@ public final class ClerkRules {
             "%s returned %s, but the Put that created version %d finished before the Get began"
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
-        operations
-            .suspectReplySince(call.eventNumber, call.called.client(), call.called.text())
-            .ifPresentOrElse(
-                suspectReply ->
-                    reportViolation(suspectReply)
-                        .because("%s; %s", suspectReply.details(), observation),
-                () ->
-                    reportViolation(Evidence.of(kindOfWrongRead(call, returned)))
-                        .because("%s", observation));
+        Optional<Evidence> reply =
+            operations.suspectReplySince(
+                call.eventNumber, call.called.client(), call.called.text());
+        if (reply.isPresent()) {
+          reportViolation(reply.get()).because("%s; %s", reply.get().details(), observation);
+        } else {
+          reportViolation(Evidence.of(kindOfWrongRead(call, returned))).because("%s", observation);
+        }
       }
     }
 
-    /** Whether some Put could have written the result. If not, the result is worse than stale. */
-    private boolean wasEverWritten(Call call, Event.Returned returned) {
-      return OperationText.putThatCreates(call.called.key(), returned.text())
-          .map(callCounts::containsKey)
-          .orElse(true);
-    }
-
     private ViolationKind kindOfWrongRead(Call call, Event.Returned returned) {
-      if (!wasEverWritten(call, returned)) {
+      // A result that no Put could have written is worse than stale.
+      Optional<String> put = OperationText.putThatCreates(call.called.key(), returned.text());
+      if (put.isPresent() && !callCounts.containsKey(put.get())) {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
       return operations.hasPuts && !operations.hasGets
@@ -182,7 +173,7 @@ public final class ClerkRules {
    * server crashed during the call. Misses a result that belongs to a concurrent Inc.
    */
   public static final class CounterAnswers extends Monitor
-      implements Listener.Applied, Listener.AnyEvent {
+      implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
     /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */
     private static final Pattern EMPTY_RECORD = Pattern.compile("(\\w+)\\[]");
@@ -206,20 +197,15 @@ public final class ClerkRules {
     private boolean isBatched;
 
     @Override
-    public boolean requiresSingleGroup() {
-      return true;
-    }
-
-    @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       String kind =
           OPERATION_TYPES.stream().filter(command.types()::contains).findFirst().orElse("");
       hasCounterOperations |= !kind.isEmpty();
-      isBatched |=
+      int operationCount =
           OPERATION_TYPES.stream()
-                  .mapToInt(it -> StringUtils.countMatches(command.text(), it + "["))
-                  .sum()
-              > 1;
+              .mapToInt(it -> StringUtils.countMatches(command.text(), it + "["))
+              .sum();
+      isBatched |= operationCount > 1;
       if (index == counterValues.size()) {
         counterValues.add(counterValues.getLast() + (kind.equals("Inc") ? 1 : 0));
       }
@@ -259,18 +245,18 @@ public final class ClerkRules {
       }
       List<String> expected = possibleResults(call);
       if (!answer.startsWith(call.kind)) { // an Inc returns an IncRep
-        reportViolation(
-                evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
+        reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
+            .involving(server.id)
             .because("submit(%s) returned %s", call.kind, answer);
       } else if (expected.isEmpty()) {
-        reportViolation(evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
+        reportViolation(server, ViolationKind.SUBMIT_RETURNED_EARLY)
             .because(
                 "submit(%s) returned %s, but the server has applied no %s since the call",
                 call.kind, answer, call.kind);
       } else if (!expected.contains(answer)) {
         List<String> shown = expected.subList(0, Math.min(expected.size(), MAX_RESULTS_SHOWN));
-        reportViolation(
-                evidenceInvolving(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
+        reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
+            .involving(server.id)
             .because(
                 "submit(%s) returned %s, but the operations applied since the call produce %s",
                 call.kind, answer, String.join(", ", shown));

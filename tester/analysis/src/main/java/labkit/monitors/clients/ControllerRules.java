@@ -43,10 +43,7 @@ final class ControllerRules {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Sent sent ->
-            facts
-                .clientRequest()
-                .flatMap(request -> request.shardStep)
-                .ifPresent(step -> onStepRequested(sent.to(), step));
+            facts.shardStep().ifPresent(step -> onStepRequested(sent.to(), step));
         case Event.Called called
             when unstoredMove != null && called.text().equals(OperationText.INIT_CONTROLLER) ->
             onRecovery(unstoredMove);
@@ -90,10 +87,7 @@ final class ControllerRules {
     @Override
     public void onEvent(Event event) {
       if (event instanceof Event.Sent sent) {
-        facts
-            .clientRequest()
-            .flatMap(request -> request.shardStep)
-            .ifPresent(step -> onStepRequested(sent.to(), step));
+        facts.shardStep().ifPresent(step -> onStepRequested(sent.to(), step));
       }
     }
 

@@ -79,17 +79,11 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
         MessageJson request = sent.request();
         int hash = Arrays.hashCode(request.bytes());
         inFlight.put(sent.rpc(), new Request(new Fingerprint(group, sent.method(), hash), request));
-        lastMoveEventNumbers.put(group, facts.eventNumber());
+        notePossibleMove(group);
         // The reply might deliver shards to the sender's group.
-        sent.from()
-            .server()
-            .ifPresent(it -> lastMoveEventNumbers.put(ServerId.groupOf(it), facts.eventNumber()));
+        sent.from().server().ifPresent(it -> notePossibleMove(ServerId.groupOf(it)));
       }
-      case Event.Sent _ ->
-          facts
-              .clientRequest()
-              .flatMap(request -> request.shardStep)
-              .ifPresent(step -> lastMoveEventNumbers.put(step.group(), facts.eventNumber()));
+      case Event.Sent _ -> facts.shardStep().ifPresent(step -> notePossibleMove(step.group()));
       case Event.Delivered(long rpc, int _) when inFlight.containsKey(rpc) -> {
         Request request = inFlight.remove(rpc);
         arrived.merge(
@@ -100,6 +94,10 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
       case Event.Lost(long rpc, Caller _, Event.Loss _) -> inFlight.remove(rpc);
       default -> {}
     }
+  }
+
+  private void notePossibleMove(int group) {
+    lastMoveEventNumbers.put(group, facts.eventNumber());
   }
 
   /** A clerk's request for its current key moves no shard, whatever its format. */

@@ -14,9 +14,10 @@ import labkit.monitors.facts.Monitor;
 
 /**
  * A clerk (client) must return the reply to its current call. A clerk that times out and takes
- * whichever reply comes next will return a late reply to an earlier request.
+ * whichever reply comes next will return a late reply to an earlier request. With several Raft
+ * groups, {@link ShardMonitors} runs one instance that sees all of them.
  */
-public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
+public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Monitor.SingleGroup {
 
   private static final class Call {
     private final Event.Called called;
@@ -32,12 +33,6 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
   private final Map<ClientExchange, Call> callByRequest = new HashMap<>();
   private final Set<Integer> clientsWithLateReply = new HashSet<>();
   private final Map<Integer, Call> callByOperation = new HashMap<>();
-
-  /** With several groups, {@link ShardMonitors} runs one instance that sees all of them. */
-  @Override
-  public boolean requiresSingleGroup() {
-    return true;
-  }
 
   @Override
   public void onEvent(Event event) {

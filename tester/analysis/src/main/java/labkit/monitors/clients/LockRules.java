@@ -82,9 +82,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private final Map<Integer, Integer> clientByOperation = new HashMap<>();
   private final Map<String, Integer> holderByLock = new HashMap<>();
 
-  /**
-   * By lock, evidence that its holder acquired it unsafely. Reported if a second holder appears.
-   */
+  /** By lock, evidence of an unsafe acquisition. Reported if a second holder appears. */
   private final Map<String, Evidence> unsafeAcquisitions = new HashMap<>();
 
   private final Map<String, Write> lastWriteByKey = new HashMap<>();
@@ -221,16 +219,15 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     if (client.lastPut != null && client.lastPut.text.equals(put.describe())) {
       client.lastPut.isExecuted = true;
     }
-    Write before =
-        lastWriteByKey.put(
-            put.key(),
-            new Write(
-                clientId,
-                client.lock,
-                put.describe(),
-                client.isAcquiring,
-                client.calledNanos,
-                facts.nowNanos()));
+    Write write =
+        new Write(
+            clientId,
+            client.lock,
+            put.describe(),
+            client.isAcquiring,
+            client.calledNanos,
+            facts.nowNanos());
+    Write before = lastWriteByKey.put(put.key(), write);
     if (before != null && client.readNanos > before.executedNanos) {
       client.writerSeen = before.client;
     }
@@ -252,14 +249,13 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && !holderByLock.containsKey(client.lock)
             && facts.nowNanos() - client.calledNanos > ACQUIRE_TIMEOUT_NANOS;
     Write last = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
-    if (last != null) {
-      LockStarvation.explain(clientId, client, last, client(last.client))
-          .ifPresent(why -> {
-            client.isStarvationReported = true;
-            long sinceNanos = client.calledNanos;
-            reportSuspicion(why)
-                .lastsWhile(() -> client.isAcquiring && client.calledNanos == sinceNanos);
-          });
+    Evidence cause =
+        last == null ? null : LockStarvation.explain(clientId, client, last, client(last.client));
+    if (cause != null) {
+      client.isStarvationReported = true;
+      long sinceNanos = client.calledNanos;
+      reportSuspicion(cause)
+          .lastsWhile(() -> client.isAcquiring && client.calledNanos == sinceNanos);
     }
   }
 }

@@ -1,6 +1,5 @@
 package labkit.monitors.clients;
 
-import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
@@ -16,57 +15,52 @@ final class LockStarvation {
   private LockStarvation() {}
 
   /**
-   * Returns empty if the client may still acquire the lock.
+   * Returns null if the client may still acquire the lock.
    *
    * @param lastWrite the last Put that changed the key that this client reads
    * @param writer the client that sent that Put
    */
-  static Optional<Evidence> explain(int clientId, Client client, Write lastWrite, Client writer) {
+  static @Nullable Evidence explain(int clientId, Client client, Write lastWrite, Client writer) {
     if (!lastWrite.lock().equals(client.lock)) {
       return lastWrite.client() == clientId
-          ? withDetails(
-              Evidence.of(ViolationKind.LOCKS_SHARE_KEY, clientId),
-              "it wants lock %s, but uses the key where it stored lock %s: %s"
-                  .formatted(client.lock, lastWrite.lock(), lastWrite.putText()))
-          : Optional.empty();
+          ? Evidence.of(ViolationKind.LOCKS_SHARE_KEY, clientId)
+              .because(
+                  "it wants lock %s, but uses the key where it stored lock %s: %s",
+                  client.lock, lastWrite.lock(), lastWrite.putText())
+          : null;
     }
     if (!lastWrite.isFromAcquire()) {
       return explainFreeLock(clientId, client, lastWrite);
     }
     // The Put came from an acquire() that has returned, so no release() took effect.
     if (!writer.isAcquiring || lastWrite.lockCalledNanos() < writer.calledNanos) {
-      return withDetails(
-          Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client()),
-          "its release() %s; the last Put that took effect came from its acquire(): %s"
-              .formatted(describeRelease(writer.releasePut), lastWrite.putText()));
+      return Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client())
+          .because(
+              "its release() %s; the last Put that took effect came from its acquire(): %s",
+              describeRelease(writer.releasePut), lastWrite.putText());
     }
     return lastWrite.client() == clientId
-        ? withDetails(
-            Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId),
-            "%s was executed; %s".formatted(lastWrite.putText(), describeOutcome(client)))
-        : Optional.empty();
+        ? Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId)
+            .because("%s was executed; %s", lastWrite.putText(), describeOutcome(client))
+        : null;
   }
 
   /** Handles the case in which the last Put came from release(). */
-  private static Optional<Evidence> explainFreeLock(int clientId, Client client, Write lastWrite) {
+  private static @Nullable Evidence explainFreeLock(int clientId, Client client, Write lastWrite) {
     long version = OperationText.versionIn(lastWrite.putText()) + 1;
     Put put = client.lastPut;
     if (put == null) {
-      return withDetails(
-          Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId),
-          "client %d released it with %s, but the waiting client, %d, has not sent a Put"
-              .formatted(lastWrite.client(), lastWrite.putText(), clientId));
+      return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId)
+          .because(
+              "client %d released it with %s, but the waiting client, %d, has not sent a Put",
+              lastWrite.client(), lastWrite.putText(), clientId);
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version
-        ? withDetails(
-            Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId),
-            "%s was rejected; the key has been at version %d since release() sent %s"
-                .formatted(put.text, version, lastWrite.putText()))
-        : Optional.empty();
-  }
-
-  private static Optional<Evidence> withDetails(Evidence evidence, String details) {
-    return Optional.of(evidence.because("%s", details));
+        ? Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId)
+            .because(
+                "%s was rejected; the key has been at version %d since release() sent %s",
+                put.text, version, lastWrite.putText())
+        : null;
   }
 
   private static String describeRelease(@Nullable Put releasePut) {

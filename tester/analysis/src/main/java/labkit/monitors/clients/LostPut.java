@@ -35,12 +35,11 @@ record LostPut(
    * @param customRequests the solution's own RPCs, which may move shards unobserved
    */
   Evidence diagnose(Optional<Moment> restart, CustomShardRequests customRequests) {
-    int shardNumber = shard.number;
     int group = request.group();
     String key = latestPut.put().key();
     if (!customRequests.hasAny()
         && shard.freezeBefore(group, request.deliveryEventNumber()).isPresent()) {
-      return answeredAt.evidence(ViolationKind.FROZEN_SHARD_READ, group, shardNumber);
+      return answeredAt.evidence(ViolationKind.FROZEN_SHARD_READ, group, shard.number);
     }
     Optional<StepRecord> install =
         shard.installThatDelivered(key, value, version, latestPut.eventNumber());
@@ -52,11 +51,11 @@ record LostPut(
         customRequests.methodRepeatedAcross(group, latestPut.eventNumber(), key);
     if (repeatedMethod.isPresent()) {
       return answeredAt.evidence(
-          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shardNumber, repeatedMethod.get());
+          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, repeatedMethod.get());
     }
     if (latestPut.group() != group && customRequests.hasAny() && install.isEmpty()) {
       return answeredAt
-          .evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, shardNumber, latestPut.group())
+          .evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, shard.number, latestPut.group())
           .because(
               "; check whether the Put ran after the data was copied, or whether group %d"
                   + " still owns the shard",
@@ -68,25 +67,21 @@ record LostPut(
     }
     // The Put may only be temporarily missing, as when a restarted leader replays its log.
     if (restart.isPresent()) {
-      return restart
-          .get()
-          .evidence(
-              isSameValue
-                  ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
-                  : ViolationKind.SHARD_REVERTED_BY_RESTART,
-              group,
-              shardNumber);
+      ViolationKind kind =
+          isSameValue
+              ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
+              : ViolationKind.SHARD_REVERTED_BY_RESTART;
+      return restart.get().evidence(kind, group, shard.number);
     }
-    return answeredAt.evidence(
-        isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED,
-        group,
-        shardNumber);
+    ViolationKind kind =
+        isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED;
+    return answeredAt.evidence(kind, group, shard.number);
   }
 
   /** What was wrong with the install that delivered the old version, if anything. */
   private Optional<Evidence> diagnoseInstall(StepRecord install) {
     if (shard.isStale(install)) {
-      return Optional.of(evidenceOf(install, ViolationKind.STALE_INSTALL));
+      return Optional.of(install.evidence(ViolationKind.STALE_INSTALL));
     }
     if (!shard.isRepeated(install)) {
       return Optional.empty();
@@ -94,12 +89,8 @@ record LostPut(
     return Optional.of(
         shard
             .refreezeWithLessData(install)
-            .map(freeze -> evidenceOf(freeze, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
-            .orElse(evidenceOf(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
-  }
-
-  private Evidence evidenceOf(StepRecord confirmed, ViolationKind kind) {
-    return confirmed.at().evidence(kind, confirmed.step().group(), shard.number);
+            .map(freeze -> freeze.evidence(ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
+            .orElse(install.evidence(ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }
 
   private Evidence lostInMove(Optional<StepRecord> install) {

@@ -28,23 +28,24 @@ final class MoveEvents {
   private final Map<Outcome, Integer> outcomeCounts = new HashMap<>();
   private final List<RecordedEvent> kept = new ArrayList<>();
 
-  void record(RecordedEvent entry, Optional<ClientExchange> request) {
-    if (entry.event() instanceof Event.GroupAdded || entry.event() instanceof Event.GroupRemoved) {
-      kept.add(entry);
+  void record(RecordedEvent recorded, Optional<ClientExchange> request) {
+    if (recorded.event() instanceof Event.GroupAdded
+        || recorded.event() instanceof Event.GroupRemoved) {
+      kept.add(recorded);
     }
-    request.ifPresent(it -> it.shardStep.ifPresent(step -> add(entry, it, step)));
+    request.ifPresent(it -> it.shardStep.ifPresent(step -> add(recorded, it, step)));
   }
 
-  private void add(RecordedEvent entry, ClientExchange request, ShardStep step) {
-    if (entry.event() instanceof Event.Sent) {
+  private void add(RecordedEvent recorded, ClientExchange request, ShardStep step) {
+    if (recorded.event() instanceof Event.Sent) {
       inFlight.put(request, new ArrayList<>());
     }
     List<RecordedEvent> events = inFlight.get(request);
     if (events == null) {
       return; // the client has given up
     }
-    events.add(entry.truncated());
-    if (entry.event() instanceof Event.Arrived || entry.event() instanceof Event.Lost) {
+    events.add(recorded.truncated());
+    if (recorded.event() instanceof Event.Arrived || recorded.event() instanceof Event.Lost) {
       inFlight.remove(request);
       Outcome outcome =
           new Outcome(step, ShardStep.outcome(MessageFields.of(request.reply().truncated())));

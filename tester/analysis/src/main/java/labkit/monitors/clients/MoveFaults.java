@@ -35,16 +35,17 @@ final class MoveFaults {
 
   /** A controller must fetch a shard from the group that owns it. */
   static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep lastMove) {
-    return lastMove.kind() != ShardStep.Kind.INSTALL
-        ? Optional.empty()
-        : shard
-            .wronglyPresumedOwner(lastMove)
-            .map(presumedOwner ->
-                Evidence.of(
-                    ViolationKind.MOVED_FROM_WRONG_GROUP,
-                    lastMove.shard(),
-                    presumedOwner,
-                    lastMove.group()));
+    if (lastMove.kind() != ShardStep.Kind.INSTALL) {
+      return Optional.empty();
+    }
+    return shard
+        .wronglyPresumedOwner(lastMove)
+        .map(presumed ->
+            Evidence.of(
+                ViolationKind.MOVED_FROM_WRONG_GROUP,
+                lastMove.shard(),
+                presumed,
+                lastMove.group()));
   }
 
   private static Optional<Evidence> checkSingleAssignment(ShardFacts shard, StepRecord install) {
@@ -66,18 +67,16 @@ final class MoveFaults {
   }
 
   /** A group deletes a shard only after another group has it. */
-  static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord confirmed) {
-    ShardStep step = confirmed.step();
-    if (shard.confirmedSteps.stream()
-        .map(StepRecord::step)
-        .anyMatch(other ->
-            other.kind() == ShardStep.Kind.INSTALL && other.configNum() >= step.configNum())) {
+  static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord delete) {
+    ShardStep step = delete.step();
+    if (shard
+        .confirmed(ShardStep.Kind.INSTALL)
+        .anyMatch(it -> it.step().configNum() >= step.configNum())) {
       return Optional.empty();
     }
     return Optional.of(
-        confirmed
-            .at()
-            .evidence(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
+        delete
+            .evidence(ViolationKind.DELETED_BEFORE_INSTALL)
             .because("no group has confirmed an install for configuration %d", step.configNum()));
   }
 
@@ -85,20 +84,17 @@ final class MoveFaults {
   static Optional<Evidence> checkMovedReply(
       ShardFacts shard, StepRecord refused, Optional<Moment> restart) {
     ShardStep step = refused.step();
-    Moment at = refused.at();
     return shard
         .lastStep(step.group())
         .filter(last -> last.step().kind() == ShardStep.Kind.INSTALL)
         .filter(last -> last.step().configNum() < step.configNum())
         .map(last -> {
-          boolean isRestarted =
-              restart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent();
-          return at.evidence(
-                  isRestarted
-                      ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
-                      : ViolationKind.OWNERSHIP_FORGOTTEN,
-                  step.group(),
-                  step.shard())
+          ViolationKind kind =
+              restart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent()
+                  ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
+                  : ViolationKind.OWNERSHIP_FORGOTTEN;
+          return refused
+              .evidence(kind)
               .because(
                   "it installed the shard for configuration %d but replies Moved for configuration %d",
                   last.step().configNum(), step.configNum());
@@ -110,18 +106,17 @@ final class MoveFaults {
       ShardFacts shard, int group, long requestEventNumber) {
     return shard
         .staleStepSinceInstall(group, requestEventNumber)
-        .map(stale ->
-            stale
-                .at()
-                .evidence(
-                    switch (stale.step().kind()) {
-                      case FREEZE -> ViolationKind.STALE_FREEZE;
-                      case INSTALL -> ViolationKind.STALE_INSTALL;
-                      case DELETE -> ViolationKind.STALE_DELETE;
-                    },
-                    group,
-                    stale.step().shard())
-                .because(
-                    "it owns the shard in a later configuration, but now gives clients ErrWrongGroup"));
+        .map(stale -> {
+          ViolationKind kind =
+              switch (stale.step().kind()) {
+                case FREEZE -> ViolationKind.STALE_FREEZE;
+                case INSTALL -> ViolationKind.STALE_INSTALL;
+                case DELETE -> ViolationKind.STALE_DELETE;
+              };
+          return stale
+              .evidence(kind)
+              .because(
+                  "it owns the shard in a later configuration, but now gives clients ErrWrongGroup");
+        });
   }
 }

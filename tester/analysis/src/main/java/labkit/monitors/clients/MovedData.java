@@ -63,11 +63,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
       return; // the solution's own RPCs might delete or add data
     }
     switch (event) {
-      case Event.Sent _ ->
-          facts
-              .clientRequest()
-              .flatMap(request -> request.shardStep)
-              .ifPresent(this::onStepRequested);
+      case Event.Sent _ -> facts.shardStep().ifPresent(this::onStepRequested);
       case Event.Answered _ ->
           facts
               .clientRequest()
@@ -88,7 +84,8 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     if (frozen != null && step.kind() == ShardStep.Kind.DELETE) {
       frozen.isDeleteSent = true;
     } else if (frozen != null && configs.isPublished(frozen.configNum)) {
-      checkDeleted(place, frozen, 0); // a test is probing for leftover data
+      // The change is over, so this step comes from a test that is probing for leftover data.
+      checkDeleted(place, frozen, 0);
     }
   }
 

@@ -13,6 +13,7 @@ import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
 
 /**
@@ -22,7 +23,8 @@ import labkit.timeline.MessageFields;
  * <p>Any field beyond the lab's standard fields counts as an ID. Only a client's latest request is
  * checked, since the client no longer waits for earlier requests.
  */
-public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
+public final class RequestNumbers extends Monitor
+    implements Listener.AnyEvent, Monitor.SingleGroup {
 
   private static final Set<String> STANDARD_FIELDS = Set.of("key", "value", "version");
 
@@ -48,11 +50,6 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
   /** The evidence that a retry of the client's last request got a different reply, if it did. */
   public Optional<Evidence> changedReply(int client) {
     return Optional.ofNullable(changedReplies.get(client));
-  }
-
-  @Override
-  public boolean requiresSingleGroup() {
-    return true;
   }
 
   @Override
@@ -106,21 +103,18 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
 
   private void checkReply(ClientExchange request) {
     Request awaited = lastRequests.get(request.client);
-    String error = request.replyCode();
+    String code = request.replyCode();
     if (awaited == null
-        || error.isEmpty()
+        || code.isEmpty()
         || request.isWrongLeader()
         || !awaited.content.equals(request.sent.request().text())) {
       return;
     }
-    String before = firstReplyCodes.putIfAbsent(request.client, error);
-    if (before != null && !before.equals(error)) {
+    String before = firstReplyCodes.putIfAbsent(request.client, code);
+    if (before != null && !before.equals(code)) {
+      ServerFacts server = facts.server(request.server);
       Evidence evidence =
-          reportSuspicion(
-                  facts.server(request.server),
-                  ViolationKind.RETRY_GOT_DIFFERENT_REPLY,
-                  error,
-                  before)
+          reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, before)
               .because(
                   "client %d retried the request that contains {%s}", request.client, awaited.ids)
               .harms(Harm.DATA);

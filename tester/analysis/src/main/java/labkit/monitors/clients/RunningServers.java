@@ -57,9 +57,7 @@ final class RunningServers {
     return leaderOf(ServerId.groupOf(server), nanos).equals(Optional.of(server));
   }
 
-  /**
-   * The Lab 5 shard groups that have a leader. Excludes group 0, which stores the configuration.
-   */
+  /** The Lab 5 groups that have a leader, except group 0, which stores the configuration. */
   List<Integer> groupsWithLeader(long nanos) {
     return leaders.keySet().stream()
         .filter(group -> group > 0 && leaderOf(group, nanos).isPresent())

@@ -29,7 +29,8 @@ import labkit.timeline.MessageFields;
  * <p>Checks nothing unless the log contains the lab's GetArgs and PutArgs, or if servers forward
  * requests. Misses a reply that belongs to an equal operation elsewhere in the log.
  */
-public final class ServiceAnswers extends Monitor implements Listener.Applied, Listener.AnyEvent {
+public final class ServiceAnswers extends Monitor
+    implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
   /** A Get or Put, and the number of the event that delivered it to a server. */
   private record Request(KvOperation operation, int client, int server, long eventNumber) {}
@@ -61,11 +62,6 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
 
   public ServiceAnswers(AppliedOperations operations) {
     this.operations = operations;
-  }
-
-  @Override
-  public boolean requiresSingleGroup() {
-    return true;
   }
 
   @Override
@@ -127,80 +123,75 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
   private static Optional<Request> toRequest(ClientExchange rpc) {
     return rpc.operation
         .filter(_ -> rpc.isDeliveredWhileAwaited() && rpc.server >= 0)
-        .map(
-            operation -> new Request(operation, rpc.client, rpc.server, rpc.deliveryEventNumber()));
+        .map(it -> new Request(it, rpc.client, rpc.server, rpc.deliveryEventNumber()));
   }
 
   private void checkReply(Request request, ClientExchange rpc) {
     ServerFacts server = facts.server(request.server);
-    String error = rpc.replyCode();
+    String replyCode = rpc.replyCode();
     KvOperation operation = request.operation;
-    if (rpc.isWrongLeader()
-        && server.leadership().term < 0) { // it never led, so it appended nothing
+    if (rpc.isWrongLeader() && server.leadership().term < 0) {
+      // The server never led, so it appended nothing.
       attempts.computeIfPresent(operation, (_, count) -> count - 1);
     }
     if (!server.isUp()
         || facts.areRequestsForwarded()
         || server.startEventNumber() > request.eventNumber
-        || error.isEmpty()
+        || replyCode.isEmpty()
         || rpc.isWrongLeader()) {
       return;
     }
     if (!(operation.isPut() ? operations.hasPuts : operations.hasGets)) {
       if (operation.isPut() && !operations.hasLog()) {
-        earlyReplies.put(request, error);
+        earlyReplies.put(request, replyCode);
       }
       return;
     }
     MessageFields reply = rpc.replyFields();
-    compare(
+    compareWithLog(
         request,
         rpc.isOk() && !operation.isPut()
             ? KvModelState.foundResult(
                 reply.text("value").orElse(""), reply.text("version").orElse(""))
-            : error);
+            : replyCode);
   }
 
-  private void compare(Request request, String actual) {
+  private void compareWithLog(Request request, String actual) {
     KvOperation operation = request.operation;
     List<Applied> applications = applications(request);
     List<String> expected =
-        applications.stream()
-            .map(application -> operations.resultAt(application.index).orElse(""))
-            .distinct()
-            .toList();
+        applications.stream().map(it -> operations.resultAt(it.index)).distinct().toList();
     if (expected.isEmpty()) {
       reportUnapplied(request, actual);
     } else if (!expected.contains(actual) && !expected.contains("")) { // "" means unknown
       boolean ignoredSnapshot =
-          applications.stream()
-              .anyMatch(application -> application.resultWithoutSnapshot.equals(actual));
-      boolean isRejected = isWronglyRejected(request, actual, expected, applications);
-      if (isRejected) {
+          applications.stream().anyMatch(it -> it.resultWithoutSnapshot.equals(actual));
+      // The server rejected a Put that succeeds in the log and is not a repeat.
+      boolean isWronglyRejected =
+          actual.equals(KvModelState.ERR_VERSION)
+              && expected.equals(List.of(KvModelState.OK))
+              && applications.stream().allMatch(it -> it.eventNumber >= request.eventNumber);
+      if (isWronglyRejected) {
         operations.markRejected(operation);
       }
+      ServerFacts server = facts.server(request.server);
       Evidence evidence =
           ignoredSnapshot
-              ? evidenceNaming(
-                  facts.server(request.server),
-                  ViolationKind.SNAPSHOT_NOT_RESTORED,
-                  name(operation))
+              ? evidenceNaming(server, ViolationKind.SNAPSHOT_NOT_RESTORED, name(operation))
               : diagnose(request, actual, expected.getFirst(), applications);
       // A Get may bypass the log, and ErrVersion may be the right reply to a repeated Put.
       boolean isCertain =
           ignoredSnapshot
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
-              || (isRejected
+              || (isWronglyRejected
                   && !facts.mayHaveDuplicates()
                   && attempts.getOrDefault(operation, 0) == 1);
-      report(
-          request,
-          isCertain,
-          evidence
-              .involvingEntries(relatedEntries(operation, applications.getFirst().index))
-              .because(
-                  "it replied to %s with %s, but replaying the log gives %s",
-                  operation.describe(), actual, String.join(", or ", expected)));
+      evidence
+          .involvingEntries(relatedEntries(operation, applications.getFirst().index))
+          .because(
+              "it replied to %s with %s, but replaying the log gives %s",
+              operation.describe(), actual, String.join(", or ", expected));
+      report(request, isCertain, evidence);
     } else if (expected.contains(actual) && !actual.equals(KvModelState.ERR_VERSION)) {
       keysCorrectSinceSnapshot.getOrDefault(request.server, new HashSet<>()).add(operation.key());
     }
@@ -210,13 +201,12 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
-      boolean isSuccessfulPut =
-          putIndex < index && operations.resultAt(putIndex).orElse("").equals(KvModelState.OK);
-      if (isSuccessfulPut || (putIndex < index && entries.size() == 1)) {
+      if (putIndex < index && operations.resultAt(putIndex).equals(KvModelState.OK)) {
         entries.add(putIndex);
-      }
-      if (isSuccessfulPut) {
         break;
+      }
+      if (putIndex < index && entries.size() == 1) {
+        entries.add(putIndex);
       }
     }
     return entries.toArray(Integer[]::new);
@@ -227,23 +217,11 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
       return; // the operation may be in the log in a custom format
     }
     KvOperation operation = request.operation;
-    report(
-        request,
-        operation.isPut() && actual.equals(KvModelState.OK),
-        evidenceNaming(
-                facts.server(request.server),
-                ViolationKind.REPLIED_BEFORE_APPLYING,
-                name(operation))
-            .because("it replied to %s with %s", operation.describe(), actual));
-  }
-
-  /** Whether a Put was rejected although it succeeds in the log and is not a repeat. */
-  private static boolean isWronglyRejected(
-      Request request, String actual, List<String> expected, List<Applied> applications) {
-    return actual.equals(KvModelState.ERR_VERSION)
-        && expected.equals(List.of(KvModelState.OK))
-        && applications.stream()
-            .allMatch(application -> application.eventNumber >= request.eventNumber);
+    ServerFacts server = facts.server(request.server);
+    Evidence evidence =
+        evidenceNaming(server, ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
+            .because("it replied to %s with %s", operation.describe(), actual);
+    report(request, operation.isPut() && actual.equals(KvModelState.OK), evidence);
   }
 
   /**
@@ -274,8 +252,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     boolean lacksLastOperation =
         snapshotIndex > 0
             && applications.stream()
-                .anyMatch(application ->
-                    operations.resultIfSkipped(snapshotIndex, application.index).equals(actual));
+                .anyMatch(it -> operations.resultIfSkipped(snapshotIndex, it.index).equals(actual));
     return lacksLastOperation
         ? evidenceNaming(
             server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, snapshotIndex)
@@ -305,8 +282,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     List<Applied> all =
         applied.getOrDefault(request.server, Map.of()).getOrDefault(request.operation, List.of());
     return all.reversed().stream()
-        .takeWhile(application ->
-            request.operation.isPut() || application.eventNumber >= request.eventNumber)
+        .takeWhile(it -> request.operation.isPut() || it.eventNumber >= request.eventNumber)
         .toList();
   }
 }

@@ -37,6 +37,11 @@ final class ShardFacts {
     boolean is(ShardStep.Kind kind, int group) {
       return step.kind() == kind && step.group() == group;
     }
+
+    /** Creates evidence against this step, whose headline names its group and its shard. */
+    Evidence evidence(ViolationKind kind) {
+      return at.evidence(kind, step.group(), step.shard());
+    }
   }
 
   record ConfirmedPut(KvOperation put, int group, long eventNumber) {}
@@ -59,9 +64,8 @@ final class ShardFacts {
   /** The last group to serve the shard, or -1. */
   int servingGroup = -1;
 
-  /** The event at which the last served request was delivered; the next field is its reply. */
+  // The events that delivered and answered the last request that was served.
   long lastServedRequestEventNumber;
-
   long lastServedReplyEventNumber;
 
   /** When groups began refusing the shard's keys. */
@@ -105,27 +109,30 @@ final class ShardFacts {
             step.group() == group && step.configNum() > afterNum && step.configNum() < beforeNum);
   }
 
-  /** The step of the last move, a freeze or an install, that determines the current owner. */
+  /** The confirmed steps of this kind, in the order of their confirmation. */
+  Stream<StepRecord> confirmed(ShardStep.Kind kind) {
+    return confirmedSteps.stream().filter(it -> it.step.kind() == kind);
+  }
+
+  private Stream<StepRecord> confirmedBy(int group) {
+    return confirmedSteps.stream().filter(it -> it.step.group() == group);
+  }
+
+  /** The latest freeze or install, which determines the current owner. */
   Optional<StepRecord> lastMove() {
     return lastMove(confirmedSteps.stream());
   }
 
   /** If the shard is frozen, the first freeze that was confirmed since its last install. */
   Optional<StepRecord> firstFreeze() {
+    if (lastMove().filter(last -> last.step.kind() == ShardStep.Kind.FREEZE).isEmpty()) {
+      return Optional.empty();
+    }
     int installedNum =
-        confirmedSteps.stream()
-            .map(StepRecord::step)
-            .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
-            .mapToInt(ShardStep::configNum)
-            .max()
-            .orElse(0);
-    return lastMove()
-        .filter(last -> last.step.kind() == ShardStep.Kind.FREEZE)
-        .flatMap(_ ->
-            confirmedSteps.stream()
-                .filter(confirmed -> confirmed.step.kind() == ShardStep.Kind.FREEZE)
-                .filter(confirmed -> confirmed.step.configNum() > installedNum)
-                .findFirst());
+        confirmed(ShardStep.Kind.INSTALL).mapToInt(it -> it.step.configNum()).max().orElse(0);
+    return confirmed(ShardStep.Kind.FREEZE)
+        .filter(it -> it.step.configNum() > installedNum)
+        .findFirst();
   }
 
   /** The freeze or install that determined the owner before this configuration. */
@@ -138,19 +145,19 @@ final class ShardFacts {
     return newest(steps.filter(confirmed -> confirmed.step.kind() != ShardStep.Kind.DELETE));
   }
 
-  /** The newest configuration's last step. Groups reply OK to stale steps without running them. */
+  /** The newest configuration's last step. A later stale step gets an OK but has no effect. */
   private static Optional<StepRecord> newest(Stream<StepRecord> steps) {
     return steps.reduce(
         (last, next) -> next.step.configNum() < last.step.configNum() ? last : next);
   }
 
   Optional<StepRecord> lastStep(int group) {
-    return newest(confirmedSteps.stream().filter(confirmed -> confirmed.step.group() == group));
+    return newest(confirmedBy(group));
   }
 
   /** The freeze that the group confirmed before this event, unless the shard has since returned. */
   Optional<StepRecord> freezeBefore(int group, long eventNumber) {
-    return lastMove(confirmedSteps.stream().filter(confirmed -> confirmed.step.group() == group))
+    return lastMove(confirmedBy(group))
         .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.eventNumber < eventNumber)
         .filter(last ->
             deliveredInstalls.stream()
@@ -163,50 +170,42 @@ final class ShardFacts {
    * unless the group has owned the shard since before this event.
    */
   Optional<StepRecord> staleStepSinceInstall(int group, long eventNumber) {
-    Optional<StepRecord> install =
-        lastMove()
-            .filter(
-                last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.eventNumber < eventNumber)
-            .filter(last -> newestRequestedNums.getOrDefault(group, 0) <= last.step.configNum())
-            .map(this::firstConfirmation);
-    return install.flatMap(installed ->
-        confirmedSteps.stream()
-            .filter(confirmed ->
-                confirmed.step.group() == group
-                    && confirmed.at.eventNumber > installed.at.eventNumber)
-            .filter(confirmed -> confirmed.step.configNum() < installed.step.configNum())
-            .findFirst());
+    return lastMove()
+        .filter(last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.eventNumber < eventNumber)
+        .filter(last -> newestRequestedNums.getOrDefault(group, 0) <= last.step.configNum())
+        .map(this::firstConfirmation)
+        .flatMap(install ->
+            confirmedBy(group)
+                .filter(it -> it.at.eventNumber > install.at.eventNumber)
+                .filter(it -> it.step.configNum() < install.step.configNum())
+                .findFirst());
   }
 
   /** Repeating a step changes nothing, so only its first confirmation matters. */
-  private StepRecord firstConfirmation(StepRecord step) {
+  private StepRecord firstConfirmation(StepRecord known) {
     return confirmedSteps.stream()
-        .filter(confirmed -> confirmed.step.equals(step.step))
+        .filter(it -> it.step.equals(known.step))
         .findFirst()
-        .orElse(step);
+        .orElse(known);
   }
 
   /** Whether the group had already confirmed a step for a newer configuration. */
   boolean isStale(StepRecord install) {
-    return confirmedSteps.stream()
-        .anyMatch(confirmed ->
-            confirmed.step.group() == install.step.group()
-                && confirmed.step.configNum() > install.step.configNum()
-                && confirmed.at.eventNumber < install.at.eventNumber);
+    return confirmedBy(install.step.group())
+        .filter(it -> it.step.configNum() > install.step.configNum())
+        .anyMatch(it -> it.at.eventNumber < install.at.eventNumber);
   }
 
   /** A repeated freeze for this install that returned less data than the first one did. */
   Optional<StepRecord> refreezeWithLessData(StepRecord install) {
     List<StepRecord> freezes =
-        confirmedSteps.stream()
-            .filter(confirmed ->
-                confirmed.step.kind() == ShardStep.Kind.FREEZE
-                    && confirmed.step.configNum() == install.step.configNum()
-                    && confirmed.at.eventNumber < install.at.eventNumber)
-            .toList();
-    return freezes.stream()
-        .filter(confirmed -> confirmed.replyBytes < freezes.getFirst().replyBytes)
-        .findFirst();
+        freezesFor(install).filter(it -> it.at.eventNumber < install.at.eventNumber).toList();
+    return freezes.stream().filter(it -> it.replyBytes < freezes.getFirst().replyBytes).findFirst();
+  }
+
+  private Stream<StepRecord> freezesFor(StepRecord install) {
+    int num = install.step.configNum();
+    return confirmed(ShardStep.Kind.FREEZE).filter(it -> it.step.configNum() == num);
   }
 
   boolean isOwnedByOtherThan(int group) {
@@ -217,11 +216,8 @@ final class ShardFacts {
 
   /** Whether the group confirmed the Put after it had frozen the shard for this install. */
   boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
-    return confirmedSteps.stream()
-        .anyMatch(confirmed ->
-            confirmed.is(ShardStep.Kind.FREEZE, put.group)
-                && confirmed.step.configNum() == install.step.configNum()
-                && confirmed.at.eventNumber < put.eventNumber);
+    return freezesFor(install)
+        .anyMatch(it -> it.step.group() == put.group && it.at.eventNumber < put.eventNumber);
   }
 
   /** The install after the given event that delivered this value and version of the key. */
@@ -234,10 +230,8 @@ final class ShardFacts {
   }
 
   /** Whether the group had confirmed the same step before. */
-  boolean isRepeated(StepRecord install) {
+  boolean isRepeated(StepRecord later) {
     return confirmedSteps.stream()
-        .anyMatch(confirmed ->
-            confirmed.step.equals(install.step)
-                && confirmed.at.eventNumber < install.at.eventNumber);
+        .anyMatch(it -> it.step.equals(later.step) && it.at.eventNumber < later.at.eventNumber);
   }
 }

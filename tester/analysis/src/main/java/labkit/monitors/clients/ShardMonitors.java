@@ -36,9 +36,9 @@ public final class ShardMonitors {
         new FactsUpdater(facts, new Subscribers(facts, all, (_, e) -> ExceptionUtils.rethrow(e)));
   }
 
-  public void onEvent(RecordedEvent entry) {
-    updater.updateAcrossGroups(entry);
-    moveEvents.record(entry, facts.clientRequest());
+  public void onEvent(RecordedEvent recorded) {
+    updater.updateAcrossGroups(recorded);
+    moveEvents.record(recorded, facts.clientRequest());
   }
 
   /** The shard migration events, including those that the event log has already dropped. */
@@ -47,7 +47,7 @@ public final class ShardMonitors {
   }
 
   /** Creates the tracker that explains timeouts, which needs to know where the shards are. */
-  public WaitingCalls waitingCalls() {
+  public WaitingCalls newWaitingCalls() {
     return new WaitingCalls(moves);
   }
 }

@@ -36,6 +36,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** No course test leaves a move unfinished for this long, so a longer outage is reported. */
   private static final long REPORT_OUTAGE_NANOS = 10_000_000_000L;
 
+  /** An outage that lasts longer than this may explain a test's timeout. */
   private static final long MAX_MOVE_NANOS = 2_000_000_000L;
 
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
@@ -75,7 +76,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         .filter(_ -> !customRequests.hasAny())
         .filter(shard -> !key.isEmpty() && shard.refusedSinceNanos != ShardFacts.NOT_REFUSED)
         .filter(shard -> facts.nowNanos() - shard.refusedSinceNanos > MAX_MOVE_NANOS)
-        .map(shard -> UnservedShard.diagnose(shard, shard.refusingGroup, configs).headline());
+        .map(shard -> UnservedShard.diagnose(shard, shard.refusingGroup, configs).headline);
   }
 
   /** The group that appears to own this key's shard. */
@@ -90,16 +91,14 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
   private void ifShardRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
-    facts
-        .clientRequest()
-        .filter(request -> request.group() > 0) // group 0 stores the configuration
-        .ifPresent(request ->
-            request
-                .shardStep
-                .map(ShardStep::shard)
-                .or(() -> request.operation.map(operation -> ShardConfig.shardOf(operation.key())))
-                .ifPresent(number ->
-                    handler.accept(request, shards.computeIfAbsent(number, ShardFacts::new))));
+    ClientExchange request = facts.clientRequest().orElse(null);
+    if (request != null && request.group() > 0) { // group 0 stores the configuration
+      request
+          .shardStep
+          .map(ShardStep::shard)
+          .or(() -> request.operation.map(operation -> ShardConfig.shardOf(operation.key())))
+          .ifPresent(it -> handler.accept(request, shards.computeIfAbsent(it, ShardFacts::new)));
+    }
   }
 
   private Optional<Moment> lastRestart(int group) {
@@ -298,20 +297,19 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       return;
     }
     int group = request.group();
+    Optional<Moment> restart =
+        lastRestart(group).filter(at -> at.eventNumber() > newest.eventNumber());
     Evidence cause =
         new LostPut(shard, newest, request, now(request.server), value, version)
-            .diagnose(
-                lastRestart(group).filter(at -> at.eventNumber() > newest.eventNumber()),
-                customRequests);
-    report(
-        shard,
-        cause.because(
-            "%s at group %d found version %d, but group %d had executed %s%s",
-            operation.describe(),
-            group,
-            version,
-            newest.group(),
-            newest.put().describe(),
-            cause.details()));
+            .diagnose(restart, customRequests);
+    cause.because(
+        "%s at group %d found version %d, but group %d had executed %s%s",
+        operation.describe(),
+        group,
+        version,
+        newest.group(),
+        newest.put().describe(),
+        cause.details());
+    report(shard, cause);
   }
 }

@@ -112,11 +112,11 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
     if (other != null) {
       boolean isConcurrent =
           deliveryEventNumber >= 0 && deliveryEventNumber < other.replyEventNumber;
-      reportViolation(
-              server,
-              isConcurrent
-                  ? ViolationKind.CONCURRENT_PUTS_SAME_VERSION
-                  : ViolationKind.TWO_PUTS_SAME_VERSION)
+      ViolationKind kind =
+          isConcurrent
+              ? ViolationKind.CONCURRENT_PUTS_SAME_VERSION
+              : ViolationKind.TWO_PUTS_SAME_VERSION;
+      reportViolation(server, kind)
           .because("it replied OK to both %s and %s", other.put.describe(), put.describe());
     }
   }

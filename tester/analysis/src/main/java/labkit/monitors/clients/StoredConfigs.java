@@ -145,17 +145,18 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     lastPutNanos.put(config.num, facts.nowNanos());
     long version = put.version() + 1;
     Value before = valuesByKey.get(put.key());
-    if (before == null || version > before.version) {
-      boolean wasPublished =
-          before != null
-              && valuesByKey.values().stream().allMatch(it -> it.oldestNum >= before.newestNum);
-      valuesByKey.put(put.key(), valueOf(put.value(), version));
-      if (before != null && wasPublished && config.num < before.newestNum) {
-        reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num))
-            .because("both are stored under the key %s", OperationText.quoted(put.key()))
-            .involving(0); // the server that stores the configurations
-      }
+    if (before != null && version <= before.version) {
+      return; // this version of the key, or a later one, is already known
     }
+    if (before != null
+        && config.num < before.newestNum
+        && valuesByKey.values().stream().allMatch(it -> it.oldestNum >= before.newestNum)) {
+      // No key had anything older, so the replaced configuration was published.
+      reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.newestNum, config.num))
+          .because("both are stored under the key %s", OperationText.quoted(put.key()))
+          .involving(0); // the server that stores the configurations
+    }
+    valuesByKey.put(put.key(), valueOf(put.value(), version));
   }
 
   private static Optional<Config> newestIn(String value) {
@@ -169,23 +170,17 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         .results()
         .map(found ->
             new Config(
-                Integer.parseInt(found.group(1)),
-                groupNumbers(found.group(2), serverNameNumbers(value, found.end()))))
+                Integer.parseInt(found.group(1)), groupNumbers(found.group(2), value, found.end())))
         .filter(config -> config.num > 0)
         .sorted(Comparator.comparingInt(Config::num))
         .toList();
   }
 
-  private static List<Integer> groupNumbers(
-      String groupIds, Map<Integer, Integer> numberByGroupId) {
-    return Arrays.stream(groupIds.split(","))
-        .map(Integer::valueOf)
-        .map(group -> numberByGroupId.getOrDefault(group, group))
-        .toList();
-  }
-
-  /** Maps each group ID after {@code start} to the number in its servers' names. */
-  private static Map<Integer, Integer> serverNameNumbers(String value, int start) {
+  /**
+   * Converts comma-separated group IDs to the numbers in their servers' names, which the value
+   * lists after {@code start}.
+   */
+  private static List<Integer> groupNumbers(String groupIds, String value, int start) {
     int end = value.indexOf('}', start);
     Map<Integer, Integer> numberByGroupId = new HashMap<>();
     GROUP
@@ -194,6 +189,9 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         .results()
         .forEach(group ->
             numberByGroupId.put(Integer.valueOf(group.group(1)), Integer.valueOf(group.group(2))));
-    return numberByGroupId;
+    return Arrays.stream(groupIds.split(","))
+        .map(Integer::valueOf)
+        .map(group -> numberByGroupId.getOrDefault(group, group))
+        .toList();
   }
 }

@@ -31,12 +31,12 @@ final class UnservedShard {
     Evidence refusal = diagnoseRefusal(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
     boolean addsRefusal =
-        fault.filter(it -> it.kind() != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
+        fault.filter(it -> it.kind != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
     return fault
         .orElse(refusal)
         .because(
             "%srequests for the shard have gone unanswered for 10 s%s",
-            addsRefusal ? refusal.headline() + "; " : "",
+            addsRefusal ? refusal.headline + "; " : "",
             usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
         .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
@@ -59,13 +59,13 @@ final class UnservedShard {
         .or(() ->
             lastMove
                 .filter(move -> configs.isChangeUnfinished(move.configNum()))
-                .map(move -> changeNeverCompleted(move.configNum())))
+                .map(move -> Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, move.configNum())))
         .or(() ->
             configs
                 .published()
-                .filter(
-                    config -> lastMove.filter(move -> !isWhereAssigned(move, config)).isPresent())
-                .map(config -> publishedEarly(config.num(), shard.number)));
+                .filter(it -> lastMove.isPresent() && !isWhereAssigned(lastMove.get(), it))
+                .map(it ->
+                    Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, it.num(), shard.number)));
   }
 
   /** Examines the first freeze, because later changes may have frozen the shard again. */
@@ -75,7 +75,7 @@ final class UnservedShard {
     int num = freeze.configNum();
     if (!configs.isPublished(num)) {
       return configs.isChangeUnfinished(num)
-          ? Optional.of(changeNeverCompleted(num))
+          ? Optional.of(Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, num))
           : Optional.empty();
     }
     boolean isInstallMissing =
@@ -84,15 +84,7 @@ final class UnservedShard {
     return Optional.of(
         isInstallMissing
             ? Evidence.of(ViolationKind.INSTALL_NEVER_REQUESTED, freeze.shard(), freeze.group())
-            : publishedEarly(num, freeze.shard()));
-  }
-
-  private static Evidence changeNeverCompleted(int num) {
-    return Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, num);
-  }
-
-  private static Evidence publishedEarly(int num, int shard) {
-    return Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, shard);
+            : Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, freeze.shard()));
   }
 
   private static boolean isWhereAssigned(ShardStep lastMove, StoredConfigs.Config config) {

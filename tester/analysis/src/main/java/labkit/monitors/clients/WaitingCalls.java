@@ -51,15 +51,15 @@ public final class WaitingCalls {
     this.shards = shards;
   }
 
-  public void onEvent(RecordedEvent entry) {
-    nanos = Math.max(nanos, entry.nanos());
+  public void onEvent(RecordedEvent recorded) {
+    nanos = Math.max(nanos, recorded.nanos());
     Optional<ClientExchange> request =
-        requests.update(entry.event(), entry.number(), entry.nanos());
-    switch (entry.event()) {
+        requests.update(recorded.event(), recorded.number(), recorded.nanos());
+    switch (recorded.event()) {
       case Event.Called called ->
           calls.put(
               called.operation(),
-              new Call(called.client(), called.key(), called.text(), entry.nanos()));
+              new Call(called.client(), called.key(), called.text(), recorded.nanos()));
       case Event.Returned returned -> calls.remove(returned.operation());
       case Event.Sent _ ->
           request.ifPresent(it ->
@@ -73,13 +73,13 @@ public final class WaitingCalls {
       }
       default -> {}
     }
-    servers.onEvent(entry.event(), entry.nanos());
+    servers.onEvent(recorded.event(), recorded.nanos());
   }
 
   /** One sentence about the client that has been blocked longest, if any is. */
   public Optional<String> describe() {
+    // Keep only each client's outermost call: release() rather than its Put.
     Set<Integer> seenClients = new HashSet<>();
-    // For nested calls, report the outer one: release() rather than its Put.
     List<Call> waiting =
         calls.values().stream()
             .filter(call -> !isolatedClients.contains(call.client) && seenClients.add(call.client))
@@ -115,19 +115,14 @@ public final class WaitingCalls {
         lastRequests.getOrDefault(call.client, Map.of()).values().stream()
             .filter(request -> request.sentNanos >= call.nanos)
             .toList();
-    Optional<ClientExchange> unanswered =
-        sentDuringCall.stream()
-            .filter(request ->
-                !request.isAnswered()
-                    && request.loss().isEmpty()
-                    && nanos - request.sentNanos > BLOCKED_NANOS)
-            .findFirst();
-    if (unanswered.isPresent()) {
-      return "%s has not replied to the client's %s request, sent at %s"
-          .formatted(
-              nameWithRole(unanswered.get().server),
-              unanswered.get().sent.method(),
-              formatTime(unanswered.get().sentNanos));
+    for (ClientExchange request : sentDuringCall) {
+      if (!request.isAnswered()
+          && request.loss().isEmpty()
+          && nanos - request.sentNanos > BLOCKED_NANOS) {
+        return "%s has not replied to the client's %s request, sent at %s"
+            .formatted(
+                nameWithRole(request.server), request.sent.method(), formatTime(request.sentNanos));
+      }
     }
     List<ClientExchange> recent =
         sentDuringCall.stream()
@@ -208,13 +203,11 @@ public final class WaitingCalls {
   }
 
   private String describeReply(ClientExchange request) {
-    if (request
-        .loss()
-        .filter(why -> why == Event.Loss.UNREACHABLE || why == Event.Loss.CUT)
-        .isPresent()) {
+    Event.Loss loss = request.loss().orElse(null);
+    if (loss == Event.Loss.UNREACHABLE || loss == Event.Loss.CUT) {
       return servers.whyUnreachable(request.server);
     }
-    if (!request.isAnswered() || request.loss().isPresent()) {
+    if (!request.isAnswered() || loss != null) {
       return "has not replied to the latest request";
     }
     MessageFields reply = MessageFields.of(request.reply().truncated());

@@ -11,10 +11,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
-import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.Violation;
-import labkit.events.Violation.Certainty;
+import labkit.timeline.ShardStep;
 
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
@@ -25,7 +24,7 @@ public final class ClusterFacts {
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
 
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
-  private final ViolationLog violationLog = new ViolationLog(this);
+  final ViolationLog violationLog = new ViolationLog(this);
   private final ClientExchange.Tracker clientTracker = new ClientExchange.Tracker();
   private Optional<ClientExchange> clientRequest = Optional.empty();
   private long nowNanos;
@@ -77,9 +76,19 @@ public final class ClusterFacts {
     return clientRequest;
   }
 
-  void advance(RecordedEvent entry) {
-    advance(entry.nanos());
-    clientRequest = clientTracker.update(entry.event(), eventNumber, nowNanos);
+  /** The step of a Lab 5 shard move that {@link #clientRequest} carries, if any. */
+  public Optional<ShardStep> shardStep() {
+    return clientRequest.flatMap(request -> request.shardStep);
+  }
+
+  /** Whether {@link #clientRequest} reached its server before the client gave up on it. */
+  public boolean isClientRequestAwaited() {
+    return clientRequest.filter(ClientExchange::isDeliveredWhileAwaited).isPresent();
+  }
+
+  void advance(RecordedEvent recorded) {
+    advance(recorded.nanos());
+    clientRequest = clientTracker.update(recorded.event(), eventNumber, nowNanos);
   }
 
   void advance(long atNanos) {
@@ -91,6 +100,7 @@ public final class ClusterFacts {
     violationLog.onNextEvent();
   }
 
+  /** The facts about a server. Asking about a new ID adds that server to the group. */
   public ServerFacts server(int id) {
     return servers.computeIfAbsent(id, ServerFacts::new);
   }
@@ -109,11 +119,6 @@ public final class ClusterFacts {
 
   int maxApplied() {
     return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
-  }
-
-  /** Records a violation, and returns the stored copy of its evidence for adding details. */
-  Evidence report(Certainty certainty, RuleId rule, Evidence evidence) {
-    return violationLog.add(certainty, rule, evidence);
   }
 
   void onServerStopped(int server) {
@@ -169,9 +174,7 @@ public final class ClusterFacts {
     return hasPartialAcks;
   }
 
-  /**
-   * Whether servers use an RPC that is neither in the paper nor a PreVote. Its effect is unknown.
-   */
+  /** Whether servers use an RPC whose effect is unknown: neither in the paper nor a PreVote. */
   public boolean hasUnrecognizedRpcs() {
     return hasUnrecognizedRpcs;
   }

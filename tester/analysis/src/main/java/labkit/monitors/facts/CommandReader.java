@@ -20,7 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class CommandReader {
 
+  /** A command that nests deeper counts as unreadable, because it may contain a cycle. */
   private static final int MAX_DEPTH = 8;
+
   private static final LogCommand UNREADABLE = new LogCommand("", Set.of(), List.of());
 
   /** The fields to read for each class, or empty if the class is unreadable. */
@@ -145,8 +147,7 @@ public final class CommandReader {
       }
       if (type.equals("GetArgs")) {
         operations.add(KvOperation.get(key));
-      } else if (type.equals("PutArgs")
-          && values.get("value") instanceof String value
+      } else if (values.get("value") instanceof String value
           && values.get("version") instanceof Number version) {
         operations.add(KvOperation.put(key, value, version.longValue()));
       }

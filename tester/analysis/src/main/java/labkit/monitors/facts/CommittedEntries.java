@@ -5,32 +5,29 @@ import java.util.Optional;
 
 /**
  * The entries that are certainly committed: a majority has replicated them and an entry of the
- * leader's term (§5.4.2), or a leader announced a commit index within {@code maxLegalCommitIndex}.
+ * leader's term (§5.4.2), or a leader announced a commit index that it was allowed to reach.
  */
 public final class CommittedEntries {
 
-  /** By log index: the entry's term, or 0. The next two arrays are also indexed by log index. */
+  /** By log index: the entry's term, or 0. {@link #committers} is indexed the same way. */
   private int[] entryTerms = new int[64];
 
-  private int[] commitTerms = new int[64];
   private Committer[] committers = new Committer[64];
 
-  private record Committer(ServerFacts leader, int incarnation) {}
+  private record Committer(ServerFacts leader, int incarnation, int term) {}
 
   /** Records that the leader has committed its log through {@code upTo}. */
   void add(ServerFacts leader, int upTo) {
     int last = Math.min(upTo, leader.leadership.indexCapacity() - 1);
     if (last >= entryTerms.length) {
       entryTerms = Arrays.copyOf(entryTerms, 2 * last);
-      commitTerms = Arrays.copyOf(commitTerms, 2 * last);
       committers = Arrays.copyOf(committers, 2 * last);
     }
-    Committer committer = new Committer(leader, leader.incarnation);
+    Committer committer = new Committer(leader, leader.incarnation, leader.leadership.term);
     for (int i = last; i > 0 && entryTerms[i] == 0; i--) {
       int entryTerm = leader.leadership.termAt(i);
       if (entryTerm > 0) {
         entryTerms[i] = entryTerm;
-        commitTerms[i] = leader.leadership.term;
         committers[i] = committer;
       }
     }
@@ -41,9 +38,9 @@ public final class CommittedEntries {
     return index < entryTerms.length ? entryTerms[index] : 0;
   }
 
-  /** The term in which the entry was committed. */
+  /** The term in which the entry was committed. Requires that {@link #termAt} is not 0. */
   public int commitTermAt(int index) {
-    return commitTerms[index];
+    return committers[index].term;
   }
 
   /** The leader that committed the entry, if that server has restarted since. */

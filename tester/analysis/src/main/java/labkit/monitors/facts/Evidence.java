@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Evidence {
 
-  final ViolationKind kind;
-  final String headline;
+  public final ViolationKind kind;
+  public final String headline;
 
   /** The servers and log entries that the headline names. */
   Violation.Subjects subjects;
@@ -54,14 +54,6 @@ public final class Evidence {
     copy.harm = harm;
     copy.condition = condition;
     return copy;
-  }
-
-  public ViolationKind kind() {
-    return kind;
-  }
-
-  public String headline() {
-    return headline;
   }
 
   public String details() {

@@ -1,7 +1,6 @@
 package labkit.monitors.facts;
 
 import java.util.HashSet;
-import java.util.Set;
 import labkit.events.Plurals;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
@@ -85,9 +84,8 @@ final class FactsFromMessages {
     if (rpc.hasKnownEntries() && rpc.from != receiver.id) {
       noteMissingCurrentTermEntries(rpc, receiver);
     }
-    if (rpc.isAppend() && rpc.entryCount() > 0) {
-      rpc.hasNewEntries |=
-          receiver.isLogLengthBounded && rpc.lastCoveredIndex() > receiver.logLengthBound;
+    if (rpc.isAppend() && rpc.entryCount() > 0 && receiver.isLogLengthBounded) {
+      rpc.hasNewEntries |= rpc.lastCoveredIndex() > receiver.logLengthBound;
     }
     if (rpc.isAppend()
         && rpc.prevLogIndex >= 0
@@ -97,6 +95,7 @@ final class FactsFromMessages {
     }
   }
 
+  /** Records why the receiver must reject the request, if its log certainly does not match. */
   private static void noteLogMismatch(RaftExchange rpc, ServerFacts receiver) {
     int term = receiver.log.termAt(rpc.prevLogIndex);
     if (term > 0
@@ -132,7 +131,7 @@ final class FactsFromMessages {
   }
 
   /** An RPC that is not in the paper may have changed the receiver's log in any way. */
-  void onCustomRpc(ServerFacts receiver) {
+  void onCustomRpcDelivered(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
     receiver.isLogLengthBounded = false;
     receiver.maxSnapshotReceived = ANY_INDEX;
@@ -203,7 +202,7 @@ final class FactsFromMessages {
       receiver.maxTermSent = Math.max(receiver.maxTermSent, rpc.term);
     }
     // A rejected request added no entries. Restore the bound, unless another has arrived since.
-    if (rpc.isRejectedAsStale() && receiver.leaderRpcsReceived == rpc.receiverLeaderRpcCount) {
+    if (rpc.isRejectedAsStale() && receiver.isLatestLeaderRpc(rpc)) {
       receiver.logLengthBound = rpc.receiverLogLengthBound;
     }
     if (rpc.isAppend() && rpc.isAccepted()) {
@@ -222,19 +221,13 @@ final class FactsFromMessages {
         receiver.shortAppendLastIndex = rpc.lastCoveredIndex();
       }
       receiver.onAppendAccepted(rpc);
-      receiver.firstAcceptEventNumber =
-          receiver.firstAcceptEventNumber < 0
-              ? facts.eventNumber()
-              : receiver.firstAcceptEventNumber;
     }
     if (rpc.isSnapshot()) {
       receiver.snapshot.onInstallAnswered(rpc.lastIndex);
     }
     if (rpc.isSnapshot() && rpc.isAccepted()) {
       receiver.legalCommitIndex = Math.max(receiver.legalCommitIndex, rpc.lastIndex);
-      if (rpc.replacesLog
-          && term >= 0
-          && receiver.leaderRpcsReceived == rpc.receiverLeaderRpcCount) {
+      if (rpc.replacesLog && term >= 0 && receiver.isLatestLeaderRpc(rpc)) {
         receiver.logLengthBound = rpc.lastIndex;
         receiver.isLogLengthBounded = true;
       }
@@ -247,13 +240,12 @@ final class FactsFromMessages {
       sender.saveCountWhenTermSeen.putIfAbsent(rpc.replyTerm(), sender.saveCount);
     }
     if (rpc.isVoteGrantedInTerm()) {
-      Set<Integer> votes = sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>());
-      votes.add(rpc.to);
+      sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>()).add(rpc.to);
       if (sender.voters(rpc.term).size() >= facts.majority()) {
         sender.isLogLengthBounded = false; // it may be leader now and append commands
       }
       if (rpc.term < sender.maxTermSent) {
-        sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.maxTermSent);
+        sender.lateVote = new ServerFacts.LateVote(rpc.term, sender.maxTermSent);
       }
     }
     if (rpc.isFromLeader() && rpc.term != sender.leadership.term && rpc.isAccepted()) {
@@ -295,11 +287,11 @@ final class FactsFromMessages {
     leadership.majorityIndex =
         Math.max(leadership.majorityIndex, leadership.lastIndexHeldBy(facts.majority()));
     int index = leadership.lastIndexHeldBy(Math.max(2, (facts.serverCount() + 1) / 2));
-    int term = leader.leadership.termAt(index);
-    if (index > 0 && term == leader.leadership.term) {
+    int term = leadership.termAt(index);
+    if (index > 0 && term == leadership.term) {
       facts.committed.add(leader, index);
     }
-    if (index > leader.legalCommitIndex && (term == leader.leadership.term || term < 0)) {
+    if (index > leader.legalCommitIndex && (term == leadership.term || term < 0)) {
       leader.legalCommitIndex = index;
     }
   }

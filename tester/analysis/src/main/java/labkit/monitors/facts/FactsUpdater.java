@@ -33,9 +33,9 @@ public final class FactsUpdater {
     messageFacts = new FactsFromMessages(facts);
   }
 
-  public void update(RecordedEvent entry) {
-    facts.advance(entry);
-    switch (entry.event()) {
+  public void update(RecordedEvent recorded) {
+    facts.advance(recorded);
+    switch (recorded.event()) {
       case Event.Sent sent -> onSent(sent);
       case Event.Delivered(long rpc, int _) -> onDelivered(rpc);
       case Event.Redelivered(Event.Sent copy) -> onDuplicate(copy);
@@ -57,20 +57,20 @@ public final class FactsUpdater {
           facts.onNetworkModeChanged(mode, isOn);
       default -> {}
     }
-    monitors.publish(monitors.anyEvent, it -> it.onEvent(entry.event()));
+    monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));
     // These two updates come last, because monitors compare their events with the earlier state.
-    if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
+    if (recorded.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.server(server).onSnapshotApplied(index);
     }
-    if (entry.event() instanceof Event.Accepted(int server, int _, int term)) {
+    if (recorded.event() instanceof Event.Accepted(int server, int _, int term)) {
       facts.server(server).becomeLeader(term);
     }
   }
 
   /** Like {@link #update}, but tracks only time and client requests, which span all groups. */
-  public void updateAcrossGroups(RecordedEvent entry) {
-    facts.advance(entry);
-    monitors.publish(monitors.anyEvent, it -> it.onEvent(entry.event()));
+  public void updateAcrossGroups(RecordedEvent recorded) {
+    facts.advance(recorded);
+    monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));
   }
 
   private void onSent(Event.Sent sent) {
@@ -132,7 +132,7 @@ public final class FactsUpdater {
     if (customRpc != null) {
       publishCustomRpc(customRpc);
       if (customRpc.mayCarryEntries) {
-        messageFacts.onCustomRpc(facts.server(customRpc.to));
+        messageFacts.onCustomRpcDelivered(facts.server(customRpc.to));
       }
     }
     RaftExchange rpc = exchangesByRpc.get(rpcId);
@@ -155,7 +155,7 @@ public final class FactsUpdater {
     if (rpc.senderIncarnation == RaftExchange.NETWORK_DUPLICATE) {
       exchangesByRpc.remove(rpcId);
     }
-    if (!receiver.isUp || rpc.receiverIncarnation != receiver.incarnation) {
+    if (!receiver.hasStayedUpSinceDelivery(rpc)) {
       return;
     }
     rpc.setReply(reply);
@@ -175,9 +175,7 @@ public final class FactsUpdater {
     }
   }
 
-  /**
-   * Forgets a request only if it was never delivered, since otherwise a reply may still be sent.
-   */
+  /** Forgets a request only if it was never delivered. Otherwise a reply may still be sent. */
   private void onLost(long rpcId, Event.Loss why) {
     customRpcs.remove(rpcId);
     if (why == Event.Loss.UNREACHABLE || why == Event.Loss.REQUEST_LOST) {

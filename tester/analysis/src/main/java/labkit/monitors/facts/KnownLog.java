@@ -95,7 +95,7 @@ public final class KnownLog {
   /** Called after a crash, because unacknowledged entries may not have been persisted. */
   void forgetUnacknowledged() {
     entries.stream()
-        .skip(1)
+        .skip(1) // the sentinel
         .filter(entry -> entry.isUnacknowledged)
         .forEach(entry -> entry.term = UNKNOWN);
   }

@@ -12,13 +12,17 @@ import org.jspecify.annotations.Nullable;
  * reads the {@link ClusterFacts} that all monitors share, and keeps any other state to itself.
  *
  * <p>Each report has a one-line headline, made by filling in the format string of its {@link
- * ViolationKind} with {@code headlineArgs}.
+ * ViolationKind} with {@code headlineArgs}. A server, if given, fills the first placeholder.
  */
 public abstract class Monitor {
 
   public record ServerTerm(int server, int term) {}
 
+  /** The direction of a request from one server to another. */
   public record Link(int from, int to) {}
+
+  /** Marks a monitor that needs one log to hold all operations. Lab 5 has a log per Raft group. */
+  public interface SingleGroup {}
 
   /** A placeholder until {@link Subscribers} injects the shared instance. */
   protected ClusterFacts facts = new ClusterFacts();
@@ -35,14 +39,9 @@ public abstract class Monitor {
     return this;
   }
 
-  /** Whether this monitor assumes that one log holds all operations. Lab 5 has a log per group. */
-  public boolean requiresSingleGroup() {
-    return false;
-  }
-
   /** Reports something that no correct run does. Add the details to the returned evidence. */
   protected final Evidence reportViolation(Evidence evidence) {
-    return facts.report(Certainty.SURE, id, evidence);
+    return facts.violationLog.add(Certainty.SURE, id, evidence);
   }
 
   protected final Evidence reportViolation(
@@ -52,7 +51,7 @@ public abstract class Monitor {
 
   /** Reports something that a correct run rarely does. */
   protected final Evidence reportSuspicion(Evidence evidence) {
-    return facts.report(Certainty.SUSPECTED, id, evidence);
+    return facts.violationLog.add(Certainty.SUSPECTED, id, evidence);
   }
 
   protected final Evidence reportSuspicion(
@@ -60,16 +59,10 @@ public abstract class Monitor {
     return reportSuspicion(evidenceNaming(server, kind, headlineArgs));
   }
 
-  /** Creates evidence whose headline names the server in its first placeholder. */
+  /** Creates evidence that involves the server and names it in the headline. */
   protected static Evidence evidenceNaming(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return evidenceInvolving(
-        server, kind, Stream.concat(Stream.of(server), Arrays.stream(headlineArgs)).toArray());
-  }
-
-  /** Creates evidence that involves the server, without adding the server to the arguments. */
-  protected static Evidence evidenceInvolving(
-      ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return Evidence.of(kind, headlineArgs).involving(server.id);
+    Object[] args = Stream.concat(Stream.of(server), Arrays.stream(headlineArgs)).toArray();
+    return Evidence.of(kind, args).involving(server.id);
   }
 }

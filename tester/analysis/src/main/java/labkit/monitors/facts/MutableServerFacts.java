@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The state behind {@link ServerFacts}, whose getters document most of these fields, and the
- * updates that {@link FactsUpdater} makes. A "save" is one write of the server's persistent state.
+ * updates that {@link FactsUpdater} makes. A "save" is one write of the server's persistent state,
+ * and an "incarnation" is its lifetime from one boot to the next crash.
  */
 abstract class MutableServerFacts {
 
@@ -28,7 +29,7 @@ abstract class MutableServerFacts {
   long startEventNumber = -1;
   long crashEventNumber = -1;
   long startedNanos;
-  long firstAcceptEventNumber = -1;
+  boolean hasAcceptedAppendSinceStart;
 
   // ---- Terms
 
@@ -102,9 +103,7 @@ abstract class MutableServerFacts {
   int lastApplied;
   int maxApplied;
 
-  /**
-   * The last applied index, or else the last index of the snapshot that the server started from.
-   */
+  /** The last applied index, or else the end of the snapshot that the server started from. */
   int serviceIndex;
 
   final SavedSnapshot snapshot = new SavedSnapshot();
@@ -140,7 +139,7 @@ abstract class MutableServerFacts {
     lastApplied = 0;
     serviceIndex = snapshot.index();
     snapshot.onStarted();
-    firstAcceptEventNumber = -1;
+    hasAcceptedAppendSinceStart = false;
     leadership = new Leadership(-1);
     maxIndexSentTo.clear();
   }
@@ -198,6 +197,7 @@ abstract class MutableServerFacts {
   }
 
   void onAppendAccepted(RaftExchange append) {
+    hasAcceptedAppendSinceStart = true;
     legalCommitIndex = Math.max(legalCommitIndex, announcedCommits.accept(append));
   }
 

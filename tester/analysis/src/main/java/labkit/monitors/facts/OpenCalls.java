@@ -2,6 +2,7 @@ package labkit.monitors.facts;
 
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import labkit.events.Caller;
 import labkit.events.Event;
 
@@ -45,21 +46,17 @@ public final class OpenCalls {
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           callsByServer.merge(
               sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
-      case Event.Arrived(long rpc, Caller caller) -> onCallEnded(rpc, caller);
-      case Event.Lost(long rpc, Caller caller, Event.Loss why) -> {
-        if (!hasLongDelays || why != Event.Loss.UNREACHABLE) {
-          onCallEnded(rpc, caller);
-        } else if (caller.kind() == Caller.Kind.SERVER) {
-          callsByServer.computeIfPresent(caller.number(), (_, known) -> known.withoutUnreachable());
-        }
-      }
+      case Event.Arrived(long rpc, Caller caller) -> update(caller, calls -> calls.without(rpc));
+      case Event.Lost lost when hasLongDelays && lost.reason() == Event.Loss.UNREACHABLE ->
+          update(lost.caller(), Calls::withoutUnreachable);
+      case Event.Lost lost -> update(lost.caller(), calls -> calls.without(lost.rpc()));
       default -> {}
     }
   }
 
-  private void onCallEnded(long rpc, Caller caller) {
+  private void update(Caller caller, UnaryOperator<Calls> change) {
     if (caller.kind() == Caller.Kind.SERVER) {
-      callsByServer.computeIfPresent(caller.number(), (_, known) -> known.without(rpc));
+      callsByServer.computeIfPresent(caller.number(), (_, calls) -> change.apply(calls));
     }
   }
 

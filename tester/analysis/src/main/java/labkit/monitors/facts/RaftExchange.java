@@ -41,7 +41,7 @@ public final class RaftExchange extends RaftMessage {
   /** Whether this is an AppendEntries without log fields, as in Lab 3A. */
   final boolean lacksLogFields;
 
-  /** How many times the sender had booted when it sent the request. */
+  /** How many times the sender had booted. {@link #receiverIncarnation} is the receiver's count. */
   int senderIncarnation = NETWORK_DUPLICATE;
 
   int overwrittenIndex = -1;
@@ -57,7 +57,9 @@ public final class RaftExchange extends RaftMessage {
   /** An upper bound on the length of the receiver's log before this request. */
   int receiverLogLengthBound;
 
+  /** How many requests the receiver has had from leaders, including this one. */
   int receiverLeaderRpcCount;
+
   RaftExchange firstVoteRequest = this;
   @Nullable String reasonToReject;
   boolean hasNewEntries;
@@ -164,11 +166,6 @@ public final class RaftExchange extends RaftMessage {
     return deliveryEventNumber;
   }
 
-  /** How many times the receiver had booted when the request arrived. */
-  public int receiverIncarnation() {
-    return receiverIncarnation;
-  }
-
   /** How many times the receiver had persisted its state when the request arrived. */
   public int receiverSaveCountAtDelivery() {
     return receiverSaveCountAtDelivery;
@@ -177,11 +174,6 @@ public final class RaftExchange extends RaftMessage {
   /** The highest term that the receiver had put in a reply before this request. */
   public int receiverMaxRepliedTerm() {
     return receiverMaxRepliedTerm;
-  }
-
-  /** How many requests the receiver has had from leaders, including this one. */
-  public int receiverLeaderRpcCount() {
-    return receiverLeaderRpcCount;
   }
 
   /** For a RequestVote, the first one that the receiver got from this candidate in this term. */

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 public final class ServerFacts extends MutableServerFacts {
 
   /** A vote for {@code term} that arrived when the candidate was already in a later term. */
-  public record LateVote(int voter, int term, int arrivalTerm) {}
+  public record LateVote(int term, int arrivalTerm) {}
 
   ServerFacts(int id) {
     super(id);
@@ -42,11 +42,6 @@ public final class ServerFacts extends MutableServerFacts {
     return startedNanos;
   }
 
-  /** When the server first accepted an AppendEntries since its start, or -1. */
-  public long firstAcceptEventNumber() {
-    return firstAcceptEventNumber;
-  }
-
   /** The highest term in any message that the server has sent. */
   public int maxTermSent() {
     return maxTermSent;
@@ -66,8 +61,8 @@ public final class ServerFacts extends MutableServerFacts {
     return saveCount;
   }
 
-  public int saveCountAtStart() {
-    return saveCountAtStart;
+  public int saveCountSinceStart() {
+    return saveCount - saveCountAtStart;
   }
 
   public SavedState savedState() {
@@ -144,6 +139,22 @@ public final class ServerFacts extends MutableServerFacts {
         && log.lastIndex() > lastApplied;
   }
 
+  /** Whether it had this entry before it last crashed, and has accepted no AppendEntries since. */
+  public boolean mayHaveLostInRestart(int index) {
+    return hasRestarted()
+        && !hasAcceptedAppendSinceStart
+        && log.hadEntryBefore(index, crashEventNumber);
+  }
+
+  /** Whether it has received no request from any leader since this one. */
+  public boolean isLatestLeaderRpc(RaftExchange rpc) {
+    return leaderRpcsReceived == rpc.receiverLeaderRpcCount;
+  }
+
+  public boolean hasStayedUpSinceDelivery(RaftExchange rpc) {
+    return isUp && incarnation == rpc.receiverIncarnation;
+  }
+
   public boolean hasRestoredSnapshot() {
     return restoredSnapshotBytes != 0;
   }
@@ -180,7 +191,7 @@ public final class ServerFacts extends MutableServerFacts {
     return rpc.isRequestVote() && !campaignTerms.contains(rpc.term);
   }
 
-  /** Whether it has been the leader of {@link #maxTermSent}. */
+  /** Whether it leads the highest term that it has sent. A later leader may already exist. */
   public boolean isLeader() {
     return leadership.term == maxTermSent;
   }
