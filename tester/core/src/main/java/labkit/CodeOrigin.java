@@ -8,7 +8,8 @@ import java.util.Set;
  * messages use it to find the user's stack frames.
  *
  * <p>A package includes its subpackages. A class that is not listed belongs to the user: it is part
- * of a solution or a lab's tests.
+ * of a solution or a lab's tests. Names are compared as strings, because callers often have only a
+ * stack frame or a class that is not loaded yet.
  */
 public enum CodeOrigin {
   JDK,

@@ -20,7 +20,7 @@ public final class GivenPackages {
 
   private GivenPackages() {}
 
-  /** A given package's jar, relative to the project folder. */
+  /** A given package's jar, relative to the folder of any project. */
   public static Path jar(String packageName) {
     return ProjectLayout.CURRENT.lib().resolve(packageName + ".jar");
   }

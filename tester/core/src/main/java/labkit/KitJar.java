@@ -5,7 +5,6 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
@@ -66,19 +65,17 @@ public final class KitJar {
       return List.of();
     }
     List<Path> kitJars = classPath();
-    List<Path> added = new ArrayList<>();
     try (Stream<Path> files = Files.list(IN_HANDOUT.getParent())) {
-      files
+      return files
           .filter(file -> file.toString().endsWith(".jar"))
           .filter(file -> !file.getFileName().toString().startsWith("."))
           .filter(file -> !kitJars.contains(file))
           .filter(file -> !OTHER_KIT_JARS.contains(file.getFileName().toString()))
           .filter(file -> !GivenPackages.isGiven(file))
           .sorted()
-          .forEach(added::add);
+          .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    return added;
   }
 }

@@ -15,9 +15,14 @@ import java.util.TreeSet;
 /**
  * A lab, as defined by one line of {@code build/labs}.
  *
+ * <p>Torture tests and script tests are recognized by name, and that naming convention is part of
+ * the contract with custom labs. An annotation would not work, because callers ask before the tests
+ * are compiled. Neither would a new column: the format of {@code build/labs} is fixed, and existing
+ * custom labs rely on the names alone.
+ *
  * @param project the project that lists this lab
  * @param name its make target, such as {@code raft1}
- * @param part the unit by which a handout selects labs, such as {@code 3}
+ * @param part the course lab that it belongs to, such as {@code 3}; a handout selects labs by part
  * @param packages the solution packages that its tests need
  * @param otherPackages the packages of other labs, which this one does not need
  */
@@ -39,9 +44,7 @@ public record Lab(
   /** The suffix of a test class that runs scenario scripts ({@code .play} files). */
   public static final String SCRIPT_TEST = ".ScriptTest";
 
-  /**
-   * The suffix of a test class that runs a solution on the user's files ({@code make FOLDER=...}).
-   */
+  /** The suffix of a test class that runs a solution on the user's files (make FOLDER=...). */
   private static final String FOLDER_TEST = ".FolderTest";
 
   // The current project's source roots.
@@ -79,11 +82,8 @@ public record Lab(
       List<String> columns = List.of(line.strip().split("\\s+", COLUMNS));
       if (columns.size() < COLUMNS) {
         throw new IOException(
-            project.labList()
-                + ": expected at least "
-                + COLUMNS
-                + " columns in this line: "
-                + line);
+            "%s: expected at least %s columns in this line: %s"
+                .formatted(project.labList(), COLUMNS, line));
       }
       rows.add(columns);
       packages.addAll(packagesColumn(columns));
@@ -94,7 +94,7 @@ public record Lab(
         .toList();
   }
 
-  /** The packages that all labs need, in the order of the labs. */
+  /** The packages that any lab needs, in the order of the labs. */
   public static Set<String> allPackages() {
     try {
       return packagesOf(all());
@@ -121,6 +121,7 @@ public record Lab(
     return new LinkedHashSet<>(List.of(columns.get(3).split(",")));
   }
 
+  /** The columns are name, part, test class, packages and description. */
   private static Lab of(ProjectLayout project, List<String> columns, Set<String> allPackages) {
     Set<String> packages = packagesColumn(columns);
     Set<String> others = new TreeSet<>(allPackages);
@@ -155,7 +156,7 @@ public record Lab(
     return isTortureClass(testClass);
   }
 
-  /** Recognizes a torture test class by its name, since callers ask before it is compiled. */
+  /** Whether a test class holds torture tests, judging by its name. */
   public static boolean isTortureClass(String testClass) {
     return testClass.contains(".Torture");
   }

@@ -85,6 +85,7 @@ public record RemoteThrowable(
             false);
   }
 
+  /** Calls a method that a solution may have overridden, and returns the fallback if it throws. */
   private static <T extends @Nullable Object> T getOrDefault(Supplier<T> getter, T fallback) {
     try {
       return getter.get();

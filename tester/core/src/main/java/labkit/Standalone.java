@@ -3,8 +3,8 @@ package labkit;
 /**
  * Standalone mode, in which the simulator runs a {@code @SimulatedTest} of an arbitrary project.
  *
- * <p>Lab runs are graded, so they must be identical on every machine. A standalone run puts
- * compatibility with ordinary libraries first. The mode is fixed when the JVM starts.
+ * <p>Lab runs are graded, so they must be identical on every machine. A standalone run gives up
+ * that guarantee where it would break ordinary libraries. The mode is fixed when the JVM starts.
  */
 public final class Standalone {
 

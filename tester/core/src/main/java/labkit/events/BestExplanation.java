@@ -50,27 +50,24 @@ final class BestExplanation {
 
   /** The violations that can explain the failure, best first. */
   List<Violation> rank(List<Violation> all) {
-    Comparator<Violation> byCertainty = Comparator.comparing(Violation::certainty);
-    Comparator<Violation> byTime = Comparator.comparingLong(Violation::nanos);
-    return all.stream()
-        .filter(this::canExplainFailure)
-        .sorted(
-            (failureHarm == Harm.DATA ? byCertainty : Comparator.comparing(Violation::isOver))
-                .thenComparing(byCertainty)
-                .thenComparing(byTime))
-        .toList();
+    Comparator<Violation> byCertaintyAndTime =
+        Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos);
+    Comparator<Violation> order =
+        failureHarm == Harm.DATA
+            ? byCertaintyAndTime
+            : Comparator.comparing(Violation::isOver).thenComparing(byCertaintyAndTime);
+    return all.stream().filter(this::canExplainFailure).sorted(order).toList();
   }
 
   private boolean canExplainFailure(Violation violation) {
-    // If blocked threads explain the failure, any suspected violation is just a symptom of them.
-    boolean isConsequence = areBlockedThreadsKnown;
     boolean precedesTrigger = violation.nanos() < triggeringFaultNanos;
-    if (!violation.isSure() && (isConsequence || precedesTrigger)) {
+    // If blocked threads explain the failure, any suspected violation is just a symptom of them.
+    if (!violation.isSure() && (areBlockedThreadsKnown || precedesTrigger)) {
       return false;
     }
     return switch (violation.harm()) {
       case DATA -> true;
-      case DATA_IN_CRASH -> false;
+      case DATA_IN_CRASH -> false; // no crash has followed, so nothing was lost
       case DATA_OVER_RESTART -> !isPersistenceOptional;
       case PROGRESS -> failureHarm != Harm.DATA && !violation.isOver();
       case TIME, MESSAGES, SPACE -> violation.harm() == failureHarm;

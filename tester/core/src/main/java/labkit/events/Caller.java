@@ -28,7 +28,7 @@ public record Caller(Kind kind, int number) {
 
   /** The {@link EventLog} buffer that keeps this caller's messages. */
   int bufferId() {
-    return kind == Kind.SERVER ? number : EventLog.CLIENT_MESSAGE_BUFFER;
+    return kind == Kind.SERVER ? number : EventLog.CLIENT_MESSAGE_BUFFER_ID;
   }
 
   /** The name used in reports: S2, C0 or test. */

@@ -41,7 +41,8 @@ public record CodePosition(String thread, List<String> lines) {
   /** Describes an exception in one line, with the thread and the student's source lines. */
   public static String describeThrown(Thread thread, Throwable thrown) {
     List<String> lines = linesOf(thrown);
-    String summary = // without the exception's package
+    // The first line, without the exception's package.
+    String summary =
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
@@ -69,9 +70,7 @@ public record CodePosition(String thread, List<String> lines) {
         .toList();
   }
 
-  /**
-   * The lines that the student has source for, or else the innermost line in a compiled library.
-   */
+  /** The lines that the student has source for, or else the innermost line in a library. */
   private static List<String> userLines(Stream<StackFrame> frames) {
     List<String> lines = new ArrayList<>();
     String libraryLine = "";

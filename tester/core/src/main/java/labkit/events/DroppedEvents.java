@@ -25,38 +25,33 @@ public final class DroppedEvents {
     }
     String servers =
         gaps.stream()
-            .map(gap ->
-                String.format(
-                    Locale.ROOT,
-                    "S%d before %.3f s",
-                    gap.bufferId(),
-                    gap.keptFromNanos() / NANOS_PER_SECOND))
+            .map(gap -> "S" + gap.bufferId() + " " + describeTime(gap))
             .collect(Collectors.joining(", "));
     long dropped = gaps.stream().mapToLong(EventLog.Gap::dropped).sum();
+    String subject = dropped == 1 ? "event was" : "events were";
     return Optional.of(
-        String.format(
-            Locale.ROOT,
-            "(%,d %s dropped: %s)",
-            dropped,
-            dropped == 1 ? "event was" : "events were",
-            servers));
+        String.format(Locale.ROOT, "(%,d %s dropped: %s)", dropped, subject, servers));
   }
 
   private static String note(EventLog.Gap gap, boolean hasPinned) {
     return String.format(
         Locale.ROOT,
-        "%s before %.3f s were dropped%s (%,d %s)",
+        "%s %s were dropped%s (%,d %s)",
         describeBuffer(gap.bufferId()),
-        gap.keptFromNanos() / NANOS_PER_SECOND,
+        describeTime(gap),
         hasPinned ? ", except around the first violation" : "",
         gap.dropped(),
         gap.dropped() == 1 ? "event" : "events");
   }
 
+  private static String describeTime(EventLog.Gap gap) {
+    return String.format(Locale.ROOT, "before %.3f s", gap.keptFromNanos() / NANOS_PER_SECOND);
+  }
+
   private static String describeBuffer(int bufferId) {
     return switch (bufferId) {
-      case EventLog.TEST_BUFFER -> "client operations and test steps";
-      case EventLog.CLIENT_MESSAGE_BUFFER -> "client messages";
+      case EventLog.TEST_BUFFER_ID -> "client operations and test steps";
+      case EventLog.CLIENT_MESSAGE_BUFFER_ID -> "client messages";
       default -> "S" + bufferId + "'s messages and other events";
     };
   }

@@ -428,11 +428,9 @@ public sealed interface Event {
     return false;
   }
 
-  /**
-   * Which of the {@link EventLog}'s buffers keeps the event: a server ID or a negative constant.
-   */
+  /** Which of the {@link EventLog}'s buffers keeps the event: a server ID or a negative ID. */
   default int bufferId() {
-    return EventLog.TEST_BUFFER;
+    return EventLog.TEST_BUFFER_ID;
   }
 
   /** The event with long messages truncated, as the log keeps it. */

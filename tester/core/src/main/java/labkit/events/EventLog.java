@@ -20,10 +20,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class EventLog {
 
-  /** A buffer ID. Each server's events go in a buffer with its ID, so other IDs are negative. */
-  static final int TEST_BUFFER = -1;
-
-  static final int CLIENT_MESSAGE_BUFFER = -2;
+  // Each server's events go in a buffer with that server's ID, so other buffers have negative IDs.
+  static final int TEST_BUFFER_ID = -1;
+  static final int CLIENT_MESSAGE_BUFFER_ID = -2;
 
   private static final int MAX_WARNINGS = 50;
 
@@ -166,7 +165,7 @@ public final class EventLog {
     return List.copyOf(warnings);
   }
 
-  /** Sets {@link #skipReason}: the test could not set up its scenario for this solution. */
+  /** Marks the run as skipped, because the test could not set up its scenario for this solution. */
   public void doesNotApply(String why) {
     skipReason = why;
   }
@@ -185,12 +184,12 @@ public final class EventLog {
     return script;
   }
 
-  /** Adds the RPCs and operations of a part of the test that has passed. */
+  /** Adds the RPCs and operations that one "Passed" line reports; a test may print several. */
   public void add(WorkDone partWork) {
     work.accumulateAndGet(partWork, WorkDone::plus);
   }
 
-  /** The total work of all parts that have passed. */
+  /** The total work that the "Passed" lines have reported. */
   public WorkDone work() {
     return work.get();
   }
@@ -206,6 +205,7 @@ public final class EventLog {
     }
   }
 
+  /** Whether events are still being recorded. */
   public boolean isOn() {
     return isOn;
   }

@@ -37,9 +37,7 @@ public final class FloodDetector {
 
   private record MethodAndTarget(String method, int to) {}
 
-  /**
-   * @param onFlood receives a description of each server that exceeds the limit
-   */
+  /** The callback receives a description of each server that exceeds the limit. */
   public FloodDetector(Consumer<String> onFlood) {
     this.onFlood = onFlood;
   }
@@ -66,6 +64,7 @@ public final class FloodDetector {
       sender.counts.merge(new MethodAndTarget(method, to), 1, Integer::sum);
     }
     int activity = clientRequests + applied - appliedAtStartOfSecond;
+    // Equality, so that the flood is reported only when the limit is crossed.
     if (sender.total == BASE_LIMIT + ALLOWANCE_PER_ACTIVITY * activity + 1) {
       onFlood.accept(describe(from, sender));
     }

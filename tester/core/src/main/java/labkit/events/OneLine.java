@@ -27,7 +27,8 @@ public final class OneLine {
       append(line, character);
       i += Character.charCount(character);
       if (line.length() > maxLength) {
-        return truncate(line, maxLength);
+        line.setLength(safeLength(line, Math.max(0, maxLength - ELLIPSIS.length())));
+        return line.append(ELLIPSIS).toString();
       }
     }
     return line.toString();
@@ -40,11 +41,6 @@ public final class OneLine {
     }
     return text.substring(0, safeLength(text, maxLength))
         + String.format(Locale.ROOT, "%s (%,d bytes)", ELLIPSIS, bytes);
-  }
-
-  private static String truncate(StringBuilder line, int maxLength) {
-    line.setLength(safeLength(line, Math.max(0, maxLength - ELLIPSIS.length())));
-    return line.append(ELLIPSIS).toString();
   }
 
   // Shortens the length by one if cutting there would split a surrogate pair.
@@ -68,7 +64,7 @@ public final class OneLine {
   }
 
   private static boolean isInvisible(int character) {
-    if (character >= ' ' && character < 0x7f) {
+    if (character >= ' ' && character < 0x7f) { // a shortcut for printable ASCII
       return false;
     }
     return switch (Character.getType(character)) {

@@ -31,8 +31,9 @@ final class RetainedEvents {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * Events are pinned once per category. Violations that do harm only after a crash are separate: a
-   * solution without persistence has them from the start, and they must not use up the category.
+   * Only the first violation in each category pins events. Violations that do harm only after a
+   * crash get their own category, because a solution without persistence has them from the start,
+   * and they would keep a later, more serious violation from being pinned.
    */
   private record Category(Violation.Certainty certainty, boolean isHarmfulOnlyInCrash) {
 
@@ -47,7 +48,7 @@ final class RetainedEvents {
   private final Map<Long, RecordedEvent> pinned = new LinkedHashMap<>();
   private final Set<Category> seenCategories = new HashSet<>();
 
-  /** The event number at which the buffers' contents will next be pinned. */
+  /** When to pin next, as an event number. The delay captures what follows a violation too. */
   private volatile long pinAtEvent = NEVER;
 
   /** Stores an event, given the violations that it revealed. */

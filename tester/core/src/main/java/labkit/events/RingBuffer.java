@@ -19,9 +19,7 @@ final class RingBuffer {
   private long bytes;
   private long dropped;
 
-  /**
-   * @param maxBytes limits only messages and text, not the event objects themselves
-   */
+  /** The byte limit covers only messages and text, not the event objects themselves. */
   RingBuffer(int maxEntries, long maxBytes) {
     this.maxEntries = maxEntries;
     this.maxBytes = maxBytes;

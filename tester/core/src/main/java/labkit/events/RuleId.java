@@ -1,8 +1,8 @@
 package labkit.events;
 
 /**
- * Identifies a monitor, the class that checks one invariant while a test runs. Only the monitors
- * that other code treats specially need a constant.
+ * Identifies a monitor, the class that checks one invariant while a test runs, by its simple name.
+ * Only the monitors that other code treats specially need a constant.
  */
 public record RuleId(String name) {
 

@@ -27,10 +27,7 @@ public final class TestOutput {
     kitStream = stream;
   }
 
-  /**
-   * Remembers {@link System#out} and forgets the last explanation. Call before any code of the test
-   * runs.
-   */
+  /** Remembers {@link System#out} and forgets the last explanation. Call before the test runs. */
   public static void begin() {
     testStream = System.out;
     isExplaining = false;

@@ -130,9 +130,7 @@ public record Violation(
     return untilNanos != ONGOING;
   }
 
-  /**
-   * Whether this explains a wrong answer well enough to replace the generic "common cause" hint.
-   */
+  /** Whether this explains a wrong answer well enough to replace the generic hint about causes. */
   public boolean explainsWrongAnswer() {
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }

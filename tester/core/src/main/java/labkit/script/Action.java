@@ -42,10 +42,7 @@ public sealed interface Action {
    */
   record Disturb(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
-  /**
-   * Every {@link HoldReply} and {@link HoldCopy} has intercepted the message that it was waiting
-   * for.
-   */
+  /** Every {@link HoldReply} and {@link HoldCopy} has intercepted its message. */
   record ExpectHeld() implements OfNetwork {}
 
   /** Releases all held messages. */

@@ -5,17 +5,16 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.script.Action.Party;
 
 /** Reads and validates the arguments of a script line, from left to right. */
 final class ArgumentReader {
 
-  private static final Pattern SERVER = Pattern.compile("S([0-9]{1,4})");
-  private static final Pattern CLIENT = Pattern.compile("C([0-9])");
-  private static final Pattern GROUP = Pattern.compile("G([1-9])");
-  private static final Pattern COUNT = Pattern.compile("[0-9]{1,6}");
+  private static final Pattern SERVER = Pattern.compile("S[0-9]{1,4}");
+  private static final Pattern CLIENT = Pattern.compile("C[0-9]");
+  private static final Pattern GROUP = Pattern.compile("G[1-9]");
+  private static final Pattern POSITIVE = Pattern.compile("(?!0+$)[0-9]{1,6}");
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,18}");
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
 
@@ -45,37 +44,34 @@ final class ArgumentReader {
     return words.next();
   }
 
-  int count() throws ScriptException {
+  /** Reads a word that matches the pattern. The error message has a {@code %s} for the word. */
+  private String word(Pattern pattern, String error) throws ScriptException {
     String word = word();
-    if (!COUNT.matcher(word).matches() || Integer.parseInt(word) == 0) {
-      throw new ScriptException("'%s' is not a positive integer".formatted(word));
+    if (!pattern.matcher(word).matches()) {
+      throw new ScriptException(error.formatted(word));
     }
-    return Integer.parseInt(word);
+    return word;
+  }
+
+  int count() throws ScriptException {
+    return Integer.parseInt(word(POSITIVE, "'%s' is not a positive integer"));
   }
 
   long version() throws ScriptException {
-    String word = word();
-    if (!VERSION.matcher(word).matches()) {
-      throw new ScriptException("'%s' is not a valid version number".formatted(word));
-    }
-    return Long.parseLong(word);
+    return Long.parseLong(word(VERSION, "'%s' is not a valid version number"));
   }
 
   int client() throws ScriptException {
-    String word = word();
-    Matcher client = CLIENT.matcher(word);
-    if (!client.matches()) {
-      throw new ScriptException("'%s' is not a client; use C0 to C9".formatted(word));
-    }
-    return Integer.parseInt(client.group(1));
+    return numberIn(word(CLIENT, "'%s' is not a client; use C0 to C9"));
+  }
+
+  /** The number in a name such as C0, G1 or S201. */
+  private static int numberIn(String name) {
+    return Integer.parseInt(name.substring(1));
   }
 
   Duration seconds() throws ScriptException {
-    String word = word();
-    if (!SECONDS.matcher(word).matches()) {
-      throw new ScriptException(
-          "expected a number of seconds, such as 0.3, but got '%s'".formatted(word));
-    }
+    String word = word(SECONDS, "expected a number of seconds, such as 0.3, but got '%s'");
     return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
   }
 
@@ -95,17 +91,14 @@ final class ArgumentReader {
   }
 
   private int server(String word) throws ScriptException {
-    Matcher server = SERVER.matcher(word);
-    if (!server.matches() || !isServer(Integer.parseInt(server.group(1)))) {
-      throw new ScriptException(
-          "'%s' is not a server; %s"
-              .formatted(
-                  word,
-                  groups > 0
-                      ? "use S100 to S102 for group 1, S200 to S202 for group 2, and so on"
-                      : servers == 1 ? "the only server is S0" : "use S0 to S" + (servers - 1)));
+    if (SERVER.matcher(word).matches() && isServer(numberIn(word))) {
+      return numberIn(word);
     }
-    return Integer.parseInt(server.group(1));
+    String hint =
+        groups > 0
+            ? "use S100 to S102 for group 1, S200 to S202 for group 2, and so on"
+            : servers == 1 ? "the only server is S0" : "use S0 to S" + (servers - 1);
+    throw new ScriptException("'%s' is not a server; %s".formatted(word, hint));
   }
 
   private boolean isServer(int number) {
@@ -117,17 +110,14 @@ final class ArgumentReader {
 
   int group() throws ScriptException {
     String word = word();
-    Matcher group = GROUP.matcher(word);
-    if (!group.matches() || Integer.parseInt(group.group(1)) > groups) {
-      throw new ScriptException(
-          "'%s' is not a group; %s"
-              .formatted(
-                  word,
-                  groups == 0
-                      ? "create groups first, with a line such as 'groups 2'"
-                      : "use G1 to G" + groups));
+    if (GROUP.matcher(word).matches() && numberIn(word) <= groups) {
+      return numberIn(word);
     }
-    return Integer.parseInt(group.group(1));
+    String hint =
+        groups == 0
+            ? "create groups first, with a line such as 'groups 2'"
+            : "use G1 to G" + groups;
+    throw new ScriptException("'%s' is not a group; %s".formatted(word, hint));
   }
 
   List<Integer> servers() throws ScriptException {
@@ -152,6 +142,7 @@ final class ArgumentReader {
     }
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
     requireDistinct(named);
+    // The IDs of the first named server's group run from first up to, but not including, end.
     int first = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
     int end = first + (first == 0 ? servers : SERVERS_PER_GROUP);
     for (int server = first; server < end; server++) {
@@ -180,9 +171,8 @@ final class ArgumentReader {
   /** Reads a server or a client. */
   Party sender() throws ScriptException {
     String word = word();
-    Matcher client = CLIENT.matcher(word);
-    return client.matches()
-        ? new Party(true, Integer.parseInt(client.group(1)))
+    return CLIENT.matcher(word).matches()
+        ? new Party(true, numberIn(word))
         : new Party(false, server(word));
   }
 }

@@ -1,6 +1,5 @@
 package labkit.script;
 
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -38,8 +37,8 @@ public record Grammar(String lab, List<Syntax> all) {
             .toList());
   }
 
-  /** Keeps only one verb's forms and renames the verb, such as to derive await from expect. */
-  Grammar withVerbRenamed(String verb, String newVerb) {
+  /** Keeps only one verb's forms, under a new verb. This derives await from expect. */
+  Grammar onlyVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,
         all.stream()
@@ -69,9 +68,7 @@ public record Grammar(String lab, List<Syntax> all) {
     }
     for (Syntax syntax : all) {
       if (syntax.matches(words)) {
-        return syntax
-            .parser()
-            .parse(new ArgumentReader(syntax.argumentsIn(words), servers, groups));
+        return syntax.parse(words, servers, groups);
       }
     }
     for (Syntax syntax : Syntax.ALL) {
@@ -81,19 +78,14 @@ public record Grammar(String lab, List<Syntax> all) {
       }
     }
     String verb = words.getFirst();
-    List<Syntax> similar = all.stream().filter(it -> it.verb().equals(verb)).toList();
-    if (!similar.isEmpty()) {
+    List<String> examples =
+        all.stream().filter(it -> it.verb().equals(verb)).map(Syntax::example).toList();
+    if (!examples.isEmpty()) {
       throw new ScriptException(
-          "cannot parse '%s'; expected something like %s"
-              .formatted(String.join(" ", words), examples(similar)));
+          "cannot parse '%s'; expected something like '%s'"
+              .formatted(String.join(" ", words), String.join("' or '", examples)));
     }
     throw new ScriptException("unknown command '%s'; %s".formatted(verb, suggestion(verb)));
-  }
-
-  private static String examples(Collection<Syntax> candidates) {
-    return candidates.stream()
-        .map(syntax -> "'" + syntax.example() + "'")
-        .collect(Collectors.joining(" or "));
   }
 
   private String suggestion(String verb) {

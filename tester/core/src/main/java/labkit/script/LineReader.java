@@ -69,17 +69,14 @@ record LineReader(Grammar grammar, int servers, int groups) {
       timeout = timeout(words.removeLast());
       words.removeLast();
     }
-    Action action = role == Role.AWAIT ? parseAwait(words) : grammar.parse(words, servers, groups);
+    // Every expect form also works with await as its verb.
+    Grammar forms = role == Role.AWAIT ? grammar.onlyVerbRenamed(EXPECT, AWAIT) : grammar;
+    Action action = forms.parse(words, servers, groups);
     if (action instanceof ExpectAgreement && !timeout.isZero()) {
       throw new ScriptException(
           "agreement has its own time limit, so write just 'expect agreement'");
     }
     return new Line(number, text, action, mayFail, role, timeout);
-  }
-
-  /** Every {@code expect} form also works with {@code await} as its verb. */
-  private Action parseAwait(List<String> words) throws ScriptException {
-    return grammar.withVerbRenamed(EXPECT, AWAIT).parse(words, servers, groups);
   }
 
   private Duration timeout(String word) throws ScriptException {

@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
 import labkit.script.Action.Groups;
 import labkit.script.Action.Servers;
 import labkit.script.Action.Setting;
@@ -16,7 +15,6 @@ import org.apache.commons.lang3.StringUtils;
  * A parsed scenario script, without its comments and blank lines.
  *
  * @param name the script's name in error messages
- * @param servers the number of servers
  */
 public record Script(String name, int servers, List<Line> lines) {
 
@@ -28,7 +26,6 @@ public record Script(String name, int servers, List<Line> lines) {
   private static final int MAX_LINES = 2000;
   private static final Duration MAX_TOTAL_WAIT = Duration.ofSeconds(60);
 
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
   private static final int MAX_ERROR_LENGTH = 400;
   private static final String FORMAT_WORD = "format";
 
@@ -101,10 +98,8 @@ public record Script(String name, int servers, List<Line> lines) {
           throw new ScriptException("a script can have at most %d lines".formatted(MAX_LINES));
         }
       } catch (ScriptException e) {
-        String problem =
-            CONTROL
-                .matcher(String.valueOf(e.getMessage()))
-                .replaceAll("?"); // the file may be binary
+        // The message quotes the file, which may be binary.
+        String problem = String.valueOf(e.getMessage()).replaceAll("\\p{Cntrl}", "?");
         throw new ScriptException(
             "%s:%d: %s"
                 .formatted(file.name(), number, StringUtils.abbreviate(problem, MAX_ERROR_LENGTH)));

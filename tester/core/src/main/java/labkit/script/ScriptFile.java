@@ -32,9 +32,7 @@ public record ScriptFile(String name, String text) {
   /** Far more than any handwritten script. */
   public static final int MAX_BYTES = 100_000;
 
-  /**
-   * Matches leniently, because Windows ignores case, and Notepad and browsers append {@code .txt}.
-   */
+  /** Lenient, because Windows ignores case, and Notepad and browsers append {@code .txt}. */
   private static final Pattern SCRIPT_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
 
   /** A script that was saved from a word processor or browser instead of as plain text. */
@@ -57,19 +55,16 @@ public record ScriptFile(String name, String text) {
     if (inLab.isEmpty() && Files.isDirectory(argument)) {
       return allIn(argument);
     }
-    Optional<Path> file = inLab.isPresent() ? inLab : findWithAnyExtension(argument);
+    Optional<Path> file = inLab.or(() -> findWithAnyExtension(argument));
     if (file.isPresent()) {
       return List.of(of(file.get()));
     }
     String names =
         filesIn(labFolder, SCRIPT_NAME).stream()
-            .map(script -> Strings.CS.removeEnd(nameOf(script), EXTENSION))
+            .map(ScriptFile::baseName)
             .collect(Collectors.joining(", "));
-    throw new ScriptException(
-        "cannot find script %s%s"
-            .formatted(
-                argument,
-                names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(labFolder, names)));
+    String hint = names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(labFolder, names);
+    throw new ScriptException("cannot find script " + argument + hint);
   }
 
   /** Whether a file in a folder counts as a script. */
@@ -110,9 +105,7 @@ public record ScriptFile(String name, String text) {
     return all;
   }
 
-  /**
-   * The matching files in a folder. Both name patterns exclude hidden files, such as Emacs locks.
-   */
+  /** The matching files in a folder. Both patterns exclude hidden files, such as Emacs locks. */
   private static List<Path> filesIn(Path folder, Pattern name) throws ScriptException {
     if (!Files.isDirectory(folder)) {
       return List.of();
@@ -120,11 +113,15 @@ public record ScriptFile(String name, String text) {
     try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> name.matcher(nameOf(file)).matches() && !Files.isDirectory(file))
-          .sorted(Comparator.comparing(file -> Strings.CS.removeEnd(nameOf(file), EXTENSION)))
+          .sorted(Comparator.comparing(ScriptFile::baseName))
           .toList();
     } catch (IOException e) {
       throw unreadable(folder, e);
     }
+  }
+
+  private static String baseName(Path file) {
+    return Strings.CS.removeEnd(nameOf(file), EXTENSION);
   }
 
   private static String nameOf(Path file) {
@@ -168,7 +165,7 @@ public record ScriptFile(String name, String text) {
     try {
       List<Path> edited = new ArrayList<>();
       for (Path file : filesIn(SCRIPTS_FOLDER.resolve(labPackage), SCRIPT_NAME)) {
-        String name = Strings.CS.removeEnd(nameOf(file), EXTENSION);
+        String name = baseName(file);
         if (ScriptFile.class.getResource(resourceOf(labPackage, name)) != null
             && !of(file).actions().equals(bundled(labPackage, name).actions())) {
           edited.add(file);
@@ -204,7 +201,7 @@ public record ScriptFile(String name, String text) {
 
   /** The name of the test that runs this script. */
   public String testName() {
-    return name.endsWith(EXTENSION) ? name.substring(0, name.length() - EXTENSION.length()) : name;
+    return Strings.CS.removeEnd(name, EXTENSION);
   }
 
   private static ScriptException unreadable(Path file, IOException e) {

@@ -1,9 +1,7 @@
 package labkit.script;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import labkit.script.Action.Acquire;
 import labkit.script.Action.Campaign;
 import labkit.script.Action.Connect;
@@ -196,21 +194,19 @@ public record Syntax(String form, String example, Parser parser) {
   /** Parses the example. */
   public Action exampleAction() {
     try {
-      return parser.parse(
-          new ArgumentReader(
-              argumentsIn(List.of(example.split(" "))), EXAMPLE_SERVERS, EXAMPLE_GROUPS));
+      return parse(List.of(example.split(" ")), EXAMPLE_SERVERS, EXAMPLE_GROUPS);
     } catch (ScriptException e) {
       throw new IllegalStateException(example, e);
     }
   }
 
-  private Stream<String> parts() {
-    return Arrays.stream(form.split(" "));
+  private List<String> parts() {
+    return List.of(form.split(" "));
   }
 
   /** The first word, which is always a keyword. */
   public String verb() {
-    return parts().findFirst().orElseThrow();
+    return parts().getFirst();
   }
 
   private static boolean isPlaceholder(String part) {
@@ -219,7 +215,7 @@ public record Syntax(String form, String example, Parser parser) {
 
   /** Whether the keywords and the number of words match. Arguments are not validated. */
   boolean matches(List<String> words) {
-    List<String> parts = parts().toList();
+    List<String> parts = parts();
     boolean isVariadic = parts.getLast().endsWith("...");
     if (isVariadic ? words.size() < parts.size() : words.size() != parts.size()) {
       return false;
@@ -232,11 +228,14 @@ public record Syntax(String form, String example, Parser parser) {
     return true;
   }
 
-  List<String> argumentsIn(List<String> words) {
-    List<String> parts = parts().toList();
-    return IntStream.range(0, words.size())
-        .filter(i -> i >= parts.size() || isPlaceholder(parts.get(i)))
-        .mapToObj(words::get)
-        .toList();
+  /** Parses a line that {@link #matches} this form. */
+  Action parse(List<String> words, int servers, int groups) throws ScriptException {
+    List<String> parts = parts();
+    List<String> arguments =
+        IntStream.range(0, words.size())
+            .filter(i -> i >= parts.size() || isPlaceholder(parts.get(i)))
+            .mapToObj(words::get)
+            .toList();
+    return parser.parse(new ArgumentReader(arguments, servers, groups));
   }
 }
