@@ -3,7 +3,6 @@ package labkit.solution;
 import java.io.IOException;
 import java.lang.constant.MethodTypeDesc;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -14,8 +13,6 @@ import labkit.ProjectLayout;
 
 /** The classes and members that a solution may use, read from {@code build/allowed}. */
 public final class AllowList {
-
-  private static final Path FILE = ProjectLayout.CURRENT.buildFile("allowed");
 
   /** Keyed by binary class name, such as {@code java.util.Map$Entry}. */
   final Map<String, Members> classes = new HashMap<>();
@@ -28,9 +25,9 @@ public final class AllowList {
 
   private AllowList() {}
 
-  /** Reads the allow list that ships with the kit, from {@link #FILE} in the project folder. */
+  /** Reads the current project's allow list. */
   public static AllowList ofKit() throws IOException {
-    return parse(Files.readAllLines(FILE));
+    return parse(Files.readAllLines(ProjectLayout.CURRENT.buildFile("allowed")));
   }
 
   static AllowList parse(List<String> lines) {
@@ -44,7 +41,10 @@ public final class AllowList {
     return allowList;
   }
 
-  /** Adds one line of the file; returns false if it is malformed. */
+  /**
+   * Adds one line of the file: a package followed by {@code .*}, or a class optionally followed by
+   * "only" or "except" and member names. Returns false if the line is malformed.
+   */
   private boolean tryAddEntry(List<String> words) {
     String name = words.getFirst();
     if (name.endsWith(".*")) {

@@ -26,14 +26,19 @@ import labkit.ProjectLayout;
  * @param givenJars precompiled packages, other than Raft, that the course provides
  */
 record BuildRequest(
-    Path solution, Optional<Path> raft, List<Path> givenJars, List<Path> libraries) {
+    ProjectLayout project,
+    Path solution,
+    Optional<Path> raft,
+    List<Path> givenJars,
+    List<Path> libraries) {
 
   private static final String RAFT = "raft";
   private static final Path RAFT_FILE = Path.of(RAFT, "Raft.java");
 
   private static final int MAX_SEARCH_DEPTH = 6;
 
-  private static final String FORBIDDEN_CHARACTERS =
+  /** The characters that a path must not contain. Windows paths need backslashes and colons. */
+  private static final String FORBIDDEN =
       File.separatorChar == '/' ? "\"`$!*?<>|;&\\:" : "\"`$!*?<>|;&";
 
   BuildRequest {
@@ -41,7 +46,8 @@ record BuildRequest(
     libraries = List.copyOf(libraries);
   }
 
-  static BuildRequest from(Map<String, String> variables) throws SolutionRejectedException {
+  static BuildRequest from(ProjectLayout project, Map<String, String> variables)
+      throws SolutionRejectedException {
     Path solution =
         path("SOLUTION", variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     require(Files.isDirectory(solution), "SOLUTION: no such folder: " + solution);
@@ -51,9 +57,10 @@ record BuildRequest(
           "SOLUTION=%s: this folder contains none of the lab packages (%s)%s"
               .formatted(solution, String.join(", ", packages), suggestion(solution, packages)));
     }
-    Map<String, Path> given = GivenPackages.usedBy(ProjectLayout.CURRENT, variables);
+    Map<String, Path> given = GivenPackages.usedBy(project, variables);
     Optional<Path> raft = raft(variables, Optional.ofNullable(given.remove(RAFT)));
-    return new BuildRequest(solution, raft, List.copyOf(given.values()), libraries(variables));
+    return new BuildRequest(
+        project, solution, raft, List.copyOf(given.values()), libraries(variables));
   }
 
   private static void require(boolean condition, String message) throws SolutionRejectedException {
@@ -84,6 +91,7 @@ record BuildRequest(
     }
   }
 
+  /** The Raft to use instead of the solution's: RAFT if it is set, or else the course's jar. */
   private static Optional<Path> raft(Map<String, String> variables, Optional<Path> given)
       throws SolutionRejectedException {
     String value = variables.get("RAFT");
@@ -118,26 +126,20 @@ record BuildRequest(
     return List.copyOf(libraries);
   }
 
+  /** Splits a variable that holds a class path. */
   private static List<String> entries(Map<String, String> variables, String name) {
-    String classPath = variables.getOrDefault(name, "");
-    return Arrays.stream(classPath.split(File.pathSeparator))
+    return Arrays.stream(variables.getOrDefault(name, "").split(File.pathSeparator))
         .filter(entry -> !entry.isEmpty())
         .toList();
   }
 
   private static Path path(String variable, String value) throws SolutionRejectedException {
-    // This path appears in the command printed for replaying a failure, which must work in any
-    // shell.
-    if (value
-        .chars()
-        .anyMatch(c -> Character.isISOControl(c) || FORBIDDEN_CHARACTERS.indexOf(c) >= 0)) {
+    // The path appears in the printed command that replays a failure, which must work in any shell.
+    if (value.chars().anyMatch(c -> Character.isISOControl(c) || FORBIDDEN.indexOf(c) >= 0)) {
       throw SolutionRejectedException.usageError(
           ("%s=%s: a path must not contain control characters or these characters, which"
                   + " are special in shells and class paths: %s")
-              .formatted(
-                  variable,
-                  SourceFolder.quoted(value),
-                  FORBIDDEN_CHARACTERS.replace("", " ").strip()));
+              .formatted(variable, SourceFolder.quoted(value), FORBIDDEN.replace("", " ").strip()));
     }
     require(!value.isEmpty(), variable + " is empty; set it to a folder");
     return Path.of(value);

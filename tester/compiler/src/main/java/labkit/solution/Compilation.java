@@ -30,7 +30,11 @@ import labkit.SourceText;
  * @param libraries additional jars and class folders
  */
 public record Compilation(
-    Collection<Path> solution, List<Path> tests, List<Path> libraries, List<String> flags) {
+    ProjectLayout project,
+    Collection<Path> solution,
+    List<Path> tests,
+    List<Path> libraries,
+    List<String> flags) {
 
   /**
    * The Java release that the kit was built for, which is its class file version minus 44. Newer
@@ -40,11 +44,8 @@ public record Compilation(
 
   static final List<String> FLAGS = flags("-g");
 
-  /**
-   * For packages that students receive precompiled, where local variable names would give away the
-   * solution.
-   */
-  static final List<String> FLAGS_WITHOUT_LOCAL_NAMES = flags("-g:source,lines");
+  /** Omits local variable names, which would give away a package that students get precompiled. */
+  static final List<String> FLAGS_FOR_HANDOUT = flags("-g:source,lines");
 
   private static List<String> flags(String debugFlag) {
     List<String> flags = new ArrayList<>();
@@ -87,13 +88,12 @@ public record Compilation(
       if (!task.call()) {
         throw new SolutionRejectedException(notes);
       }
-      solution.stream()
-          .filter(file -> !SourceText.of(file).isUnicode())
-          .map(
-              ("note: %s is not encoded in UTF-8, so characters such as ä may be misread;"
-                      + " save it as UTF-8")
-                  ::formatted)
-          .forEach(notes::add);
+      for (Path file : solution) {
+        if (!SourceText.of(file).isUnicode()) {
+          String problem = " is not encoded in UTF-8, so characters such as ä may be misread";
+          notes.add("note: " + file + problem + "; save it as UTF-8");
+        }
+      }
       notes.addAll(declarations.notes());
     }
   }
@@ -118,7 +118,7 @@ public record Compilation(
     // A solution written for an earlier release may use deprecated APIs; don't nag about them.
     options.add("-XDsuppressNotes");
     options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
-    options.addAll(List.of("-sourcepath", ProjectLayout.CURRENT.testSources().toString()));
+    options.addAll(List.of("-sourcepath", project.testSources().toString()));
     return options;
   }
 

@@ -31,8 +31,7 @@ public final class CompilerErrors {
    * @param packages the labs' packages
    */
   public static String summarizeForSolution(String messages, Set<String> packages) {
-    // Report a missing file only if javac names a lab's package. Other unknown classes may be
-    // typos.
+    // Report a missing file only in a lab's package, because other unknown classes may be typos.
     return summarize(messages, (_, namedPackage) -> namedPackage.filter(packages::contains));
   }
 
@@ -59,8 +58,7 @@ public final class CompilerErrors {
       if (type.matches()) {
         missingFilePackage
             .apply(currentPackage, find(PACKAGE, error.group(2)))
-            .ifPresent(
-                packageName -> missing.add("%s/%s.java".formatted(packageName, type.group(1))));
+            .ifPresent(folder -> missing.add(folder + "/" + type.group(1) + ".java"));
       }
     }
     return missing.isEmpty()

@@ -35,6 +35,7 @@ final class DeclarationCheck implements TaskListener {
     trees = Trees.instance(task);
   }
 
+  /** A note for each import from one of the kit's own libraries. */
   List<String> notes() {
     return kitLibraryImports.stream()
         .map(name ->

@@ -10,7 +10,6 @@ import java.util.Comparator;
  * @param file relative to the source root, such as {@code raft/Raft.java}
  * @param line 0 if unknown
  * @param rule why the construct is a problem
- * @param kind what sort of construct was found
  * @param sourceName the class or member as written in source code; empty for a lock
  */
 public record Finding(String file, int line, Rule rule, Kind kind, String sourceName)

@@ -27,8 +27,7 @@ import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Distinguishes the kit's files and packages from a solution's. Paths are relative to a source
- * root.
+ * Tells the kit's files and packages apart from a solution's. Paths are relative to a source root.
  *
  * <p>A contract is a kit file that students program against, such as {@code raft/RaftPeer.java}.
  * Contracts live in the same packages as the solution's files.
@@ -141,16 +140,16 @@ public final class KitFiles {
    * packages that {@code build/labs} names, except the kit's internal tests.
    */
   public static boolean isLabTest(Path file) {
-    return matchesAny(LISTED_TESTS, file)
+    return isListedTest(file)
         || (!KitJar.isInHandout()
             && file.getNameCount() == 2
-            && LabPackages.ALL.contains(file.getName(0).toString())
+            && TestPackages.ALL.contains(file.getName(0).toString())
             && !file.getFileName().toString().startsWith(KIT_TEST_PREFIX)
             && Files.exists(PROJECT.testSources().resolve(file)));
   }
 
   /** Holder class, so that {@code build/labs} is read only when it is needed. */
-  private static final class LabPackages {
+  private static final class TestPackages {
 
     static final Set<String> ALL = read();
 
@@ -201,8 +200,8 @@ public final class KitFiles {
     try (ZipFile jar = Files.exists(SOURCES_JAR) ? new ZipFile(SOURCES_JAR.toFile()) : null) {
       List<Path> edited = new ArrayList<>();
       for (Map.Entry<Path, Path> copy : copies.entrySet()) {
-        if (!haveSameLines(
-            originalText(copy.getKey(), jar), SourceText.of(copy.getValue()).text())) {
+        String original = originalText(copy.getKey(), jar);
+        if (!haveSameLines(original, SourceText.of(copy.getValue()).text())) {
           edited.add(copy.getValue());
         }
       }
@@ -275,17 +274,15 @@ public final class KitFiles {
         .filter(file ->
             !ownPackagesWithKitNames.contains(file.getParent())
                 || isUnedited(file, text.apply(file)))
-        .filter(file -> isKitFile(file) || isInKitPackage(file) || isFormerCodecFile(file))
+        .filter(file ->
+            isKitFile(file)
+                || isKitPackage(SolutionSources.packageOf(file))
+                || isFormerCodecFile(file))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
   private static boolean isFormerCodecFile(Path file) {
     return file.startsWith("codec") && FORMER_CODEC_FILES.contains(file.getFileName().toString());
-  }
-
-  private static boolean isInKitPackage(Path file) {
-    Path folder = file.getParent();
-    return folder != null && isKitPackage(folder.toString().replace(File.separatorChar, '.'));
   }
 
   /** Whether a dotted package name is one of the kit's packages or a subpackage of one. */

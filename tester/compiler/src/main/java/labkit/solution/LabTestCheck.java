@@ -16,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
-import labkit.ProjectLayout;
 
 /**
  * Checks that the labs' tests compile against a solution, without keeping the classes. This reveals
@@ -35,7 +34,7 @@ public final class LabTestCheck {
         .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
   }
 
-  /** The labs that a compiled solution implements. */
+  /** The labs that a compiled solution implements, except those that only extend another lab. */
   public static List<Lab> labsOf(Path classes) throws IOException {
     List<Lab> all = Lab.all();
     List<Lab> labs = new ArrayList<>();
@@ -70,14 +69,13 @@ public final class LabTestCheck {
   }
 
   /** Throws unless the tests compile for every lab that the solution implements. */
-  static void requireTestsCompile(Path classes, List<Path> libraries)
+  static void requireTestsCompile(Path classes, BuildRequest request)
       throws SolutionRejectedException, IOException {
-    List<Path> all = new ArrayList<>(libraries);
-    all.add(classes);
+    List<Path> classPath = new ArrayList<>(request.libraries());
+    classPath.add(classes);
     List<Lab> labs = labsOf(classes);
-    Map<String, String> problems =
-        problems(
-            labs.stream().map(Lab::testClass).toList(), ProjectLayout.CURRENT.testSources(), all);
+    List<String> tests = labs.stream().map(Lab::testClass).toList();
+    Map<String, String> problems = problems(tests, request.project().testSources(), classPath);
     if (!problems.isEmpty()) {
       throw new SolutionRejectedException(describeProblems(problems, labs));
     }
@@ -89,8 +87,8 @@ public final class LabTestCheck {
     problems.forEach((testClass, reason) ->
         labs.stream()
             .filter(lab -> lab.testClass().equals(testClass))
-            .limit(1)
-            .forEach(
+            .findFirst()
+            .ifPresent(
                 lab -> byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(lab.name())));
     return byReason.entrySet().stream()
         .map(each ->
@@ -108,6 +106,7 @@ public final class LabTestCheck {
   private static Map<String, String> problems(
       List<String> tests, Path sources, List<Path> classes) {
     Map<String, String> problems = new LinkedHashMap<>();
+    // Compiling the tests together is faster, so compile each one alone only if that fails.
     if (!tests.isEmpty() && errors(tests, sources, classes).isPresent()) {
       for (String test : new LinkedHashSet<>(tests)) {
         errors(List.of(test), sources, classes).ifPresent(reason -> problems.put(test, reason));
@@ -124,7 +123,7 @@ public final class LabTestCheck {
     List<Path> files =
         tests.stream().map(test -> sources.resolve(test.replace('.', '/') + ".java")).toList();
     Locale userLocale = Locale.getDefault();
-    Locale.setDefault(Locale.ENGLISH);
+    Locale.setDefault(Locale.ENGLISH); // CompilerErrors parses only English
     Optional<String> errors = Compilation.compileSilently(files, classes, options);
     Locale.setDefault(userLocale);
     return errors.map(

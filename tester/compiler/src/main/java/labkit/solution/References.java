@@ -7,6 +7,8 @@ import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.Instruction;
 import java.lang.classfile.Label;
+import java.lang.classfile.attribute.InnerClassInfo;
+import java.lang.classfile.attribute.InnerClassesAttribute;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.ConstantPool;
 import java.lang.classfile.constantpool.DynamicConstantPoolEntry;
@@ -41,7 +43,10 @@ final class References {
   private final ClassModel model;
   private final ObjIntConsumer<String> classVisitor;
   private final ObjIntConsumer<MemberReference> memberVisitor;
+
+  /** The entries already reported with a line number, which the scan of the pool skips. */
   private final Set<PoolEntry> visitedInCode = new HashSet<>();
+
   private int line;
 
   private References(
@@ -87,12 +92,9 @@ final class References {
         case NewReferenceArrayInstruction allocation -> visit(allocation.componentType());
         case NewMultiArrayInstruction allocation -> visit(allocation.arrayType());
         case ExceptionCatch handler ->
-            handler
-                .catchType()
-                .ifPresent(type ->
-                    catchTypes
-                        .computeIfAbsent(handler.handler(), _ -> new ArrayList<>())
-                        .add(type));
+            catchTypes
+                .computeIfAbsent(handler.handler(), _ -> new ArrayList<>())
+                .addAll(handler.catchType().stream().toList());
         default -> {}
       }
     }
@@ -101,15 +103,12 @@ final class References {
   private void visitPool() {
     // Skip classes that are in the pool only because they enclose this one or are nested in it.
     Set<String> innerOrOuter = new HashSet<>();
-    model
-        .findAttribute(Attributes.innerClasses())
-        .ifPresent(attribute ->
-            attribute
-                .classes()
-                .forEach(each -> {
-                  innerOrOuter.add(each.innerClass().asInternalName());
-                  each.outerClass().ifPresent(outer -> innerOrOuter.add(outer.asInternalName()));
-                }));
+    for (InnerClassesAttribute attribute : model.findAttributes(Attributes.innerClasses())) {
+      for (InnerClassInfo each : attribute.classes()) {
+        innerOrOuter.add(each.innerClass().asInternalName());
+        each.outerClass().ifPresent(outer -> innerOrOuter.add(outer.asInternalName()));
+      }
+    }
     model.superclass().ifPresent(supertype -> innerOrOuter.remove(supertype.asInternalName()));
     model.interfaces().forEach(supertype -> innerOrOuter.remove(supertype.asInternalName()));
     ConstantPool pool = model.constantPool();

@@ -147,11 +147,11 @@ public enum Rule {
     Rule best = NOT_ALLOWLISTED;
     int longestMatch = 0;
     for (Rule rule : values()) {
-      int length =
-          rule.prefixes.stream().filter(name::startsWith).mapToInt(String::length).max().orElse(0);
-      if (length > longestMatch) {
-        best = rule;
-        longestMatch = length;
+      for (String prefix : rule.prefixes) {
+        if (name.startsWith(prefix) && prefix.length() > longestMatch) {
+          best = rule;
+          longestMatch = prefix.length();
+        }
       }
     }
     return best;

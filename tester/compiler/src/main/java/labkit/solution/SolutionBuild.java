@@ -31,12 +31,10 @@ import labkit.UserCode;
  */
 public final class SolutionBuild {
 
-  /**
-   * A build's notes, which are printed again on reuse. Written last, so it marks a complete build.
-   */
+  /** A build's notes, printed again on reuse. It is written last, so it marks a complete build. */
   private static final String NOTES_FILE = "notes";
 
-  /** Holds the last verifier warning that was printed, hence "told". */
+  /** Holds the last verifier warning that was printed. */
   private static final String LAST_WARNING_FILE = "told";
 
   private static final Duration MAX_AGE = Duration.ofDays(1);
@@ -53,13 +51,14 @@ public final class SolutionBuild {
   /** The cache entry: a file named after the fingerprint that contains the class folder's name. */
   private final Path indexFile;
 
+  /** The arguments of {@link #of}, kept for rebuilding. */
   private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
 
   /** Chooses the class folder: the requested one if any, otherwise a cached or new one. */
   private SolutionBuild(Spec spec, Optional<Path> requestedFolder)
       throws SolutionRejectedException, IOException {
     this.spec = spec;
-    request = BuildRequest.from(spec.variables);
+    request = BuildRequest.from(spec.lab.project(), spec.variables);
     solution = SolutionSources.of(request);
     files = solution.without(spec.lab.otherPackages());
     cacheFolder = Files.createDirectories(spec.cacheFolder);
@@ -155,7 +154,7 @@ public final class SolutionBuild {
     try {
       List<String> notes = new ArrayList<>(SolutionLibraries.check(request.libraries()));
       notes.addAll(SolutionLibraries.extractPackages(request, classFolder));
-      new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS)
+      new Compilation(request.project(), files, List.of(), request.libraries(), Compilation.FLAGS)
           .compileInto(classFolder, notes);
       notes.addAll(SharedStatics.notes(classFolder, files));
       printIfChanged(VerifierCommand.rejectionWarning(classFolder).orElse(""));
@@ -186,8 +185,10 @@ public final class SolutionBuild {
    * solution's signatures, so they are cached separately and survive most edits.
    */
   private void addTests() throws SolutionRejectedException, IOException {
-    Path test = spec.lab.project().testSource(spec.lab.testClass());
-    Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
+    Path test = request.project().testSource(spec.lab.testClass());
+    Compilation tests =
+        new Compilation(
+            request.project(), List.of(), List.of(test), classPath(), Compilation.FLAGS);
     Path cached =
         cacheFolder.resolve("tests-" + fingerprint(ClassSignatures.of(classFolder), List.of()));
     FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));
@@ -196,7 +197,7 @@ public final class SolutionBuild {
     FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Prints a warning once: the course may permit the flagged code, so it may never change. */
+  /** Prints each warning only once, because the course may permit the code that it is about. */
   private void printIfChanged(String warning) throws IOException {
     Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
     if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {

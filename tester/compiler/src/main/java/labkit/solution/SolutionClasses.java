@@ -48,7 +48,6 @@ final class SolutionClasses {
     return classes;
   }
 
-  /** Whether the class is part of the solution. */
   boolean isInSolution(String internalName) {
     return solutionClasses.containsKey(internalName);
   }
@@ -128,6 +127,7 @@ final class SolutionClasses {
         .anyMatch(flags -> flags.has(AccessFlag.PUBLIC) || flags.has(AccessFlag.PROTECTED));
   }
 
+  /** The member's access flags; empty if the class does not declare it. */
   private static Stream<AccessFlags> flags(ClassModel model, MemberReference member) {
     return member.isField()
         ? model.fields().stream()
@@ -143,6 +143,7 @@ final class SolutionClasses {
             .map(MethodModel::flags);
   }
 
+  /** Whether the method can be called with any descriptor (JVMS §2.9.3). */
   private static boolean isSignaturePolymorphic(ClassModel model, MethodModel method) {
     return Set.of("java/lang/invoke/VarHandle", "java/lang/invoke/MethodHandle")
             .contains(model.thisClass().asInternalName())

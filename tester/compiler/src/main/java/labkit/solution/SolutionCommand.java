@@ -12,17 +12,14 @@ import java.util.Set;
 import java.util.TreeSet;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 
 /**
- * Commands that the Makefile runs on the solution chosen by its SOLUTION, RAFT and LIBS variables.
+ * Compiles the solution that the make variables SOLUTION, RAFT and LIBS choose, without tests.
  *
- * <ul>
- *   <li>{@code files} prints its source files, quoted, one per line
- *   <li>{@code raft FOLDER} compiles only its Raft into a folder, without local variable names
- * </ul>
- *
- * <p>Exits with 1 if the solution is rejected or does not compile, and with 2 if a variable is
- * invalid.
+ * <p>The Makefile runs {@code SolutionCommand raft FOLDER} to compile only the solution's Raft into
+ * a folder, without local variable names. That exits with 1 if the solution is rejected or does not
+ * compile, and with 2 if a variable is invalid.
  */
 public final class SolutionCommand {
 
@@ -32,16 +29,11 @@ public final class SolutionCommand {
 
   public static void main(String[] arguments) throws IOException {
     Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac's messages may still be localized
+    if (!arguments[0].equals(RAFT)) {
+      throw new IllegalArgumentException("no command " + arguments[0]);
+    }
     try {
-      BuildRequest request = BuildRequest.from(System.getenv());
-      switch (arguments[0]) {
-        case "files" ->
-            SolutionSources.of(request).files().values().stream()
-                .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"') // for javac's @FILE
-                .forEach(System.out::println);
-        case "raft" -> compileRaft(request, Path.of(arguments[1]));
-        default -> throw new IllegalArgumentException("no command " + arguments[0]);
-      }
+      compileRaft(BuildRequest.from(ProjectLayout.CURRENT, System.getenv()), Path.of(arguments[1]));
     } catch (SolutionRejectedException e) {
       System.exit(e.report());
     }
@@ -53,8 +45,7 @@ public final class SolutionCommand {
       extractPackages(request, folder);
     } else {
       Path raft = request.raft().orElse(request.solution());
-      compile(
-          SolutionSources.raftOnly(raft), request, folder, Compilation.FLAGS_WITHOUT_LOCAL_NAMES);
+      compile(SolutionSources.raftOnly(raft), request, folder, Compilation.FLAGS_FOR_HANDOUT);
     }
   }
 
@@ -65,9 +56,12 @@ public final class SolutionCommand {
    * @param folder receives a subfolder for each package, with its classes and their helpers
    */
   public static void compilePackages(
-      Map<String, String> variables, Collection<String> packages, Path folder)
+      ProjectLayout project,
+      Map<String, String> variables,
+      Collection<String> packages,
+      Path folder)
       throws SolutionRejectedException, IOException {
-    BuildRequest request = BuildRequest.from(variables);
+    BuildRequest request = BuildRequest.from(project, variables);
     Set<String> others = new TreeSet<>(packages);
     if (others.remove(RAFT)) {
       compileRaft(request, Files.createDirectories(folder.resolve(RAFT)));
@@ -82,8 +76,7 @@ public final class SolutionCommand {
     }
     Path allClasses = Files.createTempDirectory(folder, "solution-");
     extractPackages(request, allClasses);
-    compile(
-        SolutionSources.of(request), request, allClasses, Compilation.FLAGS_WITHOUT_LOCAL_NAMES);
+    compile(SolutionSources.of(request), request, allClasses, Compilation.FLAGS_FOR_HANDOUT);
     Set<String> labs = Lab.allPackages();
     for (String name : others) {
       List<Path> omitted = labs.stream().filter(lab -> !lab.equals(name)).map(Path::of).toList();
@@ -103,10 +96,10 @@ public final class SolutionCommand {
    */
   public static void compileAll(Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {
-    BuildRequest request = BuildRequest.from(variables);
+    BuildRequest request = BuildRequest.from(ProjectLayout.CURRENT, variables);
     extractPackages(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
-    LabTestCheck.requireTestsCompile(folder, request.libraries());
+    LabTestCheck.requireTestsCompile(folder, request);
   }
 
   private static void extractPackages(BuildRequest request, Path folder)
@@ -120,7 +113,8 @@ public final class SolutionCommand {
       throws SolutionRejectedException, IOException {
     solution.notes().forEach(System.err::println);
     List<String> notes = new ArrayList<>();
-    new Compilation(solution.files().values(), List.of(), request.libraries(), flags)
+    new Compilation(
+            request.project(), solution.files().values(), List.of(), request.libraries(), flags)
         .compileInto(folder, notes);
     notes.forEach(System.err::println);
   }

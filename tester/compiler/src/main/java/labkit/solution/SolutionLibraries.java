@@ -43,12 +43,12 @@ final class SolutionLibraries {
   /** Extracts the classes of all precompiled packages into the folder, and returns notes. */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
-    // Old kit classes in a Raft jar get a note, not a rejection. Its Lab 4 classes are omitted.
     SolutionLibraries libraries = new SolutionLibraries();
     Optional<Path> raft = request.raftJar();
     if (raft.isPresent()) {
       libraries.check(raft.get(), true);
-      extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES); // may hold a whole solution
+      // The jar may hold a whole solution, so leave out Lab 4.
+      extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES);
     }
     for (Path given : request.givenJars()) {
       extract(given, folder, List.of());
@@ -56,6 +56,7 @@ final class SolutionLibraries {
     return libraries.notes;
   }
 
+  /** A Raft jar may bundle an older kit, so its classes in kit packages get only a note. */
   private void check(Path jar, boolean isRaft) throws SolutionRejectedException {
     List<String> kitClasses = new ArrayList<>();
     List<String> kitLibraryClasses = new ArrayList<>();
@@ -128,7 +129,7 @@ final class SolutionLibraries {
         String name = className(entry.getName());
         Path file = folder.resolve(entry.getName()).normalize();
         Path relative = folder.relativize(file);
-        if (file.startsWith(folder)
+        if (file.startsWith(folder) // an entry named ../x must not escape the folder
             && omitted.stream().noneMatch(relative::startsWith)
             && !KitFiles.hasClass(name)
             && !isInKitPackage(name)) {

@@ -1,9 +1,13 @@
 package labkit.solution;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -11,7 +15,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.SourceText;
 
@@ -26,9 +29,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
   private static final Path RAFT = Path.of("raft");
 
-  /**
-   * Packages that are left out when taking Raft from another solution, since Raft never needs them.
-   */
+  /** Left out when taking Raft from another solution, since Raft never needs these packages. */
   static final List<Path> LAB_4_PACKAGES = List.of(Path.of("rsm"), Path.of("kvraft"));
 
   /** Collects the requested files, and throws if any of them is not allowed. */
@@ -55,7 +56,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * Returns the root package and all packages that its source text mentions, even indirectly.
+   * Returns the package {@code root} and all packages that its source mentions, even indirectly.
    *
    * @param omitted other labs' packages, which are never included
    * @param folder the solution's source root
@@ -67,7 +68,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         all.stream()
             .filter(file -> !copies.contains(file) && file.getNameCount() > 1)
             .filter(file -> omitted.stream().noneMatch(file::startsWith))
-            .collect(Collectors.groupingBy(SolutionSources::packageOf));
+            .collect(groupingBy(SolutionSources::packageOf));
     List<String> roots = new ArrayList<>(List.of(root.toString()));
     packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(roots::add);
     return UsedPackages.reachableFrom(
@@ -93,21 +94,19 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    * the remaining files use it, since an older solution may have its own package of that name.
    */
   Collection<Path> without(Collection<String> packages) {
-    Map<Path, Path> needed = new TreeMap<>(files);
-    needed.keySet().removeIf(file -> packages.stream().anyMatch(file::startsWith));
-    String text =
-        needed.values().stream()
-            .map(location -> SourceText.of(location).text())
-            .collect(Collectors.joining("\n"));
-    Lab.PACKAGES_ADDED_LATER.stream()
-        .filter(later -> mentions(text, later))
-        .forEach(later ->
-            files.entrySet().stream()
-                .filter(entry -> entry.getKey().startsWith(later))
-                .forEach(entry -> needed.put(entry.getKey(), entry.getValue())));
-    return needed.values();
+    String text = outside(packages).stream().map(SolutionSources::text).collect(joining("\n"));
+    Set<String> omitted = new HashSet<>(packages);
+    omitted.removeIf(name -> Lab.PACKAGES_ADDED_LATER.contains(name) && mentions(text, name));
+    return outside(omitted);
   }
 
+  private Collection<Path> outside(Collection<String> packages) {
+    Map<Path, Path> remaining = new TreeMap<>(files);
+    remaining.keySet().removeIf(file -> packages.stream().anyMatch(file::startsWith));
+    return remaining.values();
+  }
+
+  /** Gathers the files of one or more source roots, setting aside those that belong to the kit. */
   private static final class Collector {
 
     private final Map<Path, Path> files = new TreeMap<>();
@@ -143,11 +142,9 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         throw new SolutionRejectedException(rejections);
       }
       List<String> notes = new ArrayList<>();
-      List<Path> editedCopies = KitFiles.editedCopies(copies);
-      if (!editedCopies
-          .isEmpty()) { // a single note, because a solution may include a whole older kit
-        String names =
-            SourceNames.abbreviate(editedCopies.stream().map(SourceFolder::label).toList());
+      List<Path> edited = KitFiles.editedCopies(copies);
+      if (!edited.isEmpty()) { // a single note, because a solution may include a whole older kit
+        String names = SourceNames.abbreviate(edited.stream().map(SourceFolder::label).toList());
         notes.add("note: ignoring these files, because the kit uses its own versions: " + names);
       }
       KitFiles.editedCopies(kitOriginals).stream()

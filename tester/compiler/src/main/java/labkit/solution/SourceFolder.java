@@ -86,7 +86,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
         return FileVisitResult.CONTINUE;
       }
       Path file = folder.relativize(visited);
-      if (!label(folder, file).equals(visited.toString())) { // the name needed quoting
+      if (!SourceNames.isSafePath(file.toString())) {
         reject(visited, "names may contain only letters, digits, _ and $");
       } else if (isEscapingLink(visited)) {
         reject(

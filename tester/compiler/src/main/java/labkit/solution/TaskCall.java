@@ -1,5 +1,6 @@
 package labkit.solution;
 
+import java.lang.Thread.UncaughtExceptionHandler;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.TypeKind;
@@ -8,11 +9,27 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.ArrayDeque;
+import java.util.Collection;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A call that hands a task to an executor or future, which would swallow the task's exceptions.
@@ -22,35 +39,46 @@ import java.util.stream.IntStream;
  */
 record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterArguments) {
 
+  /** Named by a string, because this module does not depend on the test harness. */
   static final ClassDesc WATCHED_TASKS = ClassDesc.of("labkit.cluster.WatchedTasks");
 
-  private static final ClassDesc COLLECTION = ClassDesc.of("java.util.Collection");
-  private static final ClassDesc EXCEPTION_HANDLER =
-      ClassDesc.of("java.lang.Thread").nested("UncaughtExceptionHandler");
-
-  private static final String CONCURRENT = "java.util.concurrent";
+  private static final ClassDesc COLLECTION = describe(Collection.class);
+  private static final ClassDesc EXCEPTION_HANDLER = describe(UncaughtExceptionHandler.class);
+  private static final ClassDesc FUTURE_TASK = describe(FutureTask.class);
+  private static final ClassDesc FORK_JOIN_TASK = describe(ForkJoinTask.class);
+  private static final Set<ClassDesc> COMPLETION_STAGES =
+      describeAll(CompletableFuture.class, CompletionStage.class);
+  private static final Set<ClassDesc> SCHEDULERS =
+      describeAll(ScheduledExecutorService.class, ScheduledThreadPoolExecutor.class);
 
   // execute() is not listed, because a task that throws there kills its thread, which already fails
   // the test. A scheduler's execute() wraps the task in a future, and is handled separately.
   private static final Set<String> SWALLOWING_METHODS = Set.of("submit", "schedule");
-  private static final Set<String> SCHEDULERS =
-      Set.of("ScheduledExecutorService", "ScheduledThreadPoolExecutor");
+
   private static final Set<String> PERIODIC_METHODS =
       Set.of("scheduleAtFixedRate", "scheduleWithFixedDelay");
   private static final Set<String> HANDLER_SETTERS =
       Set.of("setUncaughtExceptionHandler", "uncaughtExceptionHandler");
 
   private static final Set<ClassDesc> TASK_TYPES =
-      Set.of(
-          EXCEPTION_HANDLER,
-          COLLECTION,
-          ClassDesc.of("java.lang.Runnable"),
-          ClassDesc.of("java.util.concurrent.Callable"),
-          ClassDesc.of("java.util.function.BiConsumer"),
-          ClassDesc.of("java.util.function.BiFunction"),
-          ClassDesc.of("java.util.function.Consumer"),
-          ClassDesc.of("java.util.function.Function"),
-          ClassDesc.of("java.util.function.Supplier"));
+      describeAll(
+          UncaughtExceptionHandler.class,
+          Collection.class,
+          Runnable.class,
+          Callable.class,
+          BiConsumer.class,
+          BiFunction.class,
+          Consumer.class,
+          Function.class,
+          Supplier.class);
+
+  static ClassDesc describe(Class<?> type) {
+    return type.describeConstable().orElseThrow();
+  }
+
+  static Set<ClassDesc> describeAll(Class<?>... types) {
+    return Stream.of(types).map(TaskCall::describe).collect(Collectors.toUnmodifiableSet());
+  }
 
   static Optional<TaskCall> of(CodeElement element) {
     return element instanceof InvokeInstruction call
@@ -85,25 +113,22 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
   // Executors are recognized by return type, because the owner may be a class of the solution.
   private static Optional<String> findWrapperMethod(
       ClassDesc owner, String method, MethodTypeDesc type) {
-    boolean returnsFuture = type.returnType().packageName().equals(CONCURRENT);
+    boolean returnsFuture = type.returnType().packageName().equals(Future.class.getPackageName());
     if (returnsFuture && PERIODIC_METHODS.contains(method)) {
       return Optional.of("repeated"); // the wrapper for periodic tasks
     }
     if (method.equals("setDefaultUncaughtExceptionHandler")) {
       return Optional.of("second"); // the wrapper that runs the kit's handler first
     }
-    String jdkOwner = owner.packageName().equals(CONCURRENT) ? owner.displayName() : "";
     boolean swallowsExceptions =
         (returnsFuture && SWALLOWING_METHODS.contains(method))
             || (method.equals("invokeAll") && type.parameterList().contains(COLLECTION))
             || (HANDLER_SETTERS.contains(method)
                 && type.parameterList().equals(List.of(EXCEPTION_HANDLER)))
-            || switch (jdkOwner) {
-              case "CompletableFuture", "CompletionStage" -> true;
-              case "FutureTask" -> method.equals("<init>");
-              case "ForkJoinTask" -> method.startsWith("adapt");
-              default -> SCHEDULERS.contains(jdkOwner) && method.equals("execute");
-            };
+            || COMPLETION_STAGES.contains(owner)
+            || (owner.equals(FUTURE_TASK) && method.equals("<init>"))
+            || (owner.equals(FORK_JOIN_TASK) && method.startsWith("adapt"))
+            || (SCHEDULERS.contains(owner) && method.equals("execute"));
     return swallowsExceptions ? Optional.of("watched") : Optional.empty();
   }
 

@@ -83,7 +83,7 @@ public final class TaskInstrumenter {
   }
 
   private static CodeTransform wrapTasks(MethodReferenceRewriter references) {
-    int[] line = {1};
+    int[] line = {1}; // the current source line, which a bridge method shows in stack traces
     return (code, element) -> {
       TaskCall.of(element).ifPresent(call -> call.emitTaskWrapping(code));
       if (element instanceof LineNumber lineNumber) {

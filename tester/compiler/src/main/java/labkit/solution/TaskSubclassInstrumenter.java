@@ -16,6 +16,10 @@ import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CountedCompleter;
+import java.util.concurrent.ForkJoinTask;
+import java.util.concurrent.RecursiveAction;
+import java.util.concurrent.RecursiveTask;
 
 /**
  * Instruments the methods that the JDK calls and whose exceptions it swallows: a ForkJoinTask's
@@ -30,10 +34,11 @@ final class TaskSubclassInstrumenter {
   private static final MethodTypeDesc TAKES_THROWABLE =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable);
   private static final MethodTypeDesc TAKES_THREAD_AND_THROWABLE =
-      TAKES_THROWABLE.insertParameterTypes(0, ClassDesc.of("java.lang.Thread"));
+      TAKES_THROWABLE.insertParameterTypes(0, TaskCall.describe(Thread.class));
 
-  private static final Set<String> TASK_CLASSES =
-      Set.of("RecursiveAction", "RecursiveTask", "CountedCompleter", "ForkJoinTask");
+  private static final Set<ClassDesc> TASK_CLASSES =
+      TaskCall.describeAll(
+          RecursiveAction.class, RecursiveTask.class, CountedCompleter.class, ForkJoinTask.class);
   private static final Set<String> COMPUTE_METHODS = Set.of("compute", "exec");
 
   private final boolean isTask;
@@ -41,10 +46,8 @@ final class TaskSubclassInstrumenter {
 
   private TaskSubclassInstrumenter(ClassModel model) {
     ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
-    isTask =
-        parent.packageName().equals("java.util.concurrent")
-            && TASK_CLASSES.contains(parent.displayName());
-    isThreadGroup = parent.equals(ClassDesc.of("java.lang.ThreadGroup"));
+    isTask = TASK_CLASSES.contains(parent);
+    isThreadGroup = parent.equals(TaskCall.describe(ThreadGroup.class));
   }
 
   /** Returns the instrumented class, or empty if it has no such methods. */
@@ -89,10 +92,10 @@ final class TaskSubclassInstrumenter {
     } else {
       Label begin = code.newBoundLabel();
       body.forEach(code::with);
-      Label end = code.newBoundLabel();
+      Label end = code.newBoundLabel(); // also where the handler below starts
       code.dup().invokestatic(TaskCall.WATCHED_TASKS, "thrown", TAKES_THROWABLE).athrow();
-      code.exceptionCatchAll(
-          begin, end, end); // registered last, so that the method's own handlers take precedence
+      // Registered last, so that the method's own handlers take precedence.
+      code.exceptionCatchAll(begin, end, end);
     }
   }
 }

@@ -59,7 +59,7 @@ public final class UsedPackages {
    */
   private static Set<String> mentioned(String text, Set<String> packages) {
     Set<String> mentioned = new HashSet<>();
-    Deque<String> qualifiers = new ArrayDeque<>();
+    Deque<String> qualifiers = new ArrayDeque<>(); // the current dotted name, last part first
     Matcher word = NAME_AND_DOT.matcher(text);
     for (int end = -1; word.find(); end = word.end()) {
       if (word.start() != end) {

@@ -52,9 +52,7 @@ public final class Verifier {
         (member, line) -> verifyUse(member, file, line));
   }
 
-  /**
-   * Whether the class is in a named package and does not clash with the JDK, a library or the kit.
-   */
+  /** Whether the class is in a named package and clashes with no JDK, library or kit class. */
   private static boolean isLegalSolutionClassName(String name) {
     String outermost = name.replaceFirst("\\$.*", "");
     return outermost.contains(".")
@@ -96,8 +94,9 @@ public final class Verifier {
   }
 
   private void verifyClassUse(String internalName, String file, int line) {
-    if (!classes.isInSolution(internalName) && !allowList.allows(binaryName(internalName))) {
-      reject(binaryName(internalName), binaryName(internalName), file, line);
+    String name = binaryName(internalName);
+    if (!classes.isInSolution(internalName) && !allowList.allows(name)) {
+      reject(name, name, file, line);
     }
   }
 
@@ -108,8 +107,7 @@ public final class Verifier {
       return;
     }
     verifyUse(member, declaring.get(), file, line);
-    // Also check the class through which the member was referenced, unless it is the declaring
-    // class, which was checked above.
+    // If the member is inherited, also check the subclass through which it was referenced.
     SolutionClasses.elementType(member.owner())
         .filter(owner -> !declaring.get().thisClass().asInternalName().equals(owner))
         .ifPresent(owner -> verifyClassUse(owner, file, line));

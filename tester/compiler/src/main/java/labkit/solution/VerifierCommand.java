@@ -63,17 +63,15 @@ public final class VerifierCommand {
     List<Finding> rejected =
         Verifier.verify(AllowList.ofKit(), folder).stream()
             .filter(each -> !isHarmless(each))
-            .sorted()
             .toList();
-    return rejected.stream()
-        .findFirst()
-        .map(first ->
-            NOTE_PREFIX
-                + "%s: the grader may reject %s%s; run make check-submission to see why"
-                    .formatted(
-                        first.location(),
-                        first.sourceName(),
-                        rejected.size() > 1 ? " and %d more".formatted(rejected.size() - 1) : ""));
+    if (rejected.isEmpty()) {
+      return Optional.empty();
+    }
+    Finding first = rejected.getFirst();
+    String more = rejected.size() > 1 ? " and %d more".formatted(rejected.size() - 1) : "";
+    return Optional.of(
+        "%s%s: the grader may reject %s%s; run make check-submission to see why"
+            .formatted(NOTE_PREFIX, first.location(), first.sourceName(), more));
   }
 
   /**
@@ -106,7 +104,7 @@ public final class VerifierCommand {
 
   private static boolean isHarmless(Finding finding) {
     return HARMLESS_RULES.contains(finding.rule())
-        || matchesAny(HARMLESS_NAMES, finding.sourceName());
+        || HARMLESS_NAMES.stream().anyMatch(pattern -> matches(pattern, finding.sourceName()));
   }
 
   /** Whether the list names the finding, or the class that it belongs to. */
@@ -118,11 +116,9 @@ public final class VerifierCommand {
                     && finding.sourceName().startsWith(name + ".")));
   }
 
-  private static boolean matchesAny(Collection<String> patterns, String name) {
-    return patterns.stream()
-        .anyMatch(pattern ->
-            pattern.endsWith(".*")
-                ? (name + ".").startsWith(pattern.substring(0, pattern.length() - 1))
-                : name.equals(pattern));
+  private static boolean matches(String pattern, String name) {
+    return pattern.endsWith(".*")
+        ? (name + ".").startsWith(pattern.substring(0, pattern.length() - 1))
+        : name.equals(pattern);
   }
 }

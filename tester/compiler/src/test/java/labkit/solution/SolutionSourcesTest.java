@@ -16,6 +16,7 @@ import java.util.zip.ZipOutputStream;
 import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,7 +157,8 @@ class SolutionSourcesTest {
     write(other, "shell/Unneeded.java", "package shell; class Unneeded {}");
     write(other, "rsm/Rsm.java", "package rsm; class Rsm {}");
     write("rsm/Rsm.java", "package rsm; class Rsm { int mine; }");
-    BuildRequest request = new BuildRequest(folder, Optional.of(other), List.of(), List.of());
+    BuildRequest request =
+        new BuildRequest(ProjectLayout.CURRENT, folder, Optional.of(other), List.of(), List.of());
     assertThat(SolutionSources.of(request).files())
         .containsOnlyKeys(
             Path.of("raft/Raft.java"),
@@ -179,10 +181,10 @@ class SolutionSourcesTest {
   @MethodSource("hostileNames")
   @ValueSource(strings = {"a*", ""})
   void rejectsHostilePaths(String value) {
-    assertThat(rejections(() -> BuildRequest.from(Map.of("SOLUTION", value)))).hasSize(1);
+    assertThat(rejections(() -> request(Map.of("SOLUTION", value)))).hasSize(1);
     if (!value.isEmpty()) { // an empty value means none
-      assertThat(rejections(() -> BuildRequest.from(Map.of("RAFT", value)))).hasSize(1);
-      assertThat(rejections(() -> BuildRequest.from(Map.of("LIBS", value)))).hasSize(1);
+      assertThat(rejections(() -> request(Map.of("RAFT", value)))).hasSize(1);
+      assertThat(rejections(() -> request(Map.of("LIBS", value)))).hasSize(1);
     }
   }
 
@@ -190,7 +192,7 @@ class SolutionSourcesTest {
   void suggestsTheSourceRootWhenGivenAProjectFolder(@TempDir Path elsewhere) throws IOException {
     Map<String, String> value = Map.of("SOLUTION", elsewhere.toString());
     String packages = String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all())));
-    assertThat(rejections(() -> BuildRequest.from(value)))
+    assertThat(rejections(() -> request(value)))
         .singleElement()
         .asString()
         .contains("SOLUTION=" + elsewhere, packages)
@@ -198,7 +200,7 @@ class SolutionSourcesTest {
 
     write(elsewhere, "src/skeleton/java/raft/Raft.java", "");
     write(elsewhere, "src/main/java/rsm/Rsm.java", "");
-    assertThat(rejections(() -> BuildRequest.from(value)))
+    assertThat(rejections(() -> request(value)))
         .singleElement()
         .asString()
         .endsWith("SOLUTION=" + elsewhere + "/src/main/java?");
@@ -214,12 +216,11 @@ class SolutionSourcesTest {
 
   @Test
   void rejectsMissingPaths() {
-    assertThat(rejections(() -> BuildRequest.from(Map.of("SOLUTION", folder + "/none"))))
+    assertThat(rejections(() -> request(Map.of("SOLUTION", folder + "/none"))))
         .singleElement()
         .asString()
         .contains("SOLUTION", folder + "/none");
-    assertThat(rejections(() -> BuildRequest.from(Map.of("LIBS", folder + "/none.jar"))))
-        .hasSize(1);
+    assertThat(rejections(() -> request(Map.of("LIBS", folder + "/none.jar")))).hasSize(1);
   }
 
   // ---- Libraries
@@ -246,7 +247,8 @@ class SolutionSourcesTest {
   @Test
   void ignoresOldKitClassesInARaftJar() throws Exception {
     Path jar = jar("raft/Mine.class", "raft/Persister.class", "labrpc/Gone.class");
-    BuildRequest request = new BuildRequest(folder, Optional.of(jar), List.of(), List.of());
+    BuildRequest request =
+        new BuildRequest(ProjectLayout.CURRENT, folder, Optional.of(jar), List.of(), List.of());
     Path classes = folder.resolve("classes").toAbsolutePath();
     assertThat(SolutionLibraries.extractPackages(request, classes))
         .singleElement()
@@ -281,10 +283,10 @@ class SolutionSourcesTest {
     Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
     lines.addAll(rejections(() -> sources(folder)));
     for (String variable : List.of("SOLUTION", "RAFT", "LIBS")) {
-      lines.addAll(rejections(() -> BuildRequest.from(Map.of(variable, "none"))));
+      lines.addAll(rejections(() -> request(Map.of(variable, "none"))));
     }
     for (String solution : List.of("", "a;b", "docs")) {
-      lines.addAll(rejections(() -> BuildRequest.from(Map.of("SOLUTION", solution))));
+      lines.addAll(rejections(() -> request(Map.of("SOLUTION", solution))));
     }
     Path jar = jar("labkit/checker/Mine.class");
     lines.addAll(rejections(() -> SolutionLibraries.check(List.of(jar))));
@@ -299,7 +301,8 @@ class SolutionSourcesTest {
   // ---- Helpers
 
   private static SolutionSources sources(Path solution) throws SolutionRejectedException {
-    return SolutionSources.of(new BuildRequest(solution, Optional.empty(), List.of(), List.of()));
+    return SolutionSources.of(
+        new BuildRequest(ProjectLayout.CURRENT, solution, Optional.empty(), List.of(), List.of()));
   }
 
   private void write(String file, String text) throws IOException {
@@ -324,5 +327,10 @@ class SolutionSourcesTest {
     Throwable rejection = org.assertj.core.api.Assertions.catchThrowable(code);
     assertThat(rejection).isInstanceOf(SolutionRejectedException.class);
     return String.valueOf(rejection.getMessage()).lines().toList();
+  }
+
+  private static BuildRequest request(Map<String, String> variables)
+      throws SolutionRejectedException {
+    return BuildRequest.from(ProjectLayout.CURRENT, variables);
   }
 }

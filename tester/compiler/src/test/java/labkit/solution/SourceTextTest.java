@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -54,7 +55,8 @@ class SourceTextTest {
     Path classes = Files.createDirectory(folder.resolve("classes"));
     List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
     List<String> notes = new ArrayList<>();
-    new Compilation(List.of(file), List.of(), List.of(), flags).compileInto(classes, notes);
+    new Compilation(ProjectLayout.CURRENT, List.of(file), List.of(), List.of(), flags)
+        .compileInto(classes, notes);
     assertThat(Files.readAllBytes(classes.resolve("raft/Greeting.class")))
         .containsSequence("Grüße".getBytes(UTF_8));
     assertThat(notes).hasSize(encoded.description().startsWith("old") ? 1 : 0);

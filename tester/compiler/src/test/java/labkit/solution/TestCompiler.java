@@ -10,6 +10,7 @@ import java.util.Optional;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import labkit.ProjectLayout;
 
 /** Compiles sample sources for tests. */
 final class TestCompiler {
@@ -64,7 +65,8 @@ final class TestCompiler {
 
   /** Compiles a solution, leaving out its copies of kit files. */
   static Path compileSolution(Path folder, Path solution) throws Exception {
-    BuildRequest request = new BuildRequest(solution, Optional.empty(), List.of(), List.of());
+    BuildRequest request =
+        new BuildRequest(ProjectLayout.CURRENT, solution, Optional.empty(), List.of(), List.of());
     return compile(folder, List.copyOf(SolutionSources.of(request).files().values()));
   }
 }

@@ -22,10 +22,7 @@ final class DeadLinks {
   /** A line for each dead link in a handout's folder. */
   static List<String> find(Path folder) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (Path file : HandoutCommand.filesIn(folder)) {
-      if (!file.toString().endsWith(".md")) {
-        continue;
-      }
+    for (Path file : HandoutCommand.markdownFilesIn(folder)) {
       for (MatchResult link : LINK.matcher(Files.readString(file)).results().toList()) {
         String target = link.group(1);
         if (!URL.matcher(target).matches()

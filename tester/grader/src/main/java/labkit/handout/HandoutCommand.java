@@ -1,7 +1,8 @@
 package labkit.handout;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -34,8 +35,7 @@ public final class HandoutCommand {
 
   private static final int EXIT_USAGE = 2;
   private static final String NAME = "raft-labs";
-  private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
-  private static final Path SCRIPTS = PROJECT.scripts();
+
   private static final Path DOCS = Path.of("docs");
   private static final Path RULES = DOCS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCS.resolve("pictures");
@@ -57,6 +57,9 @@ public final class HandoutCommand {
       docs/rpc.md docs/scripts.md docs/simulated-test.md docs/simulation.md
       """;
 
+  /** The kit's repository. Its paths are relative, so they also locate files in the handout. */
+  private final ProjectLayout project;
+
   private final Path folder;
   private final List<Lab> labs;
   private final Map<String, String> environment;
@@ -69,12 +72,14 @@ public final class HandoutCommand {
 
   private final Set<String> precompiledPackages;
 
-  private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> environment)
+  private HandoutCommand(
+      ProjectLayout project, Path folder, List<Lab> labs, Map<String, String> environment)
       throws IOException {
+    this.project = project;
     this.folder = folder;
     this.labs = labs;
     this.environment = environment;
-    pages = new LabPages(labs, Lab.all());
+    pages = new LabPages(labs, Lab.all(project));
     studentPackages = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
     precompiledPackages = Lab.precompiledPackages(labs);
@@ -84,30 +89,30 @@ public final class HandoutCommand {
   }
 
   public static void main(String[] arguments) throws IOException {
+    ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(arguments[0]);
     // Here, as in Lab.part(), a part is a whole lab, such as 3.
     List<String> parts = Stream.of(arguments[1].split("\\s+")).filter(p -> !p.isEmpty()).toList();
-    List<Lab> all = Lab.all();
+    List<Lab> all = Lab.all(project);
     String choicesHint =
         all.stream()
             .map(Lab::part)
             .distinct()
-            .collect(Collectors.joining(", ", "choose from ", ""));
+            .collect(Collectors.joining(", ", "choose from ", " (put several in quotes)"));
     for (String part : parts) {
       if (all.stream().noneMatch(lab -> lab.part().equals(part))) {
-        exitWithError(
-            "PARTS: unknown lab " + part + "; " + choicesHint + " (put several in quotes)");
+        exitWithError("PARTS: unknown lab " + part + "; " + choicesHint);
       }
     }
     if (parts.isEmpty()) {
-      exitWithError("PARTS: no labs selected; " + choicesHint + " (put several in quotes)");
+      exitWithError("PARTS: no labs selected; " + choicesHint);
     }
     try {
       AllowList.ofKit(); // validate it now, because students get a copy
     } catch (IllegalArgumentException e) {
       exitWithError(String.valueOf(e.getMessage()));
     }
-    SolutionLeaks leaks = new SolutionLeaks(PROJECT);
+    SolutionLeaks leaks = new SolutionLeaks(project);
     if (!leaks.errors().isEmpty()) {
       exitWithError(String.join("\n", leaks.errors()));
     }
@@ -118,14 +123,14 @@ public final class HandoutCommand {
     Path zip = out.resolve(NAME + ".zip");
     Files.deleteIfExists(zip);
     try {
-      new HandoutCommand(folder, labs, System.getenv()).write(leaks);
+      new HandoutCommand(project, folder, labs, System.getenv()).write(leaks);
     } catch (SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()));
     }
     leaks.copiesIn(folder).forEach(HandoutCommand::printNote);
     DeadLinks.find(folder).forEach(System.err::println);
     Archive.write(zip, out, folder);
-    System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
+    System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) / 1024);
   }
 
   private static void printNote(String message) {
@@ -139,19 +144,17 @@ public final class HandoutCommand {
 
   private void write(SolutionLeaks leaks) throws IOException, SolutionRejectedException {
     HandoutLibraries libraries =
-        new HandoutLibraries(new ProjectLayout(folder).lib(), neededPackages);
+        new HandoutLibraries(project, new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);
     copyFiles();
     writeLabSpecificFiles();
-    // The starter code, the contracts (interfaces and message types) that it implements, and the
-    // tests.
-    copyPackages(PROJECT.skeletons(), PROJECT.mainSources(), studentPackages, _ -> true);
-    copyPackages(
-        PROJECT.mainSources(), PROJECT.mainSources(), neededPackages, KitFiles::isContract);
+    // The starter code, and the contracts (interfaces and message types) that it implements.
+    copyPackages(project.skeletons(), project.mainSources(), studentPackages, _ -> true);
+    copyPackages(project.mainSources(), neededPackages, KitFiles::isContract);
     copyTests(leaks.privateTests());
     copyImportedContracts();
     Map<String, String> replacements =
-        new HashMap<>(new LabTexts(folder, labs, precompiledPackages).placeholders());
+        new HashMap<>(new LabTexts(project, folder, labs, precompiledPackages).placeholders());
     replacements.put("@libraries", libraries.dependencies());
     for (Path file : templateFiles()) {
       fillPlaceholders(file, replacements);
@@ -169,13 +172,10 @@ public final class HandoutCommand {
   }
 
   private void removeLinksToOtherLabs() throws IOException {
-    for (Path file : filesIn(folder)) {
-      if (file.toString().endsWith(".md")) {
-        // ISO-8859-1 preserves every byte, whatever encoding the instructor wrote the page in.
-        String page = Files.readString(file, StandardCharsets.ISO_8859_1);
-        Files.writeString(
-            file, pages.adapt(folder.relativize(file), page), StandardCharsets.ISO_8859_1);
-      }
+    for (Path file : markdownFilesIn(folder)) {
+      // ISO-8859-1 preserves every byte, whatever encoding the instructor wrote the page in.
+      String page = Files.readString(file, ISO_8859_1);
+      Files.writeString(file, pages.adapt(folder.relativize(file), page), ISO_8859_1);
     }
   }
 
@@ -191,8 +191,8 @@ public final class HandoutCommand {
     for (Path file : templateFiles()) {
       copy(TEMPLATES.resolve(file), file);
     }
-    if (Files.exists(SCRIPTS)) {
-      copyPackages(SCRIPTS, SCRIPTS, studentPackages, _ -> true);
+    if (Files.exists(project.scripts())) {
+      copyPackages(project.scripts(), studentPackages, _ -> true);
     }
   }
 
@@ -202,10 +202,8 @@ public final class HandoutCommand {
    */
   private void copyLinkedPictures() throws IOException {
     StringBuilder markdown = new StringBuilder();
-    for (Path file : filesIn(folder)) {
-      if (file.toString().endsWith(".md")) {
-        markdown.append(SourceText.of(file).text().replace("%20", " "));
-      }
+    for (Path file : markdownFilesIn(folder)) {
+      markdown.append(SourceText.of(file).text().replace("%20", " "));
     }
     for (Path picture : filesIn(PICTURES)) {
       if (markdown.indexOf(DOCS.relativize(picture).toString()) >= 0) {
@@ -216,30 +214,29 @@ public final class HandoutCommand {
 
   private void copyTests(Set<Path> withheld) throws IOException {
     copyPackages(
-        PROJECT.testSources(),
-        PROJECT.testSources(),
+        project.testSources(),
         neededPackages,
         file -> KitFiles.isLabTest(file) && !withheld.contains(file));
     withheld.forEach(file ->
         printNote(
-            PROJECT.testSources().resolve(file)
+            project.testSources().resolve(file)
                 + " is left out of the handout, because build/lab-tests does not list it"));
   }
 
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
   private void writeLabSpecificFiles() throws IOException {
-    writeText(PROJECT.labList(), filteredLabList());
+    writeText(project.labList(), filteredLabList());
     writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
     Stream<String> tests =
-        KitFiles.tests().stream().map(file -> PROJECT.testSources().relativize(file) + "\n");
-    writeText(PROJECT.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
-    Path flags = PROJECT.buildFile("sim.args");
+        KitFiles.tests().stream().map(file -> project.testSources().relativize(file) + "\n");
+    writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
+    Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }
 
   /** Leaves a file without placeholders untouched, because it may be binary. */
   private void fillPlaceholders(Path file, Map<String, String> replacements) throws IOException {
-    String bytes = Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
+    String bytes = Files.readString(folder.resolve(file), ISO_8859_1);
     if (replacements.keySet().stream().anyMatch(bytes::contains)) {
       String text = Files.readString(folder.resolve(file));
       for (Map.Entry<String, String> each : replacements.entrySet()) {
@@ -251,9 +248,9 @@ public final class HandoutCommand {
 
   private void writeLibraries(HandoutLibraries libraries)
       throws IOException, SolutionRejectedException {
-    Path classes = Files.createTempDirectory(PROJECT.target(), "given-");
+    Path classes = Files.createTempDirectory(project.target(), "given-");
     try {
-      SolutionCommand.compilePackages(environment, precompiledPackages, classes);
+      SolutionCommand.compilePackages(project, environment, precompiledPackages, classes);
       libraries.write(classes, precompiledPackages);
     } finally {
       FileTree.delete(classes);
@@ -263,11 +260,11 @@ public final class HandoutCommand {
   /** The contents of build/labs, without the labs that are left out. */
   private String filteredLabList() throws IOException {
     Set<String> names =
-        Lab.all().stream()
+        Lab.all(project).stream()
             .filter(lab -> neededPackages.contains(lab.testPackage()))
             .map(Lab::name)
             .collect(Collectors.toSet());
-    return Files.readAllLines(PROJECT.labList()).stream()
+    return Files.readAllLines(project.labList()).stream()
         .filter(line -> line.startsWith("#") || names.contains(line.replaceFirst("\\s.*", "")))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
@@ -275,10 +272,10 @@ public final class HandoutCommand {
 
   /** Adds contracts imported from other labs, such as Lab 4's messages that Lab 2 uses. */
   private void copyImportedContracts() throws IOException {
-    Set<String> others = new TreeSet<>(Lab.all().stream().map(Lab::testPackage).toList());
+    Set<String> others = new TreeSet<>(Lab.all(project).stream().map(Lab::testPackage).toList());
     others.removeAll(neededPackages);
     Set<Path> imported = new TreeSet<>();
-    for (Path file : filesIn(folder.resolve(PROJECT.mainSources()))) {
+    for (Path file : filesIn(folder.resolve(project.mainSources()))) {
       IMPORT
           .matcher(Files.readString(file))
           .results()
@@ -286,10 +283,12 @@ public final class HandoutCommand {
           .forEach(imported::add);
     }
     copyPackages(
-        PROJECT.mainSources(),
-        PROJECT.mainSources(),
-        others,
-        it -> KitFiles.isContract(it) && imported.contains(it));
+        project.mainSources(), others, it -> KitFiles.isContract(it) && imported.contains(it));
+  }
+
+  private void copyPackages(Path root, Set<String> packages, Predicate<Path> isWanted)
+      throws IOException {
+    copyPackages(root, root, packages, isWanted);
   }
 
   private void copyPackages(Path from, Path to, Set<String> packages, Predicate<Path> isWanted)
@@ -315,6 +314,10 @@ public final class HandoutCommand {
     return FileTree.files(folder).stream()
         .filter(file -> !isLeftover(folder.relativize(file)))
         .toList();
+  }
+
+  static List<Path> markdownFilesIn(Path folder) throws IOException {
+    return filesIn(folder).stream().filter(file -> file.toString().endsWith(".md")).toList();
   }
 
   private static boolean isLeftover(Path path) {

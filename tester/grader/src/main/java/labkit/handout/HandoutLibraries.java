@@ -52,6 +52,7 @@ final class HandoutLibraries {
 
   private static final List<String> INSTRUCTOR_ONLY = List.of("labkit/grader/", "labkit/handout/");
 
+  private final ProjectLayout project;
   private final Path folder;
   private final Set<String> packages;
   private final List<Path> libraries;
@@ -59,8 +60,9 @@ final class HandoutLibraries {
   /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
   private final List<Path> kitJars = new ArrayList<>();
 
-  /** The kit's jar will include only the test scripts for these packages. */
-  HandoutLibraries(Path folder, Set<String> packages) {
+  /** The kit's jar will include the scenario scripts of only these lab packages. */
+  HandoutLibraries(ProjectLayout project, Path folder, Set<String> packages) {
+    this.project = project;
     this.folder = folder;
     this.packages = packages;
     kitJars.add(folder.resolve("kit.jar"));
@@ -116,7 +118,7 @@ final class HandoutLibraries {
     return entries;
   }
 
-  /** The kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
+  /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
   private void writeKit() throws IOException {
     Map<String, byte[]> entries = entries(KitJar.path(), this::isForStudents);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
@@ -143,7 +145,7 @@ final class HandoutLibraries {
     for (Path root : TesterSources.roots()) {
       addSources(root, _ -> true, entries);
     }
-    addSources(ProjectLayout.CURRENT.mainSources(), KitFiles::isContract, entries);
+    addSources(project.mainSources(), KitFiles::isContract, entries);
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }
 
@@ -160,19 +162,16 @@ final class HandoutLibraries {
 
   /** The pom's dependencies, which point into {@code lib} so that Maven downloads nothing. */
   String dependencies() {
-    List<String> dependencies = new ArrayList<>();
-    for (Path library : libraries) {
-      dependencies.add(dependency(group(library), artifact(library), version(library), library));
+    StringBuilder xml = new StringBuilder();
+    for (Path jar : libraries) {
+      String version = jar.getName(jar.getNameCount() - 2).toString();
+      xml.append(dependency(group(jar), artifact(jar), version, jar));
     }
     for (Path jar : kitJars) {
       String name = jar.getFileName().toString().replace(".jar", "");
-      dependencies.add(dependency("raftlab", name, "1", jar));
+      xml.append(dependency("raftlab", name, "1", jar));
     }
-    return String.join("", dependencies);
-  }
-
-  private static String version(Path jar) {
-    return jar.getName(jar.getNameCount() - 2).toString();
+    return xml.toString();
   }
 
   static String group(Path jar) {

@@ -21,28 +21,17 @@ import labkit.ProjectLayout;
  * Generates the lab-specific text in a handout's README and IDE settings. It is derived from the
  * list of labs, the skeletons and the docs' titles, so a new lab appears automatically. As in
  * {@link Lab#part}, a "part" here is a whole lab: a number such as 3, or a custom lab's name.
+ *
+ * @param folder the handout, whose other files must already have been copied
+ * @param labs the labs that students implement
+ * @param precompiled the packages that students get precompiled
  */
-final class LabTexts {
+record LabTexts(
+    ProjectLayout project, Path folder, List<Lab> labs, Collection<String> precompiled) {
 
   /** The rows of a table that has packages in its second column. */
   private static final Pattern PACKAGE_TABLE =
       Pattern.compile("(?m)(?:^\\| \\w+ \\| `.*` \\|\\R)+");
-
-  private final Path folder;
-  private final List<Lab> labs;
-  private final Collection<String> precompiled;
-
-  /**
-   * Describes a handout whose other files have already been copied.
-   *
-   * @param labs the labs that students implement
-   * @param precompiled the packages that students get precompiled
-   */
-  LabTexts(Path folder, List<Lab> labs, Collection<String> precompiled) {
-    this.folder = folder;
-    this.labs = labs;
-    this.precompiled = precompiled;
-  }
 
   /** The replacement for each placeholder in src/handout. */
   Map<String, String> placeholders() throws IOException {
@@ -58,12 +47,11 @@ final class LabTexts {
   /** Rewrites the table in the submission rules to list the packages of these labs. */
   static String replacePackageTable(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
-    all.stream()
-        .filter(lab -> !lab.extendsOneOf(all))
-        .forEach(lab ->
-            packages
-                .computeIfAbsent(lab.part(), _ -> new LinkedHashSet<>())
-                .addAll(lab.packages()));
+    for (Lab lab : all) {
+      if (!lab.extendsOneOf(all)) {
+        packages.computeIfAbsent(lab.part(), _ -> new LinkedHashSet<>()).addAll(lab.packages());
+      }
+    }
     StringBuilder rows = new StringBuilder();
     packages.forEach((part, names) ->
         rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", names))));
@@ -89,6 +77,7 @@ final class LabTexts {
     return "make %-10s # %s".formatted(target, purpose);
   }
 
+  /** The README's list of what students implement and what they get precompiled. */
   private List<String> taskLines() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String part : labs.stream().map(Lab::part).distinct().toList()) {
@@ -103,7 +92,7 @@ final class LabTexts {
       lines.add("  You implement " + String.join(", ", files) + ".");
     }
     if (!precompiled.isEmpty()) {
-      List<Lab> all = Lab.all();
+      List<Lab> all = Lab.all(project);
       String packages =
           precompiled.stream()
               .map(name -> "`%s` (%s)".formatted(name, displayName(partOwning(name, all))))
@@ -131,8 +120,8 @@ final class LabTexts {
         .orElse(packageName);
   }
 
-  private static List<String> skeletonClassNames(String packageName) throws IOException {
-    Path skeletons = ProjectLayout.CURRENT.skeletons();
+  private List<String> skeletonClassNames(String packageName) throws IOException {
+    Path skeletons = project.skeletons();
     return HandoutCommand.filesIn(skeletons).stream()
         .map(skeletons::relativize)
         .filter(file -> file.startsWith(packageName))

@@ -45,7 +45,7 @@ final class SolutionLeaks {
     javaFiles(project.skeletons())
         .forEach(file -> publicSources.add(text(project.skeletons().resolve(file))));
     KitFiles.tests().forEach(file -> publicSources.add(text(file)));
-    Set<Path> labsWithOtherContracts =
+    Set<Path> labsWithNonRpcContracts =
         contracts.stream()
             .filter(file -> !isInRpcPackage(file))
             .map(file -> file.getName(0))
@@ -55,7 +55,7 @@ final class SolutionLeaks {
       // A lab that keeps its whole contract in rpc may deliberately provide message types that no
       // test uses.
       boolean mayBeIntended =
-          !labsWithOtherContracts.contains(file.getName(0))
+          !labsWithNonRpcContracts.contains(file.getName(0))
               && !SourceUses.declaresClass(text(project.mainSources().resolve(file)));
       (mayBeIntended ? notes : errors).add(describeUnused(file));
     }
@@ -90,6 +90,7 @@ final class SolutionLeaks {
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
     List<String> publicSources = new ArrayList<>();
+    // Each lab's own test classes are always public, so treat their names as mentions.
     for (Lab lab : Lab.all(project)) {
       publicSources.add(lab.testClass());
       lab.forScripts().ifPresent(scripts -> publicSources.add(scripts.testClass()));
@@ -114,7 +115,7 @@ final class SolutionLeaks {
     for (Path relative : javaFiles(project.mainSources())) {
       Path solution = project.mainSources().resolve(relative);
       if (KitFiles.isContract(relative) || text(solution).contains("Your code here")) {
-        continue;
+        continue; // a contract or unfinished starter code gives nothing away
       }
       for (Path file : files) {
         if (Files.size(file) == Files.size(solution) && Files.mismatch(file, solution) < 0) {
@@ -131,7 +132,7 @@ final class SolutionLeaks {
     return file.getNameCount() == 3 && file.getName(1).toString().equals("rpc");
   }
 
-  /** The Java files with types below a source root, relative to it. */
+  /** The Java files below a source root, relative to it, except package-info.java. */
   private static List<Path> javaFiles(Path root) throws IOException {
     return HandoutCommand.filesIn(root).stream()
         .filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))

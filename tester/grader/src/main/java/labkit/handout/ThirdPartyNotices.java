@@ -75,13 +75,9 @@ public final class ThirdPartyNotices {
     boolean hasVersion = parts.matches();
     String artifact = hasVersion ? parts.group("artifact") : name;
     Library library = libraries.getOrDefault(artifact, new Library("unknown", "unknown"));
+    String version = hasVersion ? parts.group("version") : "unknown";
     table.append(
-        "| `%s` | %s | %s | %s |\n"
-            .formatted(
-                name,
-                hasVersion ? parts.group("version") : "unknown",
-                library.license(),
-                library.url()));
+        "| `%s` | %s | %s | %s |\n".formatted(name, version, library.license, library.url));
     boolean hasLicense = addTextsInside(jar) || addBundledLicense(name, artifact, library);
     if (!hasLicense || !libraries.containsKey(artifact)) {
       jarsWithUnknownLicense.add(name);
@@ -100,10 +96,8 @@ public final class ThirdPartyNotices {
               .toList();
       for (String file : files) {
         try (InputStream in = zip.getInputStream(zip.getEntry(file))) {
-          addText(
-              file.substring(file.indexOf('/') + 1),
-              new String(in.readAllBytes(), UTF_8),
-              jar.getFileName().toString());
+          String title = file.substring(file.indexOf('/') + 1);
+          addText(title, new String(in.readAllBytes(), UTF_8), jar.getFileName().toString());
         }
         hasLicense |= OWN_LICENSE.matcher(file).matches();
       }
@@ -146,12 +140,10 @@ public final class ThirdPartyNotices {
                 """)
             .append(table);
     for (LegalText each : texts.values()) {
+      String text = each.text.replace("\r\n", "\n").stripTrailing();
       page.append(
           "\n## %s\n\nApplies to `%s`.\n\n````text\n%s\n````\n"
-              .formatted(
-                  each.title(),
-                  String.join("`, `", each.jars()),
-                  each.text().replace("\r\n", "\n").stripTrailing()));
+              .formatted(each.title, String.join("`, `", each.jars), text));
     }
     return page.toString();
   }
