@@ -8,8 +8,9 @@ import labkit.timeline.ServerRole;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JSON data from which the cluster view draws the servers and their logs at any moment. Each
- * {@code event} is an index into the run's events, which orders changes that share a timestamp.
+ * The JSON data for the cluster view, the part of a run's HTML page that draws the servers and
+ * their logs at a chosen moment. Each {@code event} is an index into the run's events, which orders
+ * changes that share a timestamp.
  *
  * @param logs the segments of all logs; {@link State#log} is an index into this list
  * @param calledEvents for each of {@link PageData#operations}, the event of its call
@@ -40,6 +41,7 @@ public record ClusterData(
   /**
    * A server's state from some event on. Numbers are -1 where they are unknown.
    *
+   * @param vote the server that it voted for
    * @param snapshot the last index that its snapshot covers; 0 if it has no snapshot
    * @param log the index in {@link ClusterData#logs} of the log's last segment
    * @param match a leader's matchIndex by follower; null for other roles

@@ -20,10 +20,8 @@ import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
-/** Follows a run event by event, and records each change that the cluster view shows. */
+/** Follows a run event by event, and builds the {@link ClusterData} for the cluster view. */
 final class ClusterHistory {
-
-  private static final String SUBMIT = "submit ";
 
   private final Timeline timeline;
   private final ServerStates servers;
@@ -32,7 +30,7 @@ final class ClusterHistory {
   private final Map<Integer, List<State>> states = new LinkedHashMap<>();
   private final Map<LinkedSegment, Integer> segmentIndexes = new LinkedHashMap<>();
 
-  /** Caches each segment's index, so that a long log is not traversed at every event. */
+  /** Caches {@link #segmentIndexes}, so that a long log is not traversed at every event. */
   private final IdentityHashMap<LogSegment, Integer> alreadyLinked = new IdentityHashMap<>();
 
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
@@ -49,7 +47,7 @@ final class ClusterHistory {
   private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
 
   private int event = -1; // the index of the current event
-  private String scriptLine = "";
+  private String scriptLine = ""; // the playground script's current line
 
   /** The caller must pass each event to {@code servers} before calling {@link #update}. */
   ClusterHistory(Timeline timeline, ServerStates servers) {
@@ -83,13 +81,14 @@ final class ClusterHistory {
           timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
       case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
       // The command is the last word of a script line such as "submit S0 x".
-      case Event.Accepted accepted when scriptLine.contains(SUBMIT) ->
+      case Event.Accepted accepted when scriptLine.contains("submit ") ->
           commandsOf(accepted.server())
               .onAccepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
       default -> {}
     }
   }
 
+  /** The commands of the server's group. The first use of a group starts a new incarnation. */
   private LogCommands commandsOf(int server) {
     return commandsByGroup.computeIfAbsent(
         ServerId.groupOf(server),
@@ -114,10 +113,11 @@ final class ClusterHistory {
             now.applied(),
             now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
     List<State> history = Objects.requireNonNull(states.get(server));
-    if (history.isEmpty() || !history.getLast().withTime(event, atMicros).equals(state)) {
-      if (history.isEmpty() || !hasSameRoleAndTerm(history.getLast(), state)) {
-        steps.onRoleChanged(server, state, history.isEmpty() ? null : history.getLast());
-      }
+    State last = history.isEmpty() ? null : history.getLast();
+    if (last == null || !hasSameRoleAndTerm(last, state)) {
+      steps.onRoleChanged(server, state, last);
+    }
+    if (last == null || !last.withTime(event, atMicros).equals(state)) {
       history.add(state);
     }
   }

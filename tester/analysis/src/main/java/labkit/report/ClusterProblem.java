@@ -6,7 +6,6 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
-import labkit.events.RecordedEvent;
 import labkit.events.ThreadSentence;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -14,7 +13,7 @@ import labkit.report.ClusterData.Problem;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.Timeline;
 
-/** Finds the first thing that went wrong in a run, with the servers and entries to highlight. */
+/** Finds the first thing that went wrong, and the servers and log entries to highlight for it. */
 final class ClusterProblem {
 
   /** The violations in which a server treats an uncommitted entry as committed. */
@@ -49,15 +48,12 @@ final class ClusterProblem {
 
   private Optional<Problem> find(boolean isLinearizable) {
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    return timeline.rankedViolations().stream()
-        .findFirst()
+    return timeline
+        .topViolation()
         .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
         .map(this::fromViolation)
-        .or(this::fromDeadlock)
-        .or(() ->
-            FirstViolation.fromException(timeline)
-                .map(thrown ->
-                    testFailure("Exception", thrown.label(), "", thrown.servers(), List.of())))
+        .or(() -> timeline.deadlock().map(this::fromDeadlock))
+        .or(() -> FirstViolation.fromException(timeline).map(this::fromException))
         .or(() -> timeline.linearizabilityViolation().map(this::fromNonLinearizable))
         .or(() -> conflict.map(it -> fromConflict(it.event())));
   }
@@ -69,12 +65,9 @@ final class ClusterProblem {
             .toList();
     // Show the logs just before a Log Matching violation. Once the follower has accepted the
     // request, its log is inferred to match the leader's, which hides the bug.
-    int event =
-        violation.kind() == ViolationKind.LOG_MATCHING
-            ? lastEventIndexAt(violation.sinceNanos() - 1)
-            : lastEventIndexAt(violation.sinceNanos());
+    long nanos = violation.sinceNanos() - (violation.kind() == ViolationKind.LOG_MATCHING ? 1 : 0);
     return new Problem(
-        event,
+        lastEventIndexAt(nanos),
         atMicros,
         violation.isSure() ? "First violation" : "Suspicious",
         OneLine.of(violation.headline(), MAX_TEXT_LENGTH),
@@ -94,31 +87,27 @@ final class ClusterProblem {
         .toList();
   }
 
-  private Optional<Problem> fromDeadlock() {
-    return timeline.warnings().stream()
-        .filter(warned -> warned.kind() == Event.Warning.DEADLOCK)
-        .findFirst()
-        .map(warned ->
-            testFailure(
-                "Deadlock",
-                "threads wait for each other in a cycle",
-                joinLines(
-                    (warned.details().isEmpty() ? List.of(warned.summary()) : warned.details())
-                        .stream().map(ThreadSentence::text)),
-                warned.servers(),
-                List.of()));
+  private Problem fromDeadlock(Event.Warned warned) {
+    String evidence = joinLines(ProblemMarks.sentences(warned).stream().map(ThreadSentence::text));
+    return testFailure(
+        "Deadlock",
+        "threads wait for each other in a cycle",
+        evidence,
+        warned.servers(),
+        List.of());
+  }
+
+  private Problem fromException(FirstViolation thrown) {
+    return testFailure("Exception", thrown.label(), "", thrown.servers(), List.of());
   }
 
   private Problem fromNonLinearizable(Event.NotLinearizable result) {
     // The monitors may have seen which server gave the impossible answer.
-    Optional<Violation> cause =
-        timeline.rankedViolations().stream().findFirst().filter(Violation::explainsWrongAnswer);
+    Optional<Violation> cause = timeline.topViolation().filter(Violation::explainsWrongAnswer);
     return testFailure(
         "First violation",
         ResultText.describe(result),
-        cause
-            .map(it -> joinLines(Stream.of(it.text())))
-            .orElse(joinLines(result.explanation().stream())),
+        joinLines(cause.map(it -> List.of(it.text())).orElse(result.explanation()).stream()),
         cause.map(Violation::servers).orElse(List.of()),
         cause.map(ClusterProblem::indexes).orElse(List.of()));
   }
@@ -145,12 +134,11 @@ final class ClusterProblem {
       String evidence,
       List<Integer> servers,
       List<Integer> indexes) {
-    String line = OneLine.of(headline, MAX_TEXT_LENGTH);
     return new Problem(
         lastEventIndex(),
         atMicros,
         label,
-        line,
+        OneLine.of(headline, MAX_TEXT_LENGTH),
         evidence,
         servers,
         indexes,
@@ -164,16 +152,12 @@ final class ClusterProblem {
         "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
   }
 
+  /** The last event at the time when something first went wrong. */
   private int lastEventIndex() {
     return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
   }
 
   private int lastEventIndexAt(long nanos) {
-    return (int)
-            timeline.entries().stream()
-                .mapToLong(RecordedEvent::nanos)
-                .takeWhile(at -> at <= nanos)
-                .count()
-        - 1;
+    return (int) timeline.entries().stream().takeWhile(it -> it.nanos() <= nanos).count() - 1;
   }
 }

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the stops for the cluster view's step buttons: script lines, or notable events. */
 final class ClusterSteps {
 
+  /** Events that are closer together than this count as simultaneous. */
   private static final long SAME_INSTANT_MICROS = 500;
 
   private final Timeline timeline;
@@ -46,61 +47,65 @@ final class ClusterSteps {
     if (failure == null
         && (entry.event() instanceof Event.Failed
             || entry.event() instanceof Event.NotLinearizable)) {
-      failure = new Step(event, entry.micros(), entry.micros(), 0, "The test fails");
+      failure = instantStep(event, entry.micros(), "The test fails");
     }
-    describe(entry)
-        .ifPresent(text -> {
-          // A test changes a partition one link at a time, so only the final state gets a step.
-          boolean isPartition = entry.event() instanceof Event.PartitionChanged;
-          if (!notable.isEmpty()) {
-            Step last = notable.getLast();
-            boolean isSuperseded =
-                last.text().equals(text) || (isPartition && last.event() == lastPartitionEvent);
-            if (isSuperseded && entry.micros() - last.atMicros() < SAME_INSTANT_MICROS) {
-              notable.removeLast();
-            }
-          }
-          lastPartitionEvent = isPartition ? event : lastPartitionEvent;
-          add(event, entry.micros(), text);
-        });
+    boolean isFirstStart = entry.event() instanceof Event.Started(int id) && startedServers.add(id);
+    String text = isFirstStart ? null : describeIfNotable(entry);
+    if (text == null) {
+      return;
+    }
+    // A test changes a partition one link at a time, so only the final state gets a step.
+    boolean isPartition = entry.event() instanceof Event.PartitionChanged;
+    if (!notable.isEmpty()) {
+      Step last = notable.getLast();
+      boolean isSuperseded =
+          last.text().equals(text) || (isPartition && last.event() == lastPartitionEvent);
+      if (isSuperseded && entry.micros() - last.atMicros() < SAME_INSTANT_MICROS) {
+        notable.removeLast();
+      }
+    }
+    lastPartitionEvent = isPartition ? event : lastPartitionEvent;
+    add(event, entry.micros(), text);
   }
 
-  private Optional<String> describe(RecordedEvent entry) {
-    return Optional.ofNullable(
-        switch (entry.event()) {
-          case Event.Started(int server) ->
-              startedServers.add(server) ? null : "S" + server + " restarts";
-          case Event.Crashed(int server) -> "S" + server + " crashes";
-          case Event.SnapshotApplied(int server, int index) ->
-              "S%d applies a snapshot through index %d".formatted(server, index);
-          // Steps at time 0 only announce the test's title and the simulator's parameters.
-          case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
-          case Event.PartitionChanged _ when partitionEnds.isEndedByCrash(entry) -> null;
-          case Event.PartitionChanged _,
-              Event.Step _,
-              Event.ClientReachChanged _,
-              Event.GroupAdded _,
-              Event.GroupRemoved _ ->
-              formatter.describe(entry.event());
-          default -> null;
-        });
+  private @Nullable String describeIfNotable(RecordedEvent entry) {
+    return switch (entry.event()) {
+      case Event.Started(int server) -> "S" + server + " restarts";
+      case Event.Crashed(int server) -> "S" + server + " crashes";
+      case Event.SnapshotApplied(int server, int index) ->
+          "S%d applies a snapshot through index %d".formatted(server, index);
+      // At time 0, the test only announces its title and the simulator's parameters.
+      case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
+      case Event.PartitionChanged _ when partitionEnds.isEndedByCrash(entry) -> null;
+      case Event.PartitionChanged _,
+          Event.Step _,
+          Event.ClientReachChanged _,
+          Event.GroupAdded _,
+          Event.GroupRemoved _ ->
+          formatter.describe(entry.event());
+      default -> null;
+    };
   }
 
   void onRoleChanged(int server, State now, @Nullable State before) {
     // An isolated server starts one election after another, so only the first gets a step.
     boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
+    boolean wasLeader = before != null && before.role() == ServerRole.LEADER;
     if (now.role() == ServerRole.LEADER || (now.role() == ServerRole.CANDIDATE && !wasCandidate)) {
       String term = now.term() > 0 ? " in term " + now.term() : "";
       add(now.event(), now.atMicros(), "S" + server + " is " + now.role().label() + term);
-    } else if (now.role() == ServerRole.FOLLOWER
-        && before != null
-        && before.role() == ServerRole.LEADER) {
+    } else if (now.role() == ServerRole.FOLLOWER && wasLeader) {
       add(now.event(), now.atMicros(), "S" + server + " steps down");
     }
   }
 
   private void add(int event, long atMicros, String text) {
-    notable.add(new Step(event, atMicros, atMicros, 0, OneLine.of(text)));
+    notable.add(instantStep(event, atMicros, OneLine.of(text)));
+  }
+
+  /** A step that takes no time and belongs to no script line. */
+  private static Step instantStep(int event, long atMicros, String text) {
+    return new Step(event, atMicros, atMicros, 0, text);
   }
 
   boolean isScript() {
@@ -123,16 +128,15 @@ final class ClusterSteps {
     // Add a step for the initial state, unless the first line takes no time and shows that state.
     Step first = lineStarts.getFirst();
     if (lines.getFirst().atMicros() - first.atMicros() >= SAME_INSTANT_MICROS) {
-      lines.addFirst(new Step(first.event(), first.atMicros(), first.atMicros(), 0, "start"));
+      lines.addFirst(instantStep(first.event(), first.atMicros(), "start"));
     }
     return lines;
   }
 
   private List<Step> testSteps(Optional<ClusterData.Problem> problem) {
     List<Step> events = new ArrayList<>(notable);
-    events.add(new Step(-1, 0, 0, 0, "The run starts"));
-    problem.ifPresent(
-        it -> events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label())));
+    events.add(instantStep(-1, 0, "The run starts")); // before the first event
+    problem.ifPresent(it -> events.add(instantStep(it.event(), it.atMicros(), it.label())));
     // Omit the failure unless it follows the problem, so that it is never listed before its cause.
     if (failure != null && failure.event() > problem.map(ClusterData.Problem::event).orElse(-1)) {
       events.add(failure);
@@ -140,7 +144,7 @@ final class ClusterSteps {
     events.sort(Comparator.comparingInt(Step::event));
     int last = timeline.entries().size() - 1;
     if (events.getLast().event() < last) {
-      events.add(new Step(last, timeline.endMicros(), timeline.endMicros(), 0, "The run ends"));
+      events.add(instantStep(last, timeline.endMicros(), "The run ends"));
     }
     return events;
   }

@@ -38,23 +38,22 @@ record FirstViolation(
 
   /** The violation that best explains the failure, if the monitors found any. */
   static Optional<FirstViolation> fromMonitors(Timeline timeline) {
-    return timeline.rankedViolations().stream()
-        .findFirst()
-        .map(violation -> of(timeline, violation));
+    return timeline.topViolation().map(violation -> of(timeline, violation));
   }
 
-  static FirstViolation of(Timeline timeline, Violation violation) {
+  private static FirstViolation of(Timeline timeline, Violation violation) {
+    // The involved servers' events at the moments when the violation began and was detected.
     List<RecordedEvent> simultaneous =
         timeline.entries().stream()
             .filter(entry ->
                 entry.nanos() == violation.nanos() || entry.nanos() == violation.sinceNanos())
             .filter(entry -> entry.event().lane().filter(violation.servers()::contains).isPresent())
             .toList();
-    List<Integer> lanes =
+    List<Integer> active =
         simultaneous.stream().flatMap(entry -> entry.event().lane().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
-      // A suspicion is raised by a timeout, so most RPCs at that time are unrelated to it.
+      // An uncertain violation is detected by a timeout, so most RPCs at that time are unrelated.
       rpcOf(timeline, entry.event())
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
@@ -68,7 +67,7 @@ record FirstViolation(
         violation.isSure(),
         prefix + violation.headline(),
         violation.evidence(),
-        (lanes.isEmpty() ? violation.servers() : lanes).stream().distinct().toList(),
+        (active.isEmpty() ? violation.servers() : active).stream().distinct().toList(),
         violation.kind().isAboutSharding() ? violation.shard() : null,
         messages);
   }
@@ -80,6 +79,7 @@ record FirstViolation(
         && entry.event() instanceof Event.Arrived;
   }
 
+  /** Adds the RPC to {@code messages}, with the votes or replication that led up to it. */
   private static void collectCauses(
       Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
     messages.add(rpc);
@@ -145,21 +145,19 @@ record FirstViolation(
    * completed the cycle.
    */
   static Optional<FirstViolation> fromDeadlock(Timeline timeline) {
-    Optional<Event.Warned> deadlock =
-        timeline.warnings().stream()
-            .filter(warned -> warned.kind() == Event.Warning.DEADLOCK)
-            .findFirst();
-    return deadlock.map(warned -> {
-      Set<Integer> cycle = new HashSet<>(warned.servers());
-      Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
-      long cycleNanos =
-          calls.stream()
-              .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
-              .max()
-              .orElseGet(() -> lastActivityNanos(timeline, cycle));
-      return new FirstViolation(
-          cycleNanos, cycleNanos, true, "", "", warned.servers(), null, calls);
-    });
+    return timeline
+        .deadlock()
+        .map(warned -> {
+          Set<Integer> cycle = new HashSet<>(warned.servers());
+          Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
+          long cycleNanos =
+              calls.stream()
+                  .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
+                  .max()
+                  .orElseGet(() -> lastActivityNanos(timeline, cycle));
+          return new FirstViolation(
+              cycleNanos, cycleNanos, true, "", "", warned.servers(), null, calls);
+        });
   }
 
   /** The exception that ended the test, and the request that its handler was processing. */
@@ -171,7 +169,7 @@ record FirstViolation(
             .filter(rpc -> CodePosition.isThrownByHandler(exception) && rpc.sent().to() == server)
             .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
             .filter(rpc -> rpc.answered().isEmpty())
-            .reduce((_, last) -> last)
+            .reduce((_, later) -> later)
             .ifPresent(messages::add);
         String what = "S%d threw %s".formatted(server, exception);
         return Optional.of(

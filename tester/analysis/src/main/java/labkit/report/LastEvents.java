@@ -29,6 +29,8 @@ import shardkv.ShardConfig;
 final class LastEvents {
 
   private static final int COLUMNS = 100;
+
+  /** If the operations involve more shards than this, no migrations are shown. */
   private static final int MAX_SHARDS = 2;
 
   /** A series of more than {@code maxLines} lines of the same kind is collapsed. */
@@ -51,7 +53,7 @@ final class LastEvents {
     }
   }
 
-  /** The label is a plural noun, as in "4 more crashes". */
+  /** The label names such lines when they are collapsed, as in "4 more crashes". */
   private record Line(Kind kind, String label, String text) {}
 
   private final Timeline timeline;
@@ -70,7 +72,7 @@ final class LastEvents {
   private LastEvents(Timeline timeline) {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
-    rejections = RepeatedRejections.of(timeline).longest();
+    rejections = new RepeatedRejections(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
     partitionEnds = new PartitionEnds(timeline);
     chooseOperations(timeline.untilFailure());
@@ -81,14 +83,12 @@ final class LastEvents {
   static List<String> of(Timeline timeline, int maxLines) {
     LastEvents events = new LastEvents(timeline);
     List<Line> lines =
-        timeline.untilFailure().stream().flatMap(it -> events.lineIfRelevant(it).stream()).toList();
+        timeline.untilFailure().stream().flatMap(it -> events.advanceTo(it).stream()).toList();
     return newest(collapseSeries(lines), maxLines);
   }
 
   private void chooseOperations(List<RecordedEvent> entries) {
-    timeline
-        .linearizabilityViolation()
-        .ifPresent(illegal -> operations.addAll(illegal.operations()));
+    timeline.linearizabilityViolation().ifPresent(it -> operations.addAll(it.operations()));
     if (operations.isEmpty() && !entries.isEmpty()) {
       long end = entries.getLast().nanos();
       timeline.operations().values().stream()
@@ -107,25 +107,22 @@ final class LastEvents {
   }
 
   private void chooseShards() {
-    Optional<Integer> violationShard =
-        timeline.rankedViolations().stream()
-            .findFirst()
-            .map(Violation::shard)
-            .filter(shard -> shard != Violation.NO_SHARD);
+    int violationShard = timeline.topViolation().map(Violation::shard).orElse(Violation.NO_SHARD);
     Set<Integer> keyShards =
         timeline.operations().values().stream()
             .map(Timeline.ClientCall::called)
             .filter(called -> operations.contains(called.operation()) && !called.key().isEmpty())
             .map(called -> ShardConfig.shardOf(called.key()))
             .collect(Collectors.toSet());
-    if (violationShard.isPresent()) {
-      shards.add(violationShard.get());
+    if (violationShard != Violation.NO_SHARD) {
+      shards.add(violationShard);
     } else if (keyShards.size() <= MAX_SHARDS) {
       shards.addAll(keyShards);
     }
   }
 
-  private Optional<Line> lineIfRelevant(RecordedEvent entry) {
+  /** Updates the servers' states with the next event, and returns its line if it is relevant. */
+  private Optional<Line> advanceTo(RecordedEvent entry) {
     Optional<String> election = log.advance(entry, ServerState::describeElectionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
@@ -156,7 +153,7 @@ final class LastEvents {
         .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
-  /** Warnings are omitted, because they have already been printed. */
+  /** The line for any event but a reply. Warnings get none, since they were already printed. */
   private Optional<Line> standardLine(RecordedEvent entry) {
     return switch (entry.event()) {
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
@@ -187,8 +184,9 @@ final class LastEvents {
   private Optional<Line> line(Kind kind, String label, RecordedEvent entry) {
     boolean isPending =
         entry.event() instanceof Event.Called called
-            && Optional.ofNullable(timeline.operations().get(called.operation()))
-                .filter(call -> call.returned().isEmpty())
+            && timeline
+                .operation(called.operation())
+                .filter(it -> it.returned().isEmpty())
                 .isPresent();
     String what = log.describe(entry) + (isPending ? " (no reply)" : "");
     return Optional.of(line(kind, label, entry, what));
@@ -232,7 +230,7 @@ final class LastEvents {
     return new Line(similar.getFirst().kind(), labels, text);
   }
 
-  // Reserves up to half of the lines for lines with priority, however old they are.
+  // Keeps the newest lines, but reserves up to half of the room for priority lines of any age.
   private static List<String> newest(List<Line> lines, int maxLines) {
     long priorityLines = lines.stream().filter(LastEvents::hasPriority).count();
     long reserved = Math.min(priorityLines, maxLines / 2);

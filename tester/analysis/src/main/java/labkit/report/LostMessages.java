@@ -10,8 +10,8 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * Turns lost messages into script lines that drop them. If there are many, no single loss matters,
- * so there are no such lines and the script just makes the network unreliable.
+ * Turns a run's lost messages into playground script lines that drop the same messages. If many
+ * were lost, no single loss matters, so the script relies on an unreliable network instead.
  */
 final class LostMessages {
 
@@ -59,15 +59,10 @@ final class LostMessages {
   }
 
   private Optional<String> dropLine(RecordedRpc rpc, String from) {
-    String method = rpc.sent().method();
+    String method = rpc.sent().method().substring(rpc.sent().method().lastIndexOf('.') + 1);
+    String what = (lossOf(rpc).orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "") + method;
     return names
         .server(rpc.sent().to())
-        .map(to ->
-            "try lose %s%s from %s to %s"
-                .formatted(
-                    lossOf(rpc).orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "",
-                    method.substring(method.lastIndexOf('.') + 1),
-                    from,
-                    to));
+        .map(to -> "try lose " + what + " from " + from + " to " + to);
   }
 }

@@ -13,7 +13,6 @@ import labkit.report.PageData.Band;
 import labkit.report.PageData.BandKind;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
-import org.jspecify.annotations.Nullable;
 
 /** Collects the timeline's bands: shaded periods in which a partition or network mode applies. */
 final class PageBands {
@@ -59,27 +58,22 @@ final class PageBands {
       sidesByGroup.remove(partition.group());
     }
     List<List<Integer>> sides = sidesByGroup.values().stream().flatMap(List::stream).toList();
-    @Nullable Band before = open.get(BandKind.PARTITION);
+    Band before = open.get(BandKind.PARTITION);
     if (before != null && before.sides().equals(sides)) {
       return;
     }
     close(BandKind.PARTITION, atMicros);
     if (sides.size() > 1) {
-      open.put(
-          BandKind.PARTITION,
-          new Band(
-              atMicros,
-              null,
-              BandKind.PARTITION,
-              sidesByGroup.values().stream()
-                  .map(EventFormatter::describeSides)
-                  .collect(Collectors.joining("; ", "partition ", "")),
-              sides));
+      String text =
+          sidesByGroup.values().stream()
+              .map(EventFormatter::describeSides)
+              .collect(Collectors.joining("; ", "partition ", ""));
+      open.put(BandKind.PARTITION, new Band(atMicros, null, BandKind.PARTITION, text, sides));
     }
   }
 
   private void close(BandKind kind, long atMicros) {
-    @Nullable Band band = open.remove(kind);
+    Band band = open.remove(kind);
     if (band != null) {
       closed.add(new Band(band.fromMicros(), atMicros, kind, band.text(), band.sides()));
     }

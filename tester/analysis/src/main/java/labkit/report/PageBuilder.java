@@ -98,13 +98,9 @@ final class PageBuilder {
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
     return FirstDifference.of(timeline, other)
-        .map(difference ->
+        .map(it ->
             new PageData.Comparison(
-                similar.label(),
-                difference.atMicros(),
-                difference.here(),
-                difference.there(),
-                build(other, passed)));
+                similar.label(), it.atMicros(), it.here(), it.there(), build(other, passed)));
   }
 
   private List<PageData.Group> groups() {
@@ -124,8 +120,7 @@ final class PageBuilder {
 
   private List<PageData.Shard> shards() {
     return ShardOwners.of(timeline, ShardConfig.SHARDS).entrySet().stream()
-        .map(shard ->
-            new PageData.Shard(shard.getKey(), shard.getValue().phases(), shard.getValue().steps()))
+        .map(it -> new PageData.Shard(it.getKey(), it.getValue().phases(), it.getValue().steps()))
         .toList();
   }
 
@@ -140,32 +135,28 @@ final class PageBuilder {
     return shards;
   }
 
-  /** Shortens a key for display. */
   static String shortenKey(String key) {
     return OneLine.of(key, MAX_KEY_LENGTH);
   }
 
   private static Operation operation(Timeline.ClientCall call) {
     Event.Called called = call.called();
+    Optional<Event.Returned> answer = call.returned().map(Timeline.Return::event);
     return new Operation(
         called.client(),
         call.entry().micros(),
         call.returned().map(returned -> returned.entry().micros()).orElse(null),
         shortenKey(called.key()),
         OneLine.of(called.text()),
-        call.returned().map(returned -> OneLine.of(returned.event().text())).orElse(""),
-        call.returned()
-            .map(returned -> Outcome.valueOf(returned.event().answer().name()))
-            .orElse(Outcome.PENDING));
+        answer.map(it -> OneLine.of(it.text())).orElse(""),
+        answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
   }
 
   private List<Check> testSteps() {
     List<Check> steps = new ArrayList<>();
     ResultText.certainViolation(timeline)
-        .ifPresent(violation ->
-            steps.add(
-                failedStep(
-                    violation.sinceNanos() / 1000, violation.title(), violation.evidence())));
+        .map(it -> failedStep(it.sinceNanos() / 1000, it.title(), it.evidence()))
+        .ifPresent(steps::add);
     for (RecordedEvent entry : timeline.entries()) {
       long atMicros = entry.micros();
       switch (entry.event()) {
@@ -179,12 +170,10 @@ final class PageBuilder {
           steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
         }
         case Event.Failed(String why) -> steps.add(failedStep(atMicros, failureText(why), why));
-        case Event.NotLinearizable illegal ->
-            steps.add(
-                failedStep(
-                    atMicros,
-                    ResultText.describe(illegal),
-                    String.join("\n", illegal.explanation())));
+        case Event.NotLinearizable illegal -> {
+          String proof = String.join("\n", illegal.explanation());
+          steps.add(failedStep(atMicros, ResultText.describe(illegal), proof));
+        }
         default -> {}
       }
     }
@@ -201,8 +190,6 @@ final class PageBuilder {
   /** The failure's first line, plus the RPC counts if the test failed for too many RPCs. */
   private String failureText(String why) {
     String first = ResultText.firstLine(why).orElse("failed");
-    return RpcCounts.ifLimitExceeded(timeline)
-        .map(counts -> first + ": " + counts.line())
-        .orElse(first);
+    return first + RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
   }
 }

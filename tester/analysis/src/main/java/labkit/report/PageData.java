@@ -45,17 +45,16 @@ public record PageData(
           .disableHtmlEscaping()
           .registerTypeAdapter(
               ClusterData.LinkedSegment.class,
-              (JsonSerializer<ClusterData.LinkedSegment>) (run, _, _) -> run.toJson())
+              (JsonSerializer<ClusterData.LinkedSegment>) (it, _, _) -> it.toJson())
           .create();
 
   /**
    * A passing run that differs only slightly from this one.
    *
-   * @param label describes that run in a few words
+   * @param label describes the passing run in a few words
    * @param atMicros the time of the first difference
    * @param here what happens at that time in this run
-   * @param there what happens in the other run
-   * @param run the other run
+   * @param there what happens instead in the passing run, whose data is {@code run}
    */
   public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
 
@@ -125,7 +124,10 @@ public record PageData(
   public record Server(
       int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
 
-  /** A server's role from some time on. The term is 0 if unknown. Cut off means in a minority. */
+  /**
+   * A server's role from some time on. The term is 0 if it is unknown, and {@code isCutOff} says
+   * whether a partition separates the server from the majority.
+   */
   public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}
 
   /** A shard group's lifetime. {@code toMicros} is null if the group was never removed. */
@@ -186,6 +188,10 @@ public record PageData(
 
     public Mark(long atMicros, int server, MarkKind kind, String text) {
       this(atMicros, server, kind, text, "", null, null);
+    }
+
+    Mark withText(String newText) {
+      return new Mark(atMicros, server, kind, newText, code, more, shard);
     }
   }
 

@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.report.PageData.Phase;
@@ -28,7 +27,8 @@ final class PageFocus {
   private static final long NANOS_PER_MILLISECOND = 1_000_000;
   private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLISECOND;
 
-  // How much time to show before and after each kind of cause. A suspicion is a likely violation.
+  // How much time to show before and after each kind of cause. A suspicion is a violation that is
+  // likely but not certain, and a stall is a period in which the servers make no progress.
   private static final long MIN_RANGE_NANOS = 20 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_FAILURE_NANOS = 1500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
@@ -52,6 +52,7 @@ final class PageFocus {
   private static final long UNKNOWN = -1;
   private static final long NEAR_CAUSE_MICROS = 20_000;
 
+  // The margin on each side of a range grows with its length, up to a limit.
   private static final double MARGIN_FRACTION = 0.3;
   private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
@@ -75,7 +76,7 @@ final class PageFocus {
     this.timeline = timeline;
     this.requests = requests;
     calls = List.copyOf(timeline.operations().values());
-    operations = offendingOperations();
+    operations = timeline.nonLinearizableCalls().stream().map(calls::indexOf).sorted().toList();
     if (!operations.isEmpty()) {
       focusOnOperations();
     }
@@ -183,6 +184,7 @@ final class PageFocus {
         Math.clamp(
             violation.detectedNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
+    // Also keep any non-linearizable operations in view, if both fit in a short range.
     long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
     long unionToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
     if (!operations.isEmpty() && unionToNanos - unionFromNanos <= MAX_LEAD_UP_NANOS) {
@@ -191,28 +193,13 @@ final class PageFocus {
       setRange(beginNanos, endNanos);
     }
     causeMicros = nanos / NANOS_PER_MICRO;
-    if (operations.isEmpty()) {
-      timeline
-          .failure()
-          .ifPresent(
-              failure -> blockedCalls = timeline.recentPendingCalls(endNanos, failure.nanos()));
+    Optional<RecordedEvent> failure = timeline.failure();
+    if (operations.isEmpty() && failure.isPresent()) {
+      blockedCalls = timeline.recentPendingCalls(endNanos, failure.get().nanos());
     }
   }
 
   // ---- A non-linearizable history
-
-  private List<Integer> offendingOperations() {
-    return timeline
-        .linearizabilityViolation()
-        .map(Event.NotLinearizable::operations)
-        .orElse(List.of())
-        .stream()
-        .map(number -> timeline.operations().get(number))
-        .filter(call -> call != null)
-        .map(calls::indexOf)
-        .sorted()
-        .toList();
-  }
 
   private void focusOnOperations() {
     long firstNanos = Long.MAX_VALUE;
@@ -270,7 +257,7 @@ final class PageFocus {
     setRange(beginNanos, endNanos);
   }
 
-  /** Shortly before the failure, or before the last few elections if none of them had a winner. */
+  /** The range's start: shortly before the failure, or before the last few failed elections. */
   private static long leadUpStart(List<PageData.Server> lanes, long failureNanos) {
     Map<Integer, Long> electionNanosByTerm = new TreeMap<>();
     long lastLeaderNanos = -1;
@@ -298,6 +285,7 @@ final class PageFocus {
     return firstNanos - (failureNanos - firstNanos) / 20; // with a 5% margin
   }
 
+  /** Sets the range, widening it to the minimum length if necessary. */
   private void setRange(long beginNanos, long endNanos) {
     long paddingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
     long firstNanos = Math.max(0, beginNanos - paddingNanos / 2);

@@ -63,15 +63,14 @@ final class PageMessages {
       if (entry.event() instanceof Event.Started(int server)) {
         commitByServer.remove(server);
       } else if (entry.event() instanceof Event.Delivered(long number, int server)) {
-        timeline
-            .rpcs()
-            .get(number)
-            .filter(rpc -> rpc.request().isAppend() && !rpc.isRejected())
-            .filter(rpc -> rpc.request().leaderCommit > commitByServer.getOrDefault(server, 0))
-            .ifPresent(rpc -> {
-              commitByServer.put(server, rpc.request().leaderCommit);
-              advances.add(rpc);
-            });
+        RecordedRpc rpc = timeline.rpcs().get(number).orElse(null);
+        if (rpc != null
+            && rpc.request().isAppend()
+            && !rpc.isRejected()
+            && rpc.request().leaderCommit > commitByServer.getOrDefault(server, 0)) {
+          commitByServer.put(server, rpc.request().leaderCommit);
+          advances.add(rpc);
+        }
       }
     }
     return advances;
@@ -80,9 +79,9 @@ final class PageMessages {
   PageData.Messages columns() {
     Map<PageData.MessageKind, Integer> kinds = new LinkedHashMap<>();
     Map<Caller, Integer> parties = new LinkedHashMap<>();
-    int[] kind = ints(rpc -> indexOf(kinds, kind(rpc)));
-    int[] from = ints(rpc -> indexOf(parties, rpc.sent().from()));
-    int[] to = ints(rpc -> indexOf(parties, Caller.server(rpc.sent().to())));
+    int[] kind = ints(rpc -> addAndGetIndex(kinds, kind(rpc)));
+    int[] from = ints(rpc -> addAndGetIndex(parties, rpc.sent().from()));
+    int[] to = ints(rpc -> addAndGetIndex(parties, Caller.server(rpc.sent().to())));
     return new PageData.Messages(
         List.copyOf(kinds.keySet()),
         List.copyOf(parties.keySet()),
@@ -116,7 +115,7 @@ final class PageMessages {
 
   private String abbreviateJson(MessageJson payload) {
     String text = payload.text();
-    // If the event log has already truncated the text, the extra space forces an ellipsis.
+    // If the event log already truncated the text, exceed the limit by a space to get an ellipsis.
     return text.length() <= maxJsonLength && payload.isTruncated()
         ? OneLine.abbreviate(text + " ", text.length(), payload.size())
         : OneLine.abbreviate(text, maxJsonLength, payload.size());
@@ -137,7 +136,7 @@ final class PageMessages {
     };
   }
 
-  private static <T> int indexOf(Map<T, Integer> indexes, T value) {
+  private static <T> int addAndGetIndex(Map<T, Integer> indexes, T value) {
     return indexes.computeIfAbsent(value, _ -> indexes.size());
   }
 

@@ -10,10 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
-import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.report.PageData.Mark;
@@ -22,6 +20,7 @@ import labkit.report.PageData.Phase;
 import labkit.report.PageData.Progress;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
+import labkit.timeline.RecordedRpc;
 import labkit.timeline.RecordedRpcs;
 import labkit.timeline.Restart;
 import labkit.timeline.ServerRole;
@@ -40,7 +39,7 @@ final class PageServers {
   private final Optional<CommandConflict> conflict;
   private final IdentityHashMap<RecordedEvent, Restart> restarts;
 
-  /** Servers whose start is no longer in the event log, so that their initial role is unknown. */
+  /** Servers whose start the event log has evicted. Their lanes begin as running, not down. */
   private final Set<Integer> withoutStart;
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
@@ -116,14 +115,12 @@ final class PageServers {
           Event.Applied _,
           Event.SnapshotApplied _ ->
           true;
-      case Event.Answered(long rpc, int _, MessageJson _) -> isNotHeartbeat(rpc);
-      case Event.Arrived(long rpc, Caller _) -> isNotHeartbeat(rpc);
+      case Event.Answered _, Event.Arrived _ ->
+          rpcs.get(RecordedRpc.rpcNumberOf(event))
+              .filter(rpc -> !rpc.request().isHeartbeat())
+              .isPresent();
       default -> false;
     };
-  }
-
-  private boolean isNotHeartbeat(long number) {
-    return rpcs.get(number).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
   }
 
   private void recordProgress(RecordedEvent entry) {
@@ -137,20 +134,16 @@ final class PageServers {
     ServerState state = servers.of(number);
     PageData.Server lane = Objects.requireNonNull(lanes.get(number));
     if (lane.roles().isEmpty()) {
-      ServerRole first =
-          !withoutStart.contains(number)
-              ? ServerRole.DOWN
-              : state.role() == ServerRole.RUNNING ? ServerRole.RUNNING : ServerRole.FOLLOWER;
+      ServerRole running = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
+      ServerRole first = withoutStart.contains(number) ? running : ServerRole.DOWN;
       lane.roles().add(new Phase(0, first, 0, false));
     }
     Phase before = lane.roles().getLast();
-    Phase now =
-        new Phase(
-            atMicros, state.role(), Math.max(0, state.term()), state.isCutOff() && !state.isDown());
+    Phase now = new Phase(atMicros, state.role(), Math.max(0, state.term()), state.isCutOff());
     boolean isNewRole = before.role() != now.role() || before.term() != now.term();
     if (isNewRole || before.isCutOff() != now.isCutOff()) {
       if (before.atMicros() == atMicros && lane.roles().size() > 1) {
-        lane.roles().removeLast();
+        lane.roles().removeLast(); // a phase of zero length would be invisible
       }
       lane.roles().add(now);
       recordProgress(entry);
@@ -172,22 +165,13 @@ final class PageServers {
     }
   }
 
-  /** Adds what a server found on its disk to the mark of its last start. */
+  /** In the mark of a server's last start, replaces "started" with what it found on its disk. */
   private void addRestoredState(Event.StateRestored restored) {
     for (int i = marks.size() - 1; i >= 0; i--) {
       Mark start = marks.get(i);
       if (start.server() == restored.server() && start.kind() == MarkKind.START) {
-        marks.set(
-            i,
-            new Mark(
-                start.atMicros(),
-                start.server(),
-                start.kind(),
-                describeRestored(restored, servers.of(restored.server()))
-                    + start.text().substring(STARTED.length()),
-                "",
-                start.more(),
-                null));
+        String found = describeRestored(restored, servers.of(restored.server()));
+        marks.set(i, start.withText(found + start.text().substring(STARTED.length())));
         return;
       }
     }
@@ -197,25 +181,18 @@ final class PageServers {
     switch (entry.event()) {
       case Event.Started(int server) -> {
         Optional<Restart> restart = Optional.ofNullable(restarts.get(entry));
-        marks.add(
-            new Mark(
-                entry.micros(),
-                server,
-                MarkKind.START,
-                STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse(""),
-                "",
-                restart.map(Restart::describeBeforeAndAfter).orElse(null),
-                null));
+        String text =
+            STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
+        String more = restart.map(Restart::describeBeforeAndAfter).orElse(null);
+        marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", more, null));
       }
       case Event.StateRestored restored -> addRestoredState(restored);
       case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION, "exited");
-      case Event.Saved saved ->
-          addMark(
-              entry,
-              saved.server(),
-              saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE,
-              describeSave(saved, servers.of(saved.server())));
+      case Event.Saved saved -> {
+        MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
+        addMark(entry, saved.server(), kind, describeSave(saved, servers.of(saved.server())));
+      }
       case Event.Applied(int server, int index, Object command) -> {
         String applied = EventFormatter.describeApply(index, command);
         if (conflict.isPresent() && conflict.get().involves(entry)) {
@@ -258,9 +235,7 @@ final class PageServers {
   }
 
   private static String roleSuffix(ServerState state) {
-    return " (as "
-        + state.roleAndTerm()
-        + (state.isCutOff() && !state.isDown() ? ", isolated)" : ")");
+    return " (as " + state.roleAndTerm() + (state.isCutOff() ? ", isolated)" : ")");
   }
 
   // Shorter than in the text log, because there are many saves.

@@ -64,7 +64,7 @@ final class PageThinning {
   private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<String> notes = new ArrayList<>();
 
-  /** {@code fixedItems} counts the operations and test steps, which are never omitted. */
+  /** Chooses what to omit. {@code fixedItems} counts the operations and test steps, which stay. */
   PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedItems) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
@@ -90,13 +90,13 @@ final class PageThinning {
     return all.stream().filter(item -> !omitted.contains(item)).toList();
   }
 
-  /** Returns the lanes with fewer points in any long commit or applied graphs. */
+  /** Downsamples the servers' commit and applied graphs, and adds a note if it omits points. */
   List<PageData.Server> thinLanes(List<PageData.Server> all) {
     List<PageData.Server> lanes = new ArrayList<>();
     int omittedPoints = 0;
     for (PageData.Server lane : all) {
-      List<Progress> commit = thinned(lane.commit(), Progress::atMicros);
-      List<Progress> applied = thinned(lane.applied(), Progress::atMicros);
+      List<Progress> commit = thinned(lane.commit(), Progress::atMicros, (_, _) -> false);
+      List<Progress> applied = thinned(lane.applied(), Progress::atMicros, (_, _) -> false);
       lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied));
       omittedPoints +=
           lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
@@ -118,11 +118,7 @@ final class PageThinning {
     return kept;
   }
 
-  private <T> List<T> thinned(List<T> points, ToLongFunction<T> microsOf) {
-    return thinned(points, microsOf, (_, _) -> false);
-  }
-
-  // Keeps every nth point and the last one, which is enough to draw the graph.
+  // Keeps every nth point, the last one, those in the focus, and each major change.
   private <T> List<T> thinned(
       List<T> points, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
     int stride = Math.ceilDiv(points.size(), MAX_POINTS);
@@ -144,6 +140,7 @@ final class PageThinning {
     return notes;
   }
 
+  /** Omits items until they account for {@code excess} events, and adds notes about them. */
   private void omit(List<Item> items, int excess) {
     int remaining = excess;
     if (remaining <= 0) {

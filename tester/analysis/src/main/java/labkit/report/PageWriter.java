@@ -47,15 +47,11 @@ final class PageWriter {
     Path temporary =
         folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid() + ".unfinished");
     try {
-      Files.writeString(temporary, html(data.toJson()));
+      Files.writeString(temporary, html(compress(data.toJson()), "", ""));
       Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
     } finally {
       Files.deleteIfExists(temporary);
     }
-  }
-
-  static String html(String data) throws IOException {
-    return html(compress(data), "", "");
   }
 
   /** Returns the page without data, plus extra HTML that may load from the playground's server. */
@@ -63,6 +59,7 @@ final class PageWriter {
     return html("", "'self'", extraHtml);
   }
 
+  /** {@code origin} is the source that the page may also load from; empty if there is none. */
   private static String html(String data, String origin, String extraHtml) throws IOException {
     StringBuilder styles = new StringBuilder();
     for (String name : STYLES) {
@@ -91,12 +88,7 @@ final class PageWriter {
   private static String script() throws IOException {
     StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
     for (String name : resource(SCRIPT_LIST).lines().toList()) {
-      script
-          .append("// ---------- ")
-          .append(name)
-          .append('\n')
-          .append(resource("page/" + name))
-          .append('\n');
+      script.append("// ---------- " + name + "\n").append(resource("page/" + name)).append('\n');
     }
     return script.append("})();\n").toString();
   }
@@ -106,7 +98,7 @@ final class PageWriter {
       if (in == null) {
         throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);
       }
-      // The browser normalizes line endings before it hashes the text.
+      // Normalize line endings as the browser does, so that the security policy's hashes match.
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
     }
   }

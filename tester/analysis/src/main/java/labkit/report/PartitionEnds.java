@@ -36,6 +36,7 @@ final class PartitionEnds {
 
   /** Whether only one side of a partition remains because the other servers are down. */
   boolean isEndedByCrash(RecordedEvent entry) {
+    // Test the type first, because hashing other events may call the student's hashCode().
     return entry.event() instanceof Event.PartitionChanged && endedByCrash.contains(entry);
   }
 

@@ -18,7 +18,7 @@ import labkit.report.PageData.MarkKind;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Marks violations and warnings as errors in the timeline lanes of the servers involved. */
+/** Creates error marks (icons in the servers' timeline rows) for violations and warnings. */
 final class ProblemMarks {
 
   private static final int MAX_DETAIL_LINES = 20;
@@ -50,7 +50,7 @@ final class ProblemMarks {
     FirstViolation.fromMonitors(timeline)
         .ifPresent(violation ->
             violation.servers().stream()
-                .filter(server -> server < 0 || timeline.servers().contains(server))
+                .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's lane
                 .map(server -> mark(server, violation))
                 .forEach(marks::add));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
@@ -61,16 +61,18 @@ final class ProblemMarks {
   private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     for (Event.Warned warned : timeline.warnings()) {
-      // If there are details, the summary only repeats them.
-      List<ThreadSentence> sentences =
-          warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
-      marks.addAll(sentenceMarks(sentences, timeline.servers(), atMicros));
+      marks.addAll(sentenceMarks(sentences(warned), timeline.servers(), atMicros));
     }
     Map<Integer, Integer> counts = new HashMap<>();
     return marks.stream()
         .distinct()
         .filter(mark -> counts.merge(mark.server(), 1, Integer::sum) <= MAX_PER_SERVER)
         .toList();
+  }
+
+  /** A warning's details, or its summary if it has none. A summary only repeats the details. */
+  static List<ThreadSentence> sentences(Event.Warned warned) {
+    return warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
   }
 
   /**

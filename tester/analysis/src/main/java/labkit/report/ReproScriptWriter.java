@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.events.RecordedRun;
 import labkit.events.ServerId;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ScriptCommand;
@@ -44,7 +45,7 @@ final class ReproScriptWriter {
   /** By group, the current partition line, or an empty string if there is no partition. */
   private final Map<Integer, String> partitionLines = new HashMap<>();
 
-  private int commandCount;
+  private int commandCount; // makes each command unique: x1, x2, ...
 
   private ReproScriptWriter(Timeline timeline) {
     this.timeline = timeline;
@@ -57,31 +58,28 @@ final class ReproScriptWriter {
   /** Returns the script to write to {@code file}, or empty if no script can express the run. */
   static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scriptCommand();
-    boolean isScript =
-        timeline.entries().stream().anyMatch(it -> it.event() instanceof Event.ScriptLine);
+    boolean isScript = timeline.events(Event.ScriptLine.class).findAny().isPresent();
     if (command == null || isScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
       return Optional.empty();
     }
     List<String> lines = new ArrayList<>();
+    RecordedRun run = timeline.recording();
     lines.add(
         "# The faults and requests of %s with seed %d: %s"
-            .formatted(
-                timeline.recording().test(),
-                timeline.recording().seed(),
-                ResultText.sentence(timeline, summary)));
+            .formatted(run.test(), run.seed(), ResultText.sentence(timeline, summary)));
     lines.add("# Message timing differs from the test, so your code may pass this script.");
-    lines.addAll(new ReproScriptWriter(timeline).lines());
+    lines.addAll(new ReproScriptWriter(timeline).translateRun());
     return Optional.of(
         new PageData.ReproScript(
             String.join("\n", lines) + "\n", command.runCommand(file), command.playCommand(file)));
   }
 
   /** Counts the servers in group 0, which is the only group unless the lab is sharded. */
-  private static long serverCount(Timeline timeline) {
-    return timeline.servers().stream().filter(it -> ServerId.groupOf(it) == 0).count();
+  private static int serverCount(Timeline timeline) {
+    return timeline.serversIn(0).size();
   }
 
-  private List<String> lines() {
+  private List<String> translateRun() {
     List<RecordedEvent> entries = timeline.untilFailure();
     for (RecordedEvent entry : entries) {
       Optional<ServerState> before = entry.event().lane().map(states::of);
@@ -108,9 +106,8 @@ final class ReproScriptWriter {
 
   /** Whether the solution's own service took snapshots, rather than the test's service. */
   private boolean usesServiceSnapshots() {
-    return timeline.entries().stream()
-            .anyMatch(it -> it.event() instanceof Event.Saved saved && saved.hasNewSnapshot())
-        && timeline.entries().stream().noneMatch(it -> it.event() instanceof Event.SnapshotTaken);
+    return timeline.events(Event.Saved.class).anyMatch(Event.Saved::hasNewSnapshot)
+        && timeline.events(Event.SnapshotTaken.class).findAny().isEmpty();
   }
 
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
@@ -125,11 +122,11 @@ final class ReproScriptWriter {
     switch (entry.event()) {
       case Event.Started(int server) -> {
         if (!started.add(server)) {
-          add(entry, server, "restart");
+          addServerAction(entry, server, "restart");
         }
       }
       case Event.Crashed(int server) when !isGroupRemoval(entry, ServerId.groupOf(server)) ->
-          add(entry, server, "crash");
+          addServerAction(entry, server, "crash");
       case Event.GroupAdded(int group, int _) ->
           started.removeIf(server -> ServerId.groupOf(server) == group);
       case Event.PartitionChanged partition -> addPartition(entry, partition);
@@ -138,16 +135,18 @@ final class ReproScriptWriter {
           lines.add(entry.nanos(), isOn ? "network unreliable" : "network reliable");
       case Event.Accepted(int server, int _, int _) ->
           lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commandCount));
-      case Event.SnapshotTaken(int server, int _, int _) -> add(entry, server, "try snapshot");
+      case Event.SnapshotTaken(int server, int _, int _) ->
+          addServerAction(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           lostMessages.dropLineFor(sent).ifPresent(line -> lines.add(entry.nanos(), line));
       case Event.Called called -> addCall(entry, called);
       case Event.Returned(int operation, Event.Answer _, String _) ->
-          Optional.ofNullable(timeline.operations().get(operation))
+          timeline
+              .operation(operation)
               .ifPresent(call -> returnedNanos.put(call.called().client(), entry.nanos()));
       case Event.ClientReachChanged reaches ->
           names
-              .client(reaches.client(), entry.nanos())
+              .assignClient(reaches.client(), entry.nanos())
               .flatMap(client -> clients.connectionLine(client, reaches))
               .ifPresent(line -> lines.add(entry.nanos(), line));
       default -> {}
@@ -155,7 +154,7 @@ final class ReproScriptWriter {
   }
 
   private void addCall(RecordedEvent entry, Event.Called called) {
-    Optional<String> client = names.client(called.client(), entry.nanos());
+    Optional<String> client = names.assignClient(called.client(), entry.nanos());
     if (client.isEmpty()) {
       return;
     }
@@ -168,7 +167,7 @@ final class ReproScriptWriter {
     all.forEach(line -> lines.add(nanos, line));
   }
 
-  private void add(RecordedEvent entry, int server, String action) {
+  private void addServerAction(RecordedEvent entry, int server, String action) {
     names.server(server).ifPresent(name -> lines.add(entry.nanos(), action + " " + name));
   }
 
@@ -182,13 +181,9 @@ final class ReproScriptWriter {
                     && removed == group);
   }
 
-  /** Stopped servers are put on the first side, since they are unreachable anyway. */
+  /** The event omits stopped servers. They go on the first side, being unreachable anyway. */
   private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
-    List<Integer> firstSide =
-        new ArrayList<>(
-            timeline.servers().stream()
-                .filter(server -> ServerId.groupOf(server) == partition.group())
-                .toList());
+    List<Integer> firstSide = new ArrayList<>(timeline.serversIn(partition.group()));
     partition.sides().stream().skip(1).forEach(firstSide::removeAll);
     List<List<Integer>> all = new ArrayList<>(partition.sides());
     all.set(0, firstSide);

@@ -1,8 +1,8 @@
 package labkit.report;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
@@ -26,19 +26,12 @@ final class ResultText {
             .limit(MAX_LINES)
             .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
             .toList();
-    return new PageData.Verdict(
-        summary.result(),
-        sentence(timeline, summary),
-        lines,
-        Stream.concat(rpcCounts(timeline), timeline.warnings().stream().map(ResultText::finding))
-            .toList());
-  }
-
-  private static Stream<PageData.Finding> rpcCounts(Timeline timeline) {
-    return RpcCounts.ifLimitExceeded(timeline).stream()
-        .map(rpcCounts ->
-            new PageData.Finding(
-                "RPCs before the failure, by type, sender and receiver", rpcCounts.lines()));
+    List<PageData.Finding> findings = new ArrayList<>();
+    String heading = "RPCs before the failure, by type, sender and receiver";
+    RpcCounts.ifLimitExceeded(timeline)
+        .ifPresent(counts -> findings.add(new PageData.Finding(heading, counts.lines())));
+    timeline.warnings().forEach(warned -> findings.add(finding(warned)));
+    return new PageData.Verdict(summary.result(), sentence(timeline, summary), lines, findings);
   }
 
   private static PageData.Finding finding(Event.Warned warned) {
@@ -51,13 +44,12 @@ final class ResultText {
     return OneLine.of(sentence.text(), MAX_LINE_LENGTH);
   }
 
+  /** The result in one line, with the cause of any failure. */
   static String sentence(Timeline timeline, RunSummary summary) {
     return OneLine.of(
         switch (summary.result()) {
           case PASSED ->
-              certainViolation(timeline)
-                  .map(violation -> "passed, but " + violation.headline())
-                  .orElse("passed");
+              certainViolation(timeline).map(it -> "passed, but " + it.headline()).orElse("passed");
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
           case SKIPPED -> summary.reason();
@@ -83,25 +75,21 @@ final class ResultText {
         .map(reason -> withSuspicion(timeline, reason));
   }
 
-  // Replaces the reason's thread details, which follow a semicolon, with the best suspicion.
+  // A suspected violation is more useful than the thread details after the reason's semicolon.
   private static String withSuspicion(Timeline timeline, String reason) {
-    return timeline.rankedViolations().stream()
-        .findFirst()
+    return timeline
+        .topViolation()
         .map(suspicion -> reason.split(";", 2)[0] + "; " + suspicion.line())
         .orElse(reason);
   }
 
   /** The violation that best explains the failure, unless it is only suspected. */
   static Optional<Violation> certainViolation(Timeline timeline) {
-    return timeline.rankedViolations().stream().findFirst().filter(Violation::isSure);
+    return timeline.topViolation().filter(Violation::isSure);
   }
 
   private static Optional<String> recordedFailure(Timeline timeline) {
-    return timeline.entries().stream()
-        .flatMap(entry ->
-            entry.event() instanceof Event.Failed(String why) ? Stream.of(why) : Stream.empty())
-        .findFirst()
-        .flatMap(ResultText::firstLine);
+    return timeline.events(Event.Failed.class).findFirst().flatMap(it -> firstLine(it.message()));
   }
 
   /** The first nonblank line. */

@@ -1,6 +1,7 @@
 package labkit.report;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import labkit.ProjectLayout;
@@ -39,7 +40,7 @@ public final class RunFiles {
         destination.pageFile.orElse(
             destination.folder.resolve(test + "-" + recording.seed() + ".html"));
     String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
-    java.nio.file.Files.createDirectories(page.toAbsolutePath().getParent());
+    Files.createDirectories(page.toAbsolutePath().getParent());
     Timeline timeline = Timeline.of(recording);
     Path script = page.resolveSibling(baseName + ".play");
     Optional<PageData.ReproScript> reproScript = ReproScriptWriter.of(timeline, summary, script);
@@ -52,7 +53,7 @@ public final class RunFiles {
     TextLog.write(files.log(), timeline, summary, messageDetail);
     PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
     if (reproScript.isPresent()) {
-      java.nio.file.Files.writeString(script, reproScript.get().text());
+      Files.writeString(script, reproScript.get().text());
     }
     TraceEvents.write(files.trace(), timeline, summary);
     return files;

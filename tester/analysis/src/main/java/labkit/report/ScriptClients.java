@@ -14,7 +14,7 @@ import labkit.events.OperationText;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
-/** Turns the clients' operations into script lines. */
+/** Turns the clients' operations, given in call order, into lines of a playground script. */
 final class ScriptClients {
 
   /** A longer script would be hard to read. */
@@ -34,7 +34,8 @@ final class ScriptClients {
 
   /** Whether the operation had no effect, because the server was not the leader. */
   private boolean isRefused(int operation) {
-    return Optional.ofNullable(timeline.operations().get(operation))
+    return timeline
+        .operation(operation)
         .flatMap(ClientCall::returned)
         .filter(end -> end.event().answer() == Event.Answer.REFUSED)
         .isPresent();
@@ -43,18 +44,10 @@ final class ScriptClients {
   /** The keys of the non-linearizable operations, plus other keys up to the operation limit. */
   private static Set<String> chooseKeys(Timeline timeline) {
     Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
-    timeline
-        .linearizabilityViolation()
-        .map(Event.NotLinearizable::operations)
-        .orElse(List.of())
-        .stream()
-        .map(timeline.operations()::get)
-        .filter(call -> call != null)
-        .forEach(call -> callCountsByKey.put(call.called().key(), 0));
-    timeline
-        .operations()
-        .values()
-        .forEach(call -> callCountsByKey.merge(call.called().key(), 1, Integer::sum));
+    timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called().key(), 0));
+    for (ClientCall call : timeline.operations().values()) {
+      callCountsByKey.merge(call.called().key(), 1, Integer::sum);
+    }
     Set<String> included = new HashSet<>();
     int totalCalls = 0;
     for (Map.Entry<String, Integer> keyCalls : callCountsByKey.entrySet()) {
@@ -68,7 +61,7 @@ final class ScriptClients {
 
   /** The line that changes which servers a client can reach, if a script can express it. */
   Optional<String> connectionLine(String client, Event.ClientReachChanged change) {
-    if (names.groupCount() > 0) { // in a sharded lab, a script cannot reconnect a client
+    if (names.groupCount() > 0) { // a sharded script cannot reconnect, so never reuse the name
       names.retireName(change.client());
       return change.reachesAll() ? Optional.empty() : Optional.of("disconnect " + client);
     }

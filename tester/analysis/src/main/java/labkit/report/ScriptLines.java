@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Collects a script's actions, and inserts the waits between them. */
+/** Collects a playground script's actions, and inserts the waits between them. */
 final class ScriptLines {
 
   private static final long NANOS_PER_MILLI = 1_000_000;

@@ -12,7 +12,7 @@ import java.util.stream.Collectors;
 import labkit.events.ServerId;
 import labkit.timeline.Timeline;
 
-/** Maps a test's servers, groups, clients and keys to the limited names that a script has. */
+/** Maps a test's servers, groups, clients and keys to the few names a playground script allows. */
 final class ScriptNames {
 
   static final int MAX_SERVERS = 9;
@@ -37,14 +37,10 @@ final class ScriptNames {
             .distinct()
             .limit(MAX_GROUPS)
             .toList();
-    timeline
-        .operations()
-        .values()
-        .forEach(call ->
-            lastActiveNanos.merge(
-                call.called().client(),
-                call.returned().map(end -> end.entry().nanos()).orElse(Long.MAX_VALUE),
-                Math::max));
+    for (Timeline.ClientCall call : timeline.operations().values()) {
+      long endNanos = call.returned().map(end -> end.entry().nanos()).orElse(Long.MAX_VALUE);
+      lastActiveNanos.merge(call.called().client(), endNanos, Math::max);
+    }
   }
 
   /** The number of shard groups; 0 unless the lab is sharded. */
@@ -54,25 +50,23 @@ final class ScriptNames {
 
   /** Returns a name such as {@code G1}, or empty if the script has no room for the group. */
   Optional<String> group(int number) {
-    return Optional.of(groups.indexOf(number))
-        .filter(position -> position >= 0)
-        .map(p -> "G" + (p + 1));
+    int position = groups.indexOf(number);
+    return position < 0 ? Optional.empty() : Optional.of("G" + (position + 1));
   }
 
   /** Returns a name such as {@code S2}, or {@code S102} in group 1. */
   Optional<String> server(int id) {
-    int group = ServerId.groupOf(id);
     if (groups.isEmpty()) {
       return Optional.of("S" + id);
     }
-    int position = groups.indexOf(group);
+    int position = groups.indexOf(ServerId.groupOf(id));
     return position < 0
         ? Optional.empty()
         : Optional.of("S" + ServerId.of(position + 1, ServerId.numberOf(id)));
   }
 
-  /** Returns a name such as {@code C0}, or empty if active clients hold all the names. */
-  Optional<String> client(int number, long nanos) {
+  /** Gives a client a name such as {@code C0} if it has none. Empty if all names are in use. */
+  Optional<String> assignClient(int number, long nanos) {
     if (number < 0) {
       return Optional.empty();
     }

@@ -36,7 +36,7 @@ public final class ScriptTranscript {
         lines.add(text);
         hasBegun = true;
       } else if (hasBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
-        // Omits the partition events that a crash causes. A lane name is a server or client.
+        // A partition that ends by a crash is left out, since the script did not heal it.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
       if (hasBegun && change.isPresent()) {

@@ -40,7 +40,7 @@ final class TraceEvents {
   /** A row in the trace. Events that belong to a whole process go on its thread 0. */
   private record Track(int process, int thread) {
 
-    /** Client numbers are shifted by 1, because the test itself is client -1. */
+    /** Client numbers are shifted up by 1, because the test itself is client -1. */
     static Track of(Caller caller) {
       return caller.server().isPresent()
           ? SERVERS.withThread(caller.number())
@@ -144,7 +144,7 @@ final class TraceEvents {
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
-      } else { // process scope, since on the client's track it would capture later arrows
+      } else { // attach it to the process; on the client's track, later arrows would bind to it
         beginEvent("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
       }
     }
@@ -172,18 +172,13 @@ final class TraceEvents {
     if (rpc.arrived().isPresent()) {
       Track caller = Track.of(rpc.sent().from());
       long arrivedMicros = rpc.arrived().get().micros();
-      arrow(
-          2 * rpc.number() + 1,
-          rpc.describeOutcome(),
-          server,
-          answeredMicros,
-          caller,
-          arrivedMicros);
+      long id = 2 * rpc.number() + 1; // the request's arrow has the even ID
+      arrow(id, rpc.describeOutcome(), server, answeredMicros, caller, arrivedMicros);
     }
   }
 
-  // Slices of one thread must not overlap. A client has only one operation at a time, but the test
-  // itself may have several.
+  // Slices of one thread must not overlap. The test itself may have several operations at once, so
+  // each operation goes on its client's first free track, which is added if necessary.
   private void writeOperations() throws IOException {
     Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();

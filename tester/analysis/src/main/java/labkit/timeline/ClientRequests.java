@@ -16,8 +16,6 @@ import labkit.timeline.Timeline.ClientCall;
  */
 public final class ClientRequests {
 
-  static final int NONE = -1;
-
   /** Limits {@link #relevantRpcs}, since a client may retry many times. */
   private static final int MAX_RELEVANT_RPCS = 30;
 
@@ -42,9 +40,9 @@ public final class ClientRequests {
     }
   }
 
-  /** The index of the RPC's operation, or {@link #NONE}. */
+  /** The index of the RPC's operation, or -1 if it has none. */
   public int operationIndexOf(RecordedRpc rpc) {
-    return operationByRpc.getOrDefault(rpc, NONE);
+    return operationByRpc.getOrDefault(rpc, -1);
   }
 
   /**
@@ -66,9 +64,10 @@ public final class ClientRequests {
     return rpc.delivered().isPresent() && !rpc.isRejected();
   }
 
+  /** Matches an RPC to one of the candidates, which are the indexes of its client's operations. */
   private void assign(RecordedRpc rpc, List<Integer> candidates) {
     Optional<String> key = MessageFields.of(rpc.sent().request()).text("key");
-    int last = lastCalledBy(candidates, rpc.sentNanos());
+    int last = lastCalledAtOrBefore(candidates, rpc.sentNanos());
     for (int i = last; i >= Math.max(0, last - MAX_CONCURRENT); i--) {
       ClientCall call = calls.get(candidates.get(i));
       boolean isOtherKey =
@@ -83,8 +82,8 @@ public final class ClientRequests {
     }
   }
 
-  /** The position of the last candidate that was called by that time; -1 if there is none. */
-  private int lastCalledBy(List<Integer> candidates, long nanos) {
+  /** Returns the position in {@code candidates}, by binary search; -1 if all were called later. */
+  private int lastCalledAtOrBefore(List<Integer> candidates, long nanos) {
     int low = 0;
     int high = candidates.size();
     while (low < high) {

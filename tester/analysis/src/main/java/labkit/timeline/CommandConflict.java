@@ -13,8 +13,7 @@ import labkit.events.ServerId;
  * Two different commands that were applied at the same log index, usually by two servers.
  *
  * @param entry the event that reported the conflict
- * @param firstApply the event in which the first server applied its command; empty if it was not
- *     kept
+ * @param firstApply when the first server applied its command; empty if that event was evicted
  * @param secondApply the same for the second server; empty if it got the command in a snapshot
  * @param replication for each sender, receiver and term, the first accepted AppendEntries with an
  *     entry at that index
@@ -34,13 +33,11 @@ public record CommandConflict(
   }
 
   private static CommandConflict of(Timeline timeline, RecordedEvent entry, Event.Conflict event) {
-    List<RecordedEvent> firstApplies = appliesAt(timeline, event.first(), event.index());
-    List<RecordedEvent> secondApplies = appliesAt(timeline, event.second(), event.index());
     return new CommandConflict(
         entry,
         event,
-        firstApplies.stream().findFirst(),
-        secondApplies.reversed().stream().findFirst(),
+        appliesAt(timeline, event.first(), event.index()).stream().findFirst(),
+        appliesAt(timeline, event.second(), event.index()).reversed().stream().findFirst(),
         replication(timeline, event));
   }
 

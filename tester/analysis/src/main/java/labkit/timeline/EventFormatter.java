@@ -35,7 +35,7 @@ public final class EventFormatter {
   /** Creates the text log's formatter, which counts repeated rejections and shows more JSON. */
   public static EventFormatter verbose(Timeline timeline, MessageDetail messages) {
     return new EventFormatter(
-        timeline, Optional.of(RepeatedRejections.of(timeline)), messages.maxLength);
+        timeline, Optional.of(new RepeatedRejections(timeline)), messages.maxLength);
   }
 
   /** How much to show of messages that are not the paper's RPCs. */
@@ -50,16 +50,16 @@ public final class EventFormatter {
     }
   }
 
-  /** The name of the event's lane (its row in the timeline): S2, C0, net or test. */
+  /** The name of the event's lane (its row in the timeline): "S2", "C0", "net" or "test". */
   public String laneName(Event event) {
     Optional<Integer> server = event.lane();
     if (server.isPresent()) {
       return LogLine.server(server.get());
     }
     return switch (event) {
-      case Event.Called called -> clientName(called.client());
+      case Event.Called called -> clientName(called);
       case Event.Returned returned ->
-          timeline.clientOf(returned.operation()).map(EventFormatter::clientName).orElse("C?");
+          timeline.operation(returned.operation()).map(it -> clientName(it.called())).orElse("C?");
       case Event.Sent sent -> sent.from().toString();
       case Event.Arrived arrived -> arrived.caller().toString();
       case Event.Lost lost -> lost.caller().toString();
@@ -81,11 +81,8 @@ public final class EventFormatter {
   public String describe(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
-      case Event.Returned returned ->
-          "return op"
-              + returned.operation()
-              + " "
-              + describeAnswer(returned.answer(), returned.text());
+      case Event.Returned(int operation, Event.Answer answer, String result) ->
+          "return op" + operation + " " + describeAnswer(answer, result);
       case Event.ClientReachChanged(int client, List<Integer> servers, boolean reachesAll) ->
           "%s can reach %s"
               .formatted(
@@ -113,11 +110,7 @@ public final class EventFormatter {
       case Event.Saved saved -> describeSave(saved, stateAfter);
       case Event.Applied(int _, int index, Object command) -> describeApply(index, command);
       case Event.SnapshotTaken(int _, int index, int bytes) ->
-          String.format(
-              Locale.ROOT,
-              "the service takes a snapshot through index %d (%,d bytes)",
-              index,
-              bytes);
+          format("the service takes a snapshot through index %d (%,d bytes)", index, bytes);
       case Event.SnapshotApplied(int _, int index) -> "applied a snapshot through index " + index;
       case Event.StateObserved(int _, int term, boolean isLeader) ->
           "getState: term " + term + (isLeader ? ", leader" : ", not leader");
@@ -150,15 +143,14 @@ public final class EventFormatter {
   }
 
   private static String describeRestore(Event.StateRestored restored, Optional<ServerState> state) {
-    String text =
-        String.format(Locale.ROOT, "finds %,d bytes of persisted state", restored.stateBytes());
+    String text = format("finds %,d bytes of persisted state", restored.stateBytes());
     return restored.snapshotBytes() == 0
         ? text
         : text + ", and a snapshot" + describeSnapshot(state, restored.snapshotBytes());
   }
 
   private static String describeSave(Event.Saved saved, Optional<ServerState> state) {
-    String text = String.format(Locale.ROOT, "persisted %,d bytes", saved.stateBytes());
+    String text = format("persisted %,d bytes", saved.stateBytes());
     return saved.snapshotBytes() == 0 && !saved.hasNewSnapshot()
         ? text
         : text
@@ -168,15 +160,14 @@ public final class EventFormatter {
 
   /** What a snapshot covers, if that is known, and its size. */
   private static String describeSnapshot(Optional<ServerState> state, int bytes) {
-    return state.map(ServerState::describeSnapshot).orElse("")
-        + String.format(Locale.ROOT, " (%,d bytes)", bytes);
+    return state.map(ServerState::describeSnapshot).orElse("") + format(" (%,d bytes)", bytes);
   }
 
   public static String describeApply(int index, Object command) {
     return "applied " + index + ": " + OneLine.of(textOf(command));
   }
 
-  /** Calls the student's toString(), which may throw. */
+  /** Calls the student's toString(), and describes the exception if it throws. */
   static String textOf(Object command) {
     try {
       return String.valueOf(command);
@@ -202,8 +193,8 @@ public final class EventFormatter {
     };
   }
 
-  private static String clientName(int client) {
-    return client == Caller.TESTER ? "test" : "C" + client;
+  private static String clientName(Event.Called called) {
+    return Caller.client(called.client()).toString();
   }
 
   private static String describeStep(String description, Event.StepResult result) {
@@ -224,19 +215,15 @@ public final class EventFormatter {
   }
 
   private String describeRequest(long number, String arrow, String peer) {
-    String text =
-        rpc(number)
-            .map(rpc -> rpc.request().describeFully(maxJsonLength))
-            .orElse("an earlier request");
-    return text + " " + arrow + " " + peer + " #" + number;
+    Optional<String> request = rpc(number).map(rpc -> rpc.request().describeFully(maxJsonLength));
+    return request.orElse("an earlier request") + " " + arrow + " " + peer + " #" + number;
   }
 
   private String describeAnswered(Event.Answered answered) {
     String reply =
         rpc(answered.rpc())
             .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCountSuffix(rpc))
-            .orElseGet(
-                () -> RaftMessage.abbreviateJson(answered.reply(), RaftMessage.MAX_JSON_LENGTH));
+            .orElseGet(() -> OneLine.of(answered.reply().text(), RaftMessage.MAX_JSON_LENGTH));
     return reply + " -> " + callerName(answered.rpc()) + " #" + answered.rpc();
   }
 
@@ -246,12 +233,13 @@ public final class EventFormatter {
   }
 
   private String describeArrival(long number) {
-    String reply =
-        rpc(number)
-            .flatMap(RecordedRpc::reply)
-            .map(it -> it.describe(maxJsonLength))
-            .orElse("a reply");
-    return reply + " <- " + receiverName(number) + " #" + number;
+    Optional<RaftReply> reply = rpc(number).flatMap(RecordedRpc::reply);
+    String text = reply.map(it -> it.describe(maxJsonLength)).orElse("a reply");
+    return text + " <- " + receiverName(number) + " #" + number;
+  }
+
+  private static String format(String format, Object... arguments) {
+    return String.format(Locale.ROOT, format, arguments);
   }
 
   private Optional<RecordedRpc> rpc(long number) {
@@ -266,7 +254,7 @@ public final class EventFormatter {
     return rpc(number).map(rpc -> receiverName(rpc.sent().to())).orElse("?");
   }
 
-  /** A client may address a server that does not exist. */
+  /** Returns "nobody" if a client addressed a server that does not exist. */
   private static String receiverName(int server) {
     return server < 0 ? "nobody" : LogLine.server(server);
   }

@@ -17,7 +17,6 @@ import labkit.events.RecordedEvent;
 public record FirstDifference(long atMicros, String here, String there) {
 
   private static final int MAX_TEXT_LENGTH = 160;
-  private static final String NOTHING = "nothing further";
 
   /** The first difference; empty if both runs have the same events. */
   public static Optional<FirstDifference> of(Timeline first, Timeline other) {
@@ -55,7 +54,7 @@ public record FirstDifference(long atMicros, String here, String there) {
 
   private static String line(EventFormatter formatter, List<RecordedEvent> entries, int position) {
     if (position >= entries.size()) {
-      return NOTHING;
+      return "nothing further";
     }
     Event event = entries.get(position).event();
     return time(entries.get(position))

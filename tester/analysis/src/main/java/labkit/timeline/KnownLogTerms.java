@@ -21,7 +21,7 @@ final class KnownLogTerms {
   /** The last result of {@link #segments(int, int)}. */
   private final List<LogSegment> cached = new ArrayList<>();
 
-  /** The lowest index that has changed since the cache was filled. */
+  /** The lowest index that has changed since the cache was filled; MAX_VALUE if none has. */
   private int firstChanged = Integer.MAX_VALUE;
 
   void put(int index, int term) {

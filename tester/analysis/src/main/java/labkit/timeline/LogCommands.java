@@ -53,7 +53,7 @@ public final class LogCommands {
     if (!request.isAppend() || request.prevLogIndex < 0) {
       return;
     }
-    List<JsonElement> entries = List.of();
+    List<JsonObject> entries = List.of();
     for (int i = 0; i < request.entryCount(); i++) {
       int index = request.prevLogIndex + 1 + i;
       Position position = new Position(index, request.termAt(index));
@@ -61,14 +61,14 @@ public final class LogCommands {
           && seen.add(new EntryIdentity(position, request.commandHashAt(index)))) {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
         if (i < entries.size()) {
-          add(position, entryLabel(entries.get(i)));
+          add(position, extractLabel(entries.get(i)));
           sentIndexes.add(index);
         }
       }
     }
   }
 
-  /** Records a command that a script submitted, since the leader may never replicate it. */
+  /** Records a command that a script submitted, which may never appear in an AppendEntries. */
   public void onAccepted(Event.Accepted accepted, String command) {
     add(new Position(accepted.index(), accepted.term()), command);
   }
@@ -96,8 +96,8 @@ public final class LogCommands {
   }
 
   /** The elements of the message's entries array, up to any truncation. */
-  private static List<JsonElement> entriesIn(MessageJson message) {
-    List<JsonElement> entries = new ArrayList<>();
+  private static List<JsonObject> entriesIn(MessageJson message) {
+    List<JsonObject> entries = new ArrayList<>();
     try (JsonReader in = new JsonReader(new StringReader(message.text()))) {
       while (entries.isEmpty() && in.peek() != JsonToken.END_DOCUMENT) {
         switch (in.peek()) {
@@ -113,47 +113,37 @@ public final class LogCommands {
     return entries;
   }
 
-  private static void readObjects(JsonReader in, List<JsonElement> objects) throws IOException {
+  private static void readObjects(JsonReader in, List<JsonObject> objects) throws IOException {
     in.beginArray();
     while (in.hasNext()) {
-      JsonElement element = JsonParser.parseReader(in);
-      if (element.isJsonObject()) {
-        objects.add(element);
+      if (JsonParser.parseReader(in) instanceof JsonObject object) {
+        objects.add(object);
       }
     }
     in.endArray();
   }
 
-  private static String entryLabel(JsonElement entry) {
-    JsonObject commandFields = new JsonObject();
-    entry
-        .getAsJsonObject()
-        .asMap()
-        .forEach((name, value) -> {
-          if (!List.of("term", "index").contains(MessageFields.normalize(name))) {
-            commandFields.add(name, value);
-          }
-        });
-    return commandFields.isEmpty() ? "no-op" : label(commandFields, "", 0);
+  /** Labels an entry's command, which is what remains after removing its term and index. */
+  private static String extractLabel(JsonObject entry) {
+    entry.keySet().removeIf(it -> List.of("term", "index").contains(MessageFields.normalize(it)));
+    return entry.isEmpty() ? "no-op" : label(entry, "", 0);
   }
 
   /**
    * Unwraps a command down to the part that a reader cares about.
    *
-   * @param type the innermost class name so far; the codec writes it as the name of a wrapper field
+   * @param type the innermost class name so far; the RPC encoding wraps an object in a field named
+   *     after its class
    */
   private static String label(JsonElement command, String type, int depth) {
     if (command.isJsonNull()) {
       return "no-op";
     }
-    if (!command.isJsonObject() || depth > MAX_DEPTH) {
+    if (!(command instanceof JsonObject object) || depth > MAX_DEPTH) {
       return command.isJsonPrimitive() ? command.getAsString() : command.toString();
     }
     Map<String, JsonElement> fields = new HashMap<>();
-    command
-        .getAsJsonObject()
-        .asMap()
-        .forEach((name, it) -> fields.put(MessageFields.normalize(name), it));
+    object.asMap().forEach((name, it) -> fields.put(MessageFields.normalize(name), it));
     Optional<String> keyOrShard = text(fields, "key").or(() -> text(fields, "shard"));
     if (keyOrShard.isPresent()) {
       return (type + " " + keyOrShard.get() + text(fields, "value").map("="::concat).orElse(""))
@@ -168,7 +158,7 @@ public final class LogCommands {
     if (fields.size() != 1) {
       return fields.isEmpty() && !type.isEmpty() ? type : (type + " " + command).strip();
     }
-    Map.Entry<String, JsonElement> only = command.getAsJsonObject().entrySet().iterator().next();
+    Map.Entry<String, JsonElement> only = object.entrySet().iterator().next();
     return label(only.getValue(), typeName(only.getKey()).orElse(type), depth + 1);
   }
 

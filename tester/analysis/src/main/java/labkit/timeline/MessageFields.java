@@ -33,7 +33,7 @@ public final class MessageFields {
   private static final int VALUE_END = 3;
 
   private static final int MAX_FIELDS = 64;
-  private static final int MAX_WRAPPERS = 2;
+  private static final int MAX_WRAPPERS = 2; // see unwrapped()
 
   private final JsonScanner in;
   private int[] offsets = new int[8 * OFFSETS_PER_FIELD];

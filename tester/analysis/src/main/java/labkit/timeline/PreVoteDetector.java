@@ -5,11 +5,9 @@ import java.util.Map;
 
 /**
  * Tells real vote requests from pre-votes (Ongaro's thesis, §9.6) when the solution marks them with
- * a flag (a boolean or enum field) whose name the kit does not know. A server sends a pre-vote
- * first, and then asks again for the same term with different flags, which reveals the flags of a
- * pre-vote.
- *
- * <p>Until that has happened, any request with flags might be a pre-vote.
+ * a flag (a boolean or enum field) whose name the kit does not know. If a server asks for votes
+ * twice in one term with different flags, the first request must have been the pre-vote. Until that
+ * has happened, no request with flags counts as a real vote request.
  */
 public final class PreVoteDetector {
 

@@ -37,9 +37,9 @@ public class RaftMessage {
     INSTALL_SNAPSHOT("InstallSnapshot"),
     /** An InstallSnapshot with done = false, which installs nothing yet (Figure 13). */
     SNAPSHOT_CHUNK("InstallSnapshot"),
-    /** Any other request between Raft peers. Its meaning is unknown. */
+    /** Any other request between Raft peers, which the kit cannot interpret. */
     OTHER(""),
-    /** A request to a service other than Raft, sent by a client. */
+    /** A request to a service other than Raft, such as a client's Get. */
     CLIENT("");
 
     /** The name in the paper or the thesis; empty if there is none. */
@@ -52,11 +52,8 @@ public class RaftMessage {
 
   public final Kind kind;
   public final int term;
-
   public final int prevLogIndex;
-
   public final int prevLogTerm;
-
   public final int leaderCommit;
 
   /** lastLogIndex and lastLogTerm, or lastIncludedIndex and lastIncludedTerm of a snapshot. */
@@ -271,25 +268,18 @@ public class RaftMessage {
   }
 
   private String describe(int maxJsonLength) {
-    if (kind == Kind.CLIENT || !(hasTerm() || (isPreVote() && term >= 0))) {
+    if (!hasTerm() && !(isPreVote() && term >= 0)) {
       Optional<String> call = kind == Kind.CLIENT ? describeClientCall() : Optional.empty();
-      return name() + " " + call.orElseGet(() -> abbreviateJson(displayJson, maxJsonLength));
+      return name() + " " + call.orElseGet(() -> OneLine.of(displayJson.text(), maxJsonLength));
     }
-    return switch (kind) {
-      case REQUEST_VOTE, PRE_VOTE ->
-          name()
-              + formatIfKnown(
-                  " t",
-                  term,
-                  formatIfKnown(" last ", lastIndex, formatIfKnown(" (t", lastTerm, ")")));
-      case INSTALL_SNAPSHOT ->
-          name() + formatIfKnown(" t", term, formatIfKnown(" up to ", lastIndex, ""));
-      case SNAPSHOT_CHUNK ->
-          name()
-              + formatIfKnown(" t", term, formatIfKnown(" up to ", lastIndex, ""))
-              + ", not done";
-      default -> describeEntries() + formatIfKnown(" commit ", leaderCommit, "");
-    };
+    String details =
+        switch (kind) {
+          case REQUEST_VOTE, PRE_VOTE -> describeEntry(" last ", lastIndex, lastTerm);
+          case INSTALL_SNAPSHOT -> formatIfKnown(" up to ", lastIndex, "");
+          case SNAPSHOT_CHUNK -> formatIfKnown(" up to ", lastIndex, "") + ", not done";
+          default -> describeRange() + formatIfKnown(" commit ", leaderCommit, "");
+        };
+    return name() + " t" + term + details;
   }
 
   /** An AppendEntries with only its term and entries: {@code appendEntries t7 [12..14]}. */
@@ -303,14 +293,16 @@ public class RaftMessage {
   }
 
   final String describeFully(int maxJsonLength) {
-    return isAppend() && term >= 0 && prevLogIndex >= 0
-        ? name()
-            + " t"
-            + term
-            + formatIfKnown(" prev ", prevLogIndex, formatIfKnown(" (t", prevLogTerm, ")"))
-            + describeRange()
-            + formatIfKnown(" commit ", leaderCommit, "")
-        : describe(maxJsonLength);
+    if (!isAppend() || term < 0) {
+      return describe(maxJsonLength);
+    }
+    String prev = describeEntry(" prev ", prevLogIndex, prevLogTerm);
+    String commit = formatIfKnown(" commit ", leaderCommit, "");
+    return name() + " t" + term + prev + describeRange() + commit;
+  }
+
+  private static String describeEntry(String label, int index, int term) {
+    return formatIfKnown(label, index, formatIfKnown(" (t", term, ")"));
   }
 
   private String describeRange() {
@@ -332,17 +324,8 @@ public class RaftMessage {
 
   private Optional<String> describeClientCall() {
     MessageFields fields = MessageFields.of(displayJson);
-    return fields
-        .text("key")
-        .map(key ->
-            quoted(key)
-                + fields.text("value").map(value -> "=" + quoted(value)).orElse("")
-                + describeVersion(fields));
-  }
-
-  /** The beginning of a message as one line. */
-  static String abbreviateJson(MessageJson message, int maxLength) {
-    return OneLine.of(message.text(), maxLength);
+    String value = fields.text("value").map(it -> "=" + quoted(it)).orElse("");
+    return fields.text("key").map(key -> quoted(key) + value + describeVersion(fields));
   }
 
   static String quoted(String value) {
@@ -352,7 +335,7 @@ public class RaftMessage {
   static String describeVersion(MessageFields fields) {
     return fields
         .text("version")
-        .map(version -> " version " + OneLine.of(version, MAX_VALUE_LENGTH))
+        .map(it -> " version " + OneLine.of(it, MAX_VALUE_LENGTH))
         .orElse("");
   }
 

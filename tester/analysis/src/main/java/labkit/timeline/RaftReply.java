@@ -17,7 +17,7 @@ public record RaftReply(
   public enum Result {
     /** The replier granted its vote or accepted what the leader sent. */
     YES,
-    /** The follower reports success, but a matchIndex before the request's last entry. */
+    /** The follower reports success, but its matchIndex is below the request's last entry. */
     PARTLY,
     /** The server rejected the request, or told a client that it is not the leader. */
     NO,
@@ -83,10 +83,10 @@ public record RaftReply(
 
   String describe(int maxJsonLength) {
     if (kind == RaftMessage.Kind.CLIENT) {
-      return describeClientReply().orElseGet(() -> RaftMessage.abbreviateJson(json, maxJsonLength));
+      return describeClientReply().orElseGet(() -> OneLine.of(json.text(), maxJsonLength));
     }
     if (result == Result.UNKNOWN || result == Result.PARTLY) {
-      return RaftMessage.abbreviateJson(json, maxJsonLength);
+      return OneLine.of(json.text(), maxJsonLength);
     }
     boolean isVote = kind == RaftMessage.Kind.REQUEST_VOTE;
     String answer =
@@ -96,13 +96,11 @@ public record RaftReply(
 
   private Optional<String> describeClientReply() {
     MessageFields fields = MessageFields.of(json);
-    return fields
-        .text("err")
-        .map(error ->
-            error.equals("OK")
-                ? error
-                    + fields.text("value").map(value -> " " + RaftMessage.quoted(value)).orElse("")
-                    + RaftMessage.describeVersion(fields)
-                : OneLine.of(error, RaftMessage.MAX_VALUE_LENGTH));
+    Optional<String> error = fields.text("err");
+    if (!error.equals(Optional.of("OK"))) {
+      return error.map(it -> OneLine.of(it, RaftMessage.MAX_VALUE_LENGTH));
+    }
+    String value = fields.text("value").map(it -> " " + RaftMessage.quoted(it)).orElse("");
+    return Optional.of("OK" + value + RaftMessage.describeVersion(fields));
   }
 }

@@ -1,5 +1,6 @@
 package labkit.timeline;
 
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.events.Caller;
@@ -115,11 +116,8 @@ public final class RecordedRpc {
   }
 
   public int eventCount() {
-    return 1
-        + (int)
-            Stream.of(delivered(), answered(), arrived(), lost())
-                .filter(Optional::isPresent)
-                .count();
+    var afterSending = Stream.of(delivered(), answered(), arrived(), lost());
+    return 1 + (int) afterSending.filter(Optional::isPresent).count();
   }
 
   /** The outcome of the RPC in one line. */
@@ -128,14 +126,15 @@ public final class RecordedRpc {
     if (arrived != null) {
       return replyText.isEmpty() ? "arrived" : replyText;
     }
+    String replySuffix = replyText.isEmpty() ? "" : " (" + replyText + ")";
     if (lost != null && lost.event() instanceof Event.Lost(long _, Caller _, Event.Loss why)) {
-      return describe(why) + (replyText.isEmpty() ? "" : " (" + replyText + ")");
+      return describe(why) + replySuffix;
     }
     if (sentNanos() < receiverKeptFromNanos && answered == null) {
       return "the outcome was not recorded";
     }
     if (answered != null) {
-      return "reply in flight" + (replyText.isEmpty() ? "" : " (" + replyText + ")");
+      return "reply in flight" + replySuffix;
     }
     return delivered == null ? "still in flight" : "no reply yet";
   }
@@ -150,22 +149,19 @@ public final class RecordedRpc {
     };
   }
 
+  /** Records an event of this RPC, unless one of the same kind came first. */
   void add(RecordedEvent entry) {
     switch (entry.event()) {
-      case Event.Delivered _ -> delivered = keepFirst(delivered, entry);
+      case Event.Delivered _ -> delivered = Objects.requireNonNullElse(delivered, entry);
       case Event.Answered(long _, int _, MessageJson payload) -> {
         if (answered == null) {
           answered = entry;
           reply = RaftReply.of(request, payload);
         }
       }
-      case Event.Arrived _ -> arrived = keepFirst(arrived, entry);
-      case Event.Lost _ -> lost = keepFirst(lost, entry);
+      case Event.Arrived _ -> arrived = Objects.requireNonNullElse(arrived, entry);
+      case Event.Lost _ -> lost = Objects.requireNonNullElse(lost, entry);
       default -> throw new IllegalArgumentException("not part of an RPC: " + entry);
     }
-  }
-
-  private static RecordedEvent keepFirst(@Nullable RecordedEvent known, RecordedEvent entry) {
-    return known == null ? entry : known;
   }
 }

@@ -25,15 +25,10 @@ public final class RecordedRpcs {
   /** By server, the time before which its events were evicted. */
   private final Map<Integer, Long> keptFromNanos = new HashMap<>();
 
-  private RecordedRpcs(List<EventLog.Gap> gaps) {
+  /** The events must be in chronological order. The gaps say which events were evicted. */
+  RecordedRpcs(List<RecordedEvent> entries, List<EventLog.Gap> gaps) {
     gaps.forEach(gap -> keptFromNanos.put(gap.bufferId(), gap.keptFromNanos()));
-  }
-
-  /** The events must be in chronological order. */
-  static RecordedRpcs of(List<RecordedEvent> entries, List<EventLog.Gap> gaps) {
-    RecordedRpcs result = new RecordedRpcs(gaps);
-    entries.forEach(result::add);
-    return result;
+    entries.forEach(this::add);
   }
 
   /** In the order in which they were sent. */

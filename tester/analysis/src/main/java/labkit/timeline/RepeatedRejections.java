@@ -1,6 +1,7 @@
 package labkit.timeline;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -17,10 +18,10 @@ public final class RepeatedRejections {
 
   private record Link(int from, int to) {}
 
-  /** Consecutive identical rejections between two servers, in the order of their requests. */
-  public record Streak(int from, int to, List<RecordedRpc> rpcs) {
+  /** One follower's consecutive identical rejections of the leader {@code from}, in order. */
+  public record Streak(int from, List<RecordedRpc> rpcs) {
 
-    /** Describes the streak, with the follower as the implied subject. */
+    /** Describes the streak as text that follows the follower's name: "rejects S0's ...". */
     public String describe() {
       RaftMessage first = rpcs.getFirst().request();
       return String.format(
@@ -40,12 +41,8 @@ public final class RepeatedRejections {
 
   private final List<Streak> streaks = new ArrayList<>();
 
-  private RepeatedRejections() {}
-
-  public static RepeatedRejections of(Timeline timeline) {
-    RepeatedRejections rejections = new RepeatedRejections();
-    timeline.rpcs().all().forEach(rejections::add);
-    return rejections;
+  public RepeatedRejections(Timeline timeline) {
+    timeline.rpcs().all().forEach(this::add);
   }
 
   /** The rejection's position in its streak, from 1; 0 if the RPC is not part of a streak. */
@@ -57,7 +54,7 @@ public final class RepeatedRejections {
   public Optional<Streak> longest() {
     return streaks.stream()
         .filter(streak -> streak.rpcs.size() >= MIN_STREAK)
-        .reduce((one, other) -> other.rpcs.size() > one.rpcs.size() ? other : one);
+        .max(Comparator.comparingInt(streak -> streak.rpcs.size()));
   }
 
   private void add(RecordedRpc rpc) {
@@ -74,7 +71,7 @@ public final class RepeatedRejections {
     }
     Streak streak = currentStreaks.get(link);
     if (streak == null || !hasSameTermAndPrevIndex(streak.rpcs.getFirst().request(), request)) {
-      streak = new Streak(link.from, link.to, new ArrayList<>());
+      streak = new Streak(link.from, new ArrayList<>());
       streaks.add(streak);
       currentStreaks.put(link, streak);
     }

@@ -24,7 +24,7 @@ public final class Restart {
   private int firstApplied = UNKNOWN;
   private int firstSnapshot = UNKNOWN;
 
-  /** Once the server has heard from a leader, its log may differ from what it restored. */
+  /** Once true, the log may differ from what was restored, so {@link #lastIndex} is not set. */
   private boolean hasHeardFromLeader;
 
   private Restart(ServerState stateAtCrash) {
@@ -42,7 +42,7 @@ public final class Restart {
         // A new group has empty disks, even if it reuses a group number.
         statesAtCrash.keySet().removeIf(server -> ServerId.groupOf(server) == group);
       }
-      int server = entry.event().lane().orElse(UNKNOWN);
+      int server = entry.event().lane().orElse(UNKNOWN); // the event's server, if any
       ServerState before = statesAtCrash.get(server);
       Restart current = latest.get(server);
       if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {

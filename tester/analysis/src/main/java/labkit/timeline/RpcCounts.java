@@ -7,17 +7,19 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.events.Harm;
+import labkit.events.RecordedEvent;
 
 /** Counts RPCs by kind, sender and receiver, to explain a failure for sending too many. */
 public final class RpcCounts {
 
+  /** To find the busiest period, time is divided into slots of a tenth of a second. */
   private static final long SLOT_NANOS = 100_000_000;
-  private static final int MAX_LINKS = 4;
 
-  /** The number of RPCs in one slot. Slots are tenths of a second, numbered from the start. */
-  private record Burst(long slot, long count) {}
+  /** How many sender-receiver pairs to list for each kind of RPC. */
+  private static final int MAX_LINKS = 4;
 
   private final List<RecordedRpc> rpcs;
 
@@ -27,90 +29,75 @@ public final class RpcCounts {
 
   /** Counts the RPCs up to the failure; empty unless the test failed for too much RPC traffic. */
   public static Optional<RpcCounts> ifLimitExceeded(Timeline timeline) {
-    return timeline
-        .failure()
-        .filter(_ -> timeline.recording().log().failureDemonstrates(Harm.MESSAGES))
-        .map(failure ->
-            new RpcCounts(
-                timeline.rpcs().all().stream()
-                    .filter(rpc -> rpc.sentNanos() <= failure.nanos())
-                    .toList()));
+    Optional<RecordedEvent> failure = timeline.failure();
+    if (failure.isEmpty() || !timeline.recording().log().failureDemonstrates(Harm.MESSAGES)) {
+      return Optional.empty();
+    }
+    long endNanos = failure.get().nanos();
+    return Optional.of(
+        new RpcCounts(
+            timeline.rpcs().all().stream().filter(rpc -> rpc.sentNanos() <= endNanos).toList()));
   }
 
   /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
   public String line() {
     return String.join("; ", describeByKind(rpcs))
-        + busiestSlot().map(burst -> "; " + describe(burst)).orElse("");
+        + busiestSlot().map(burst -> "; " + describeBurst(burst)).orElse("");
   }
 
   /** A line for each kind of RPC, and one for the busiest tenth of a second. */
   public List<String> lines() {
     List<String> lines = new ArrayList<>(describeByKind(rpcs));
     busiestSlot()
-        .ifPresent(burst -> {
-          List<RecordedRpc> inBurst =
-              rpcs.stream().filter(rpc -> slotOf(rpc) == burst.slot).toList();
-          lines.add(describe(burst) + ": " + String.join("; ", describeByKind(inBurst)));
-        });
+        .map(burst -> describeBurst(burst) + ": " + String.join("; ", describeByKind(burst)))
+        .ifPresent(lines::add);
     return lines;
   }
 
-  private static String describe(Burst burst) {
+  private static String describeBurst(List<RecordedRpc> burst) {
+    double start = slotOf(burst.getFirst()) / 10.0;
     return String.format(
-        Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.count, burst.slot / 10.0);
+        Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.size(), start);
   }
 
   private static long slotOf(RecordedRpc rpc) {
     return rpc.sentNanos() / SLOT_NANOS;
   }
 
-  private Optional<Burst> busiestSlot() {
-    Map<Long, Long> counts =
-        rpcs.stream().collect(Collectors.groupingBy(RpcCounts::slotOf, Collectors.counting()));
-    return counts.entrySet().stream()
-        .max(
-            Map.Entry.<Long, Long>comparingByValue()
-                .thenComparing(Map.Entry.<Long, Long>comparingByKey().reversed()))
-        .map(busiest -> new Burst(busiest.getKey(), busiest.getValue()));
+  /** The RPCs in the busiest slot, or in the earliest such slot if there is a tie. */
+  private Optional<List<RecordedRpc>> busiestSlot() {
+    return largestGroupsFirst(rpcs, RpcCounts::slotOf).stream().findFirst();
   }
 
   private static List<String> describeByKind(List<RecordedRpc> selected) {
-    Map<String, List<RecordedRpc>> rpcsByKind =
-        selected.stream()
-            .collect(
-                Collectors.groupingBy(RpcCounts::kindLabel, TreeMap::new, Collectors.toList()));
-    return rpcsByKind.entrySet().stream()
-        .sorted(Comparator.comparingInt(kind -> -kind.getValue().size()))
-        .map(kind ->
-            String.format(
-                Locale.ROOT,
-                "%s %,d: %s",
-                kind.getKey(),
-                kind.getValue().size(),
-                describeBusiestLinks(kind.getValue())))
+    return largestGroupsFirst(selected, RpcCounts::kindLabel).stream()
+        .map(kind -> describeCount(kind, RpcCounts::kindLabel) + ": " + describeBusiestLinks(kind))
         .toList();
   }
 
   private static String kindLabel(RecordedRpc rpc) {
-    return rpc.request().isHeartbeat()
-        ? rpc.request().name() + " (heartbeats)"
-        : rpc.request().name();
+    return rpc.request().name() + (rpc.request().isHeartbeat() ? " (heartbeats)" : "");
   }
 
   private static String describeBusiestLinks(List<RecordedRpc> selected) {
-    Map<String, Long> countsByLink =
-        selected.stream()
-            .collect(
-                Collectors.groupingBy(
-                    rpc -> rpc.sent().from() + "->S" + rpc.sent().to(),
-                    TreeMap::new,
-                    Collectors.counting()));
-    String busiest =
-        countsByLink.entrySet().stream()
-            .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .limit(MAX_LINKS)
-            .map(link -> String.format(Locale.ROOT, "%s %,d", link.getKey(), link.getValue()))
-            .collect(Collectors.joining(", "));
-    return countsByLink.size() > MAX_LINKS ? busiest + ", …" : busiest;
+    Function<RecordedRpc, String> linkLabel = rpc -> rpc.sent().from() + "->S" + rpc.sent().to();
+    List<List<RecordedRpc>> links = largestGroupsFirst(selected, linkLabel);
+    return links.stream()
+        .limit(MAX_LINKS)
+        .map(link -> describeCount(link, linkLabel))
+        .collect(Collectors.joining(", ", "", links.size() > MAX_LINKS ? ", …" : ""));
+  }
+
+  private static String describeCount(
+      List<RecordedRpc> group, Function<RecordedRpc, String> label) {
+    return String.format(Locale.ROOT, "%s %,d", label.apply(group.getFirst()), group.size());
+  }
+
+  /** Groups RPCs by a key. Groups of equal size are ordered by their keys. */
+  private static <K extends Comparable<K>> List<List<RecordedRpc>> largestGroupsFirst(
+      List<RecordedRpc> selected, Function<RecordedRpc, K> key) {
+    Map<K, List<RecordedRpc>> groups =
+        selected.stream().collect(Collectors.groupingBy(key, TreeMap::new, Collectors.toList()));
+    return groups.values().stream().sorted(Comparator.comparingInt(it -> -it.size())).toList();
   }
 }

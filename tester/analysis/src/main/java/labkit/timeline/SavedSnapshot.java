@@ -11,9 +11,10 @@ import labkit.events.Event;
  * Infers the last index of the snapshot on a server's disk, which a call to {@code Persister.save}
  * does not reveal.
  *
- * <p>The index is certain if the test's stand-in service took the snapshot, if it was saved during
- * the service's snapshot() call, or if it came from the leader. If Raft saves snapshots in the
- * background, the index shows only when the server sends the snapshot or restarts from it.
+ * <p>The index is certain if the tester's own service (which sits on top of Raft in Lab 3) took the
+ * snapshot, if it was saved during the service's snapshot() call, or if it came from the leader. If
+ * Raft saves snapshots in the background, the index shows only when the server sends the snapshot
+ * or restarts from it.
  */
 public final class SavedSnapshot {
 
@@ -64,8 +65,8 @@ public final class SavedSnapshot {
    * Handles a save, with or without a new snapshot.
    *
    * @param applied the service's last applied index
-   * @param indexBySize the last index of each snapshot that the test's stand-in services took, by
-   *     its size in bytes, which is different for each index
+   * @param indexBySize the last index of each snapshot that the tester's own service took, by its
+   *     size in bytes, which is different for each index
    */
   public void onSaved(Event.Saved event, int applied, Map<Integer, Integer> indexBySize) {
     // A new snapshot may equal the previous one, in which case only the log shrinks.
@@ -85,8 +86,10 @@ public final class SavedSnapshot {
     } else if (indexBySize.containsKey(snapshotBytes)) {
       index = indexBySize.get(snapshotBytes);
     } else if (event.snapshotIndex() >= 0) {
+      // Saved during snapshot(), but a pending InstallSnapshot may have replaced that snapshot.
       setIndex(pendingIndex < 0 ? event.snapshotIndex() : UNKNOWN, applied);
     } else if (event.isNewSnapshot()) {
+      // Saved outside snapshot(), so it is the leader's snapshot or a background save.
       setIndex(savesInBackground ? UNKNOWN : pendingIndex, applied);
       savesInBackground |= !mayBeFromLeader;
     } else if (index == 0 || mayBeFromLeader || (hasStateShrunk && savesInBackground)) {
@@ -101,7 +104,7 @@ public final class SavedSnapshot {
 
   public void onInstallDelivered(int lastIndex) {
     pendingInstalls.add(lastIndex);
-    onInstallRedelivered(lastIndex); // only raises maxReceivedIndex, as any delivery does
+    maxReceivedIndex = Math.max(maxReceivedIndex, lastIndex);
   }
 
   /** Handles a late or duplicate InstallSnapshot, whose reply is not tracked. */
@@ -119,7 +122,7 @@ public final class SavedSnapshot {
     mayHaveLeaderSnapshot = false;
   }
 
-  /** Raft saves a snapshot before it passes it to the service. */
+  /** Raft saves a snapshot before passing it to the service, so this reveals the saved index. */
   public void onSnapshotApplied(int lastIndex) {
     if (index == UNKNOWN
         || snapshotBytes == UNKNOWN

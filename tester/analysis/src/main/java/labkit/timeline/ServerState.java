@@ -13,8 +13,7 @@ import java.util.Optional;
  * @param receivedLeaderCommit the highest leaderCommit in an AppendEntries that it accepted, capped
  *     at that request's last index
  * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
- * @param isCutOff whether a partition separates it from the majority
- * @param stateBytes the size of its last persisted state
+ * @param isCutOff whether it is running, but a partition separates it from the majority
  */
 public record ServerState(
     ServerRole role,
@@ -27,7 +26,6 @@ public record ServerState(
     int applied,
     int appliedBeforeCrash,
     boolean isCutOff,
-    int stateBytes,
     int snapshotBytes) {
 
   /** Whether a leader has reported a higher commit index than this server has acted on. */
@@ -79,9 +77,7 @@ public record ServerState(
         : Optional.empty();
   }
 
-  /**
-   * Describes any change of role or term, except starts and crashes, which have their own events.
-   */
+  /** Describes a change of role or term, other than a start or crash, which has its own event. */
   public Optional<String> describeChangeSince(ServerState before) {
     if (before.isDown() || isDown() || hasSameRoleAndTerm(before)) {
       return Optional.empty();

@@ -4,6 +4,7 @@ import static labkit.timeline.MessageFields.UNKNOWN;
 
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -25,10 +26,10 @@ final class ServerStateBuilder {
   /** If false, {@link #lastIndex} is only a lower bound, and is reported as unknown. */
   private final boolean isLogLengthKnown;
 
-  /** See {@link SavedSnapshot#onSaved}. */
+  /** Shared by all servers. See {@link SavedSnapshot#onSaved}. */
   private final Map<Integer, Integer> snapshotIndexBySize;
 
-  /** False before the server's first event, and again if it was down when events were evicted. */
+  /** False until the server's first event, and again if evicted events may hide its restart. */
   private boolean isRoleInitialized;
 
   private ServerRole role = ServerRole.DOWN;
@@ -66,14 +67,13 @@ final class ServerStateBuilder {
   private int receivedLeaderCommit = UNKNOWN;
 
   private int applied = UNKNOWN;
-
   private boolean isAwaitingFirstApply;
-
   private int appliedBeforeCrash = UNKNOWN;
 
   /** By follower, while this server is leader. */
   final Map<Integer, Integer> matchIndex = new TreeMap<>();
 
+  /** Whether it is on a minority side of a partition. {@link ServerStates} sets this. */
   boolean isCutOff;
 
   ServerStateBuilder(
@@ -99,8 +99,7 @@ final class ServerStateBuilder {
         receivedLeaderCommit,
         applied,
         isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
-        isCutOff,
-        snapshot.stateBytes(),
+        isCutOff && role != ServerRole.DOWN,
         snapshot.snapshotBytes());
   }
 
@@ -130,15 +129,9 @@ final class ServerStateBuilder {
       case Event.Crashed _, Event.Exited _ -> role = ServerRole.DOWN;
       case Event.Sent sent -> rpcs.get(sent.rpc()).ifPresent(rpc -> onSent(rpc.request()));
       case Event.Delivered(long rpc, int _) ->
-          rpcs.get(rpc)
-              .map(RecordedRpc::request)
-              .filter(RaftMessage::isSnapshot)
-              .ifPresent(request -> snapshot.onInstallDelivered(request.lastIndex));
+          snapshotIndexIn(rpcs.get(rpc)).ifPresent(snapshot::onInstallDelivered);
       case Event.Redelivered(Event.Sent copy) ->
-          rpcs.get(copy.rpc())
-              .map(RecordedRpc::request)
-              .filter(RaftMessage::isSnapshot)
-              .ifPresent(request -> snapshot.onInstallRedelivered(request.lastIndex));
+          snapshotIndexIn(rpcs.get(copy.rpc())).ifPresent(snapshot::onInstallRedelivered);
       case Event.Answered event ->
           rpcs.get(event.rpc()).ifPresent(rpc -> onAnswered(rpc, rpc.reply(event)));
       case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::onReplyArrived);
@@ -162,6 +155,11 @@ final class ServerStateBuilder {
       }
       default -> {}
     }
+  }
+
+  /** The RPC's lastIncludedIndex, if it is an InstallSnapshot. */
+  private static Optional<Integer> snapshotIndexIn(Optional<RecordedRpc> rpc) {
+    return rpc.map(RecordedRpc::request).filter(RaftMessage::isSnapshot).map(it -> it.lastIndex);
   }
 
   private void onStarted(long nanos) {
@@ -242,6 +240,7 @@ final class ServerStateBuilder {
     RaftMessage request = rpc.request();
     int firstNew = Math.max(lastIndex, request.prevLogIndex) + 1;
     learnFromReply(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
+    // If nothing was saved since the request arrived, any entries that it added are unsaved.
     if (lastIndex >= firstNew
         && rpc.delivered().filter(it -> it.number() > lastSaveEventNumber).isPresent()) {
       firstUnsavedIndex = Math.min(firstUnsavedIndex, firstNew);
@@ -288,7 +287,7 @@ final class ServerStateBuilder {
     }
   }
 
-  /** {@code getState} does not distinguish candidates from followers. */
+  /** {@code getState} only says "leader or not", so a candidate stays one within its term. */
   private void onObserved(Event.StateObserved event) {
     boolean isCandidate = role == ServerRole.CANDIDATE && term == event.term();
     if (term != event.term()) {
@@ -330,8 +329,8 @@ final class ServerStateBuilder {
     }
   }
 
-  // The log now equals the leader's up to the message's last entry. Later entries are dropped if
-  // the leader is new; they stay if the message was only delayed (§5.3, Figure 2).
+  // The log now equals the leader's up to the message's last entry. The first entries from a new
+  // leader replace any later ones, but a delayed message must not shorten the log (§5.3).
   private void onEntriesAccepted(RaftMessage message) {
     int requestLastIndex = message.lastCoveredIndex();
     if (requestLastIndex < 0) {

@@ -8,15 +8,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import labkit.events.Event;
+import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
 /** The states of all servers, updated event by event in order of time. */
 public final class ServerStates {
 
-  private final RecordedRpcs rpcs;
-  private final List<Integer> ids;
-
+  private final Timeline timeline;
   private final Set<Integer> groupsWithoutLog;
   private final boolean areLogLengthsKnown;
   private final boolean areLogsReadable;
@@ -27,41 +26,34 @@ public final class ServerStates {
 
   private final Set<Integer> removedGroups = new HashSet<>();
 
-  /** By size in bytes, the last index of each snapshot that the test's stand-in services took. */
+  /** By size in bytes, the last index of each snapshot that the tester's own service took. */
   private final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
   public ServerStates(Timeline timeline) {
-    rpcs = timeline.rpcs();
-    ids = timeline.servers();
+    this.timeline = timeline;
+    RecordedRpcs rpcs = timeline.rpcs();
     groupsWithoutLog = timeline.groupsWithoutLog();
     areLogLengthsKnown = !UnrecognizedMessages.areLogsHidden(rpcs);
     areLogsReadable = areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(rpcs);
-    ids.forEach(server -> builders.put(server, newBuilder(server)));
-    timeline
-        .recording()
-        .log()
-        .gaps()
-        .forEach(gap -> keptFromNanos.put(gap.bufferId(), gap.keptFromNanos()));
+    timeline.servers().forEach(this::resetBuilder);
+    for (EventLog.Gap gap : timeline.recording().log().gaps()) {
+      keptFromNanos.put(gap.bufferId(), gap.keptFromNanos());
+    }
   }
 
-  private ServerStateBuilder newBuilder(int id) {
-    return new ServerStateBuilder(
-        id,
-        hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING,
-        areLogLengthsKnown,
-        snapshotIndexBySize);
+  private void resetBuilder(int id) {
+    ServerRole role = hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING;
+    builders.put(id, new ServerStateBuilder(id, role, areLogLengthsKnown, snapshotIndexBySize));
   }
 
   /** The IDs of all servers, in order. */
   public List<Integer> ids() {
-    return ids;
+    return timeline.servers();
   }
 
   /** The IDs of the servers whose groups have not been removed. */
   public List<Integer> remainingIds() {
-    return ids.stream()
-        .filter(server -> !removedGroups.contains(ServerId.groupOf(server)))
-        .toList();
+    return ids().stream().filter(id -> !removedGroups.contains(ServerId.groupOf(id))).toList();
   }
 
   public ServerState of(int server) {
@@ -70,10 +62,6 @@ public final class ServerStates {
 
   private ServerStateBuilder builderOf(int id) {
     return Objects.requireNonNull(builders.get(id), "a server that no event mentions");
-  }
-
-  private List<Integer> serversIn(int group) {
-    return ids.stream().filter(server -> ServerId.groupOf(server) == group).toList();
   }
 
   /**
@@ -105,10 +93,10 @@ public final class ServerStates {
     entry.event().lane().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
-          updateCutOffServers(partition.sides(), serversIn(partition.group()));
+          updateCutOffServers(partition.sides(), timeline.serversIn(partition.group()));
       case Event.GroupAdded(int group, int _) -> {
         removedGroups.remove(group);
-        serversIn(group).forEach(server -> builders.put(server, newBuilder(server)));
+        timeline.serversIn(group).forEach(this::resetBuilder);
       }
       case Event.GroupRemoved(int group) -> removedGroups.add(group);
       default -> {}
@@ -120,14 +108,13 @@ public final class ServerStates {
       keptFromNanos.remove(server);
       builderOf(server).onEventsDropped();
     }
-    builderOf(server).update(entry, rpcs);
+    builderOf(server).update(entry, timeline.rpcs());
   }
 
   private void updateCutOffServers(List<List<Integer>> sides, List<Integer> group) {
     group.forEach(server -> builderOf(server).isCutOff = false);
     for (List<Integer> side : sides) {
-      // A single side holds all running servers. If it is not a majority, the cause is crashes
-      // rather than a partition.
+      // A single side holds all running servers, so even as a minority it is not cut off.
       if (sides.size() > 1 && 2 * side.size() <= group.size()) {
         side.forEach(server -> builderOf(server).isCutOff = true);
       }

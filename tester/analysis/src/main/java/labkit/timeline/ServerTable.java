@@ -74,10 +74,8 @@ public final class ServerTable {
     for (int server : shown) {
       ServerState state = servers.of(server);
       isAnyFaulty |= state.isDown() || state.isCutOff();
-      lines.add(
-          "%-6s  %-9s  %s"
-              .formatted("S" + server, state.role().label(), remark(state))
-              .stripTrailing());
+      String line = "%-6s  %-9s  %s".formatted("S" + server, state.role().label(), remark(state));
+      lines.add(line.stripTrailing());
     }
     return isAnyFaulty ? lines : List.of();
   }
@@ -103,10 +101,9 @@ public final class ServerTable {
 
   /** The format of a column that is as wide as its widest cell. */
   private static String columnFormat(List<List<String>> cells, String heading, int minWidth) {
-    int at = HEADINGS.indexOf(heading);
-    return "%-"
-        + cells.stream().map(row -> row.get(at).length()).reduce(minWidth, Math::max)
-        + "s  ";
+    int column = HEADINGS.indexOf(heading);
+    int width = cells.stream().map(row -> row.get(column).length()).reduce(minWidth, Math::max);
+    return "%-" + width + "s  ";
   }
 
   private static List<Row> rows(ServerStates servers, List<Integer> shown) {
@@ -145,7 +142,7 @@ public final class ServerTable {
 
   private static String remark(ServerState state) {
     List<String> remarks = new ArrayList<>();
-    if (state.isCutOff() && !state.isDown()) {
+    if (state.isCutOff()) {
       remarks.add("isolated");
     }
     if (state.appliedBeforeCrash() > Math.max(0, state.applied())) {

@@ -20,6 +20,8 @@ import labkit.timeline.ShardStep.Kind;
  */
 public final class ShardOwners {
 
+  // In the first configuration, the first group serves every shard.
+  private static final int FIRST_CONFIG = 1;
   private static final int FIRST_GROUP = 1;
 
   /** Longer than a migration should take. */
@@ -51,7 +53,6 @@ public final class ShardOwners {
   }
 
   private final List<StepRequest> requests = new ArrayList<>();
-
   private final SortedMap<Integer, Shard> shards = new TreeMap<>();
 
   /** By shard and group, the last step that took effect. */
@@ -76,15 +77,16 @@ public final class ShardOwners {
     }
     IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : count).forEach(owners::getOrCreateShard);
     confirmedByEvent.values().forEach(request -> owners.getOrCreateShard(request.step.shard()));
-    // Evicted server events may hide the initial owners, unless monitors were attached to the log,
-    // since they retain all migration events.
+    // If migration steps may have been evicted, the first group may no longer own every shard at
+    // the start of the log, so assume no owner. Monitors (the log's listener) keep those events.
     EventLog log = timeline.recording().log();
     boolean hasAllSteps =
         log.hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
-        case Event.GroupAdded(int group, int _) -> owners.onGroupAdded(entry, group, hasAllSteps);
-        case Event.GroupRemoved(int group) -> owners.onGroupRemoved(entry, group);
+        case Event.GroupAdded(int group, int _) ->
+            owners.resetGroup(entry, group, group == FIRST_GROUP && hasAllSteps);
+        case Event.GroupRemoved(int group) -> owners.resetGroup(entry, group, false);
         case Event.Answered _ when confirmedByEvent.containsKey(entry.number()) ->
             owners.onStepConfirmed(entry, confirmedByEvent.get(entry.number()));
         default -> {}
@@ -138,20 +140,13 @@ public final class ShardOwners {
     return latestSteps.computeIfAbsent(shard, _ -> new TreeMap<>());
   }
 
-  /** Group 1 starts with all shards, and other groups with none. */
-  private void onGroupAdded(RecordedEvent entry, int group, boolean hasAllSteps) {
+  /** Forgets the steps of a group that was just added or removed. */
+  private void resetGroup(RecordedEvent entry, int group, boolean startsWithAllShards) {
     for (int shard : shards.keySet()) {
       latestStepsOf(shard).remove(group);
-      if (group == FIRST_GROUP && hasAllSteps) {
-        latestStepsOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, 1));
+      if (startsWithAllShards) {
+        latestStepsOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, FIRST_CONFIG));
       }
-      recordPhase(entry, shard);
-    }
-  }
-
-  private void onGroupRemoved(RecordedEvent entry, int group) {
-    for (int shard : shards.keySet()) {
-      latestStepsOf(shard).remove(group);
       recordPhase(entry, shard);
     }
   }
@@ -159,6 +154,7 @@ public final class ShardOwners {
   private void onStepConfirmed(RecordedEvent entry, StepRequest request) {
     ShardStep step = request.step;
     SortedMap<Integer, ShardStep> byGroup = latestStepsOf(step.shard());
+    // A group without any step yet is treated as if it had deleted the shard.
     ShardStep before =
         byGroup.getOrDefault(
             step.group(), new ShardStep(Kind.DELETE, step.shard(), step.group(), 0));

@@ -91,7 +91,7 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
           : entry.get("version").getAsLong() == version
               && value.filter(it -> !entry.get("value").getAsString().equals(it)).isEmpty();
     } catch (RuntimeException _) {
-      return false; // the message was truncated
+      return false; // the message is truncated or has a different structure
     }
   }
 

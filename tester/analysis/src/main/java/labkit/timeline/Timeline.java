@@ -33,7 +33,7 @@ public record Timeline(
     Map<Integer, ClientCall> operations,
     List<Integer> servers) {
 
-  /** One screen is enough, and the first warnings matter most. */
+  /** Limits the warnings to about one screen. The first ones matter most. */
   private static final int MAX_WARNINGS = 20;
 
   private static final long RECENT_CALL_NANOS = 5_000_000_000L;
@@ -55,7 +55,7 @@ public record Timeline(
     // orders. Sort by time, because that is what reports show.
     entries.sort(
         Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number));
-    RecordedRpcs rpcs = RecordedRpcs.of(entries, recording.log().gaps());
+    RecordedRpcs rpcs = new RecordedRpcs(entries, recording.log().gaps());
     return new Timeline(recording, entries, rpcs, operations(entries), servers(entries));
   }
 
@@ -72,13 +72,21 @@ public record Timeline(
     return entries.stream().filter(entry -> isFailure(entry.event())).findFirst();
   }
 
-  /** The violations that can explain the failure, best first. */
-  public List<Violation> rankedViolations() {
-    return recording.log().explanation();
+  /** The invariant violation that best explains the failure, if the monitors found any. */
+  public Optional<Violation> topViolation() {
+    return recording.log().explanation().stream().findFirst();
   }
 
   public Optional<Event.NotLinearizable> linearizabilityViolation() {
     return events(Event.NotLinearizable.class).findFirst();
+  }
+
+  /** The operations that make the history non-linearizable; empty if it is linearizable. */
+  public List<ClientCall> nonLinearizableCalls() {
+    return linearizabilityViolation().stream()
+        .flatMap(violation -> violation.operations().stream())
+        .flatMap(number -> operation(number).stream())
+        .toList();
   }
 
   /** The first few warnings, such as deadlocks, which are reported even if the test passes. */
@@ -86,7 +94,11 @@ public record Timeline(
     return events(Event.Warned.class).limit(MAX_WARNINGS).toList();
   }
 
-  private <E extends Event> Stream<E> events(Class<E> type) {
+  public Optional<Event.Warned> deadlock() {
+    return warnings().stream().filter(it -> it.kind() == Event.Warning.DEADLOCK).findFirst();
+  }
+
+  public <E extends Event> Stream<E> events(Class<E> type) {
     return entries.stream().map(RecordedEvent::event).filter(type::isInstance).map(type::cast);
   }
 
@@ -111,7 +123,8 @@ public record Timeline(
   }
 
   /**
-   * The groups that show no sign of a replicated log: they only serve clients, or have one server.
+   * The groups that run no Raft. Such a group serves clients, exits or has only one server, and
+   * none of its servers receives a Raft RPC, persists state or applies a command.
    */
   Set<Integer> groupsWithoutLog() {
     Set<Integer> candidates = new HashSet<>();
@@ -133,19 +146,21 @@ public record Timeline(
     }
     Set<Integer> groups = candidates.stream().map(ServerId::groupOf).collect(Collectors.toSet());
     servers.stream()
-        .collect(Collectors.groupingBy(ServerId::groupOf, Collectors.counting()))
-        .forEach((group, size) -> {
-          if (size == 1) {
-            groups.add(group);
-          }
-        });
+        .map(ServerId::groupOf)
+        .distinct()
+        .filter(group -> serversIn(group).size() == 1)
+        .forEach(groups::add);
     replicas.forEach(server -> groups.remove(ServerId.groupOf(server)));
     return groups;
   }
 
-  /** The client that called an operation; empty if the event log has evicted the call. */
-  Optional<Integer> clientOf(int operation) {
-    return Optional.ofNullable(operations.get(operation)).map(call -> call.called().client());
+  /** The operation with this number; empty if the event log has evicted its call. */
+  public Optional<ClientCall> operation(int number) {
+    return Optional.ofNullable(operations.get(number));
+  }
+
+  public List<Integer> serversIn(int group) {
+    return servers.stream().filter(server -> ServerId.groupOf(server) == group).toList();
   }
 
   public static boolean isFailure(Event event) {
@@ -163,21 +178,20 @@ public record Timeline(
         case Event.Called called ->
             operations.putIfAbsent(
                 called.operation(), new ClientCall(entry, called, Optional.empty()));
-        case Event.Returned returned ->
-            operations.computeIfPresent(
-                returned.operation(),
-                (_, call) ->
-                    call.returned().isPresent()
-                        ? call
-                        : new ClientCall(
-                            call.entry(), call.called(), Optional.of(new Return(entry, returned))));
+        case Event.Returned returned -> {
+          ClientCall call = operations.get(returned.operation());
+          if (call != null && call.returned().isEmpty()) {
+            Optional<Return> end = Optional.of(new Return(entry, returned));
+            operations.put(returned.operation(), new ClientCall(call.entry(), call.called(), end));
+          }
+        }
         default -> {}
       }
     }
     return operations;
   }
 
-  /** Each group has all servers up to the highest number that any event mentions. */
+  /** Assumes that a group has every server from 0 up to the highest one that an event mentions. */
   private static List<Integer> servers(List<RecordedEvent> entries) {
     Map<Integer, Integer> highestByGroup = new TreeMap<>();
     for (RecordedEvent entry : entries) {

@@ -10,7 +10,7 @@ import labkit.events.Event;
 
 /**
  * Explains which of a run's messages the kit could not interpret, and which names would fix that.
- * Invariants on such messages go unchecked, so finding no violation means little.
+ * The kit cannot check invariants on such messages, so a bug in them may go unreported.
  */
 public final class UnrecognizedMessages {
 
@@ -96,7 +96,10 @@ public final class UnrecognizedMessages {
         .collect(Collectors.joining(", "));
   }
 
-  /** Considers only messages with entries, because an early solution may have no log yet. */
+  /**
+   * The Figure 2 fields that no AppendEntries or reply has. Considers only requests with entries,
+   * because an early solution may have no log yet.
+   */
   private static List<String> missingFields(List<RecordedRpc> rpcs) {
     List<RecordedRpc> appends =
         rpcs.stream()

@@ -36,7 +36,7 @@ final class ChainProof {
             : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
     used.addAll(rejectedPuts);
-    used.add(earliestCreationWitness(chain.contradictedVersion()));
+    used.add(chain.contradictedVersion().earliestCreationWitness());
     used.add(confirmingGet);
     Proof proof =
         new Proof(kind(rejectedPuts, culprit, confirmingGet), used.toArray(new KeyOperation[0]));
@@ -94,18 +94,8 @@ final class ChainProof {
         .formatted(put.version(), put.describeResult(), put.version());
   }
 
-  /**
-   * The operation whose call marks the earliest time at which the version could have been created;
-   * null if no Put could have created the version.
-   */
-  private static @Nullable KeyOperation earliestCreationWitness(Version version) {
-    return version.firstCandidatePut == null
-        ? null
-        : KeyOperation.laterCalled(version.firstCandidatePut, version.previousVersionReader);
-  }
-
   private static void addContradiction(Proof proof, Version version) {
-    KeyOperation witness = earliestCreationWitness(version);
+    KeyOperation witness = version.earliestCreationWitness();
     if (witness == null) {
       proof.lines.add(
           "  but version %d never existed: no Put could have created it".formatted(version.number));

@@ -36,8 +36,8 @@ final class CreationTimes {
 
   /** Finds the first version that has no possible creation time, if there is one. */
   static Optional<Contradiction> findContradiction(List<Version> versions) {
-    Version lateVersion = versions.getFirst();
-    Version chainStart = versions.getFirst();
+    Version lateVersion = versions.getFirst(); // has the highest lower bound so far
+    Version chainStart = versions.getFirst(); // the origin of upperBound
     List<KeyOperation> rejectedPuts = new ArrayList<>();
     long upperBound = Operation.NEVER;
     for (Version version : versions) {
@@ -52,6 +52,7 @@ final class CreationTimes {
       if (lateVersion.earliestCreation() > upperBound) {
         return Optional.of(new Contradiction(chainStart, rejectedPuts, lateVersion));
       }
+      // Among rejected Puts called after the upper bound, the earliest return bounds version v+1.
       KeyOperation firstToReturn = null;
       for (KeyOperation put : version.rejectedPuts) {
         if (put.callStamp() > upperBound

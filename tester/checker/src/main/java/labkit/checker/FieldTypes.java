@@ -22,12 +22,10 @@ final class FieldTypes {
       if (value != null
           && !Modifier.isTransient(field.getModifiers())
           && !matchesType(gson, value, field.getType())) {
+        String expected = describe(field.getType());
+        String actual = OperationText.truncate(value.toString());
         return Optional.of(
-            "\"%s\" must be %s, not %s"
-                .formatted(
-                    field.getName(),
-                    describe(field.getType()),
-                    OperationText.truncate(value.toString())));
+            "\"%s\" must be %s, not %s".formatted(field.getName(), expected, actual));
       }
     }
     return Optional.empty();

@@ -58,7 +58,7 @@ public final class HistoryFile {
   private static final class Line {
     transient long lineNumber;
 
-    /** The line's text if it may have a JSON null, to tell null from missing; else empty. */
+    /** Tells a null field from a missing one. Empty unless the line contains "null". */
     transient String text = "";
 
     @Nullable Integer format;

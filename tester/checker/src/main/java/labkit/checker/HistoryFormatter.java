@@ -19,14 +19,14 @@ public final class HistoryFormatter {
 
   /** Creates a formatter that is precise enough to tell these operations' times apart. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    // call() and end() are sequence numbers, which identify a call or return uniquely.
-    Map<String, Long> seqByText = new HashMap<>();
+    // call() and end() are stamps: sequence numbers that identify a call or return uniquely.
+    Map<String, Long> stampByText = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {
-      if (coarse.recordAndFindCollision(seqByText, operation.callSeconds(), operation.call())
+      if (coarse.recordAndFindCollision(stampByText, operation.callSeconds(), operation.call())
           || operation.returned().isPresent()
               && coarse.recordAndFindCollision(
-                  seqByText, operation.returned().get().seconds(), operation.end())) {
+                  stampByText, operation.returned().get().seconds(), operation.end())) {
         return new HistoryFormatter(6);
       }
     }
@@ -35,21 +35,17 @@ public final class HistoryFormatter {
 
   /** Records how a time is printed, and returns whether another call or return prints the same. */
   private boolean recordAndFindCollision(
-      Map<String, Long> seqByText, double seconds, long sequenceNumber) {
-    Long other = seqByText.put(formatNumber(seconds), sequenceNumber);
-    return other != null && other != sequenceNumber;
-  }
-
-  private String seconds(double seconds) {
-    return formatNumber(seconds) + " s";
+      Map<String, Long> stampByText, double seconds, long stamp) {
+    Long other = stampByText.put(formatNumber(seconds), stamp);
+    return other != null && other != stamp;
   }
 
   public String callTime(Operation<?, ?> operation) {
-    return seconds(operation.callSeconds());
+    return formatNumber(operation.callSeconds()) + " s";
   }
 
   public String returnTime(Operation<?, ?> operation) {
-    return seconds(operation.returned().orElseThrow().seconds());
+    return formatNumber(operation.returned().orElseThrow().seconds()) + " s";
   }
 
   /** Formats an operation as one line: its client, its times, and the description. */

@@ -16,27 +16,22 @@ final class KeyExplainer {
 
   private static final int MAX_OTHER_KEYS = 3;
 
-  private final String key;
+  private final String keyLabel; // as printed, such as: key "a"
   private final List<KeyOperation> history;
   private final long firstIllegalStamp;
 
-  /**
-   * Takes the key's operations in call order. The caller has already found that they are not
-   * linearizable.
-   */
-  KeyExplainer(String key, List<KeyOperation> history) {
-    this.key = key;
+  /** Takes the key's operations in call order, which the caller has found non-linearizable. */
+  KeyExplainer(String keyLabel, List<KeyOperation> history) {
+    this.keyLabel = keyLabel;
     this.history = history;
     this.firstIllegalStamp = findFirstIllegalStamp();
   }
 
-  String key() {
-    return key;
+  String keyLabel() {
+    return keyLabel;
   }
 
-  /**
-   * The stamp (sequence number) of the return with which the history stopped being linearizable.
-   */
+  /** The stamp (sequence number) of the return that first made the history non-linearizable. */
   long firstIllegalStamp() {
     return firstIllegalStamp;
   }
@@ -81,10 +76,9 @@ final class KeyExplainer {
             .orElseThrow();
     Proof proof = proof(culprit);
     List<String> lines = new ArrayList<>();
-    lines.add(OperationText.truncate(key) + ": " + proof.kind.label());
+    lines.add(OperationText.truncate(keyLabel) + ": " + proof.kind.label());
     lines.addAll(proof.lines);
-    long before =
-        history.stream().filter(operation -> operation.returnStamp() < firstIllegalStamp).count();
+    long before = history.stream().filter(it -> it.returnStamp() < firstIllegalStamp).count();
     if (before > 0) {
       lines.add(
           "the history before %s is linearizable (completed operations: %d)"

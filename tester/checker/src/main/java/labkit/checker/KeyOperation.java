@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * @param kind the combination of request and reply
  * @param version the version that a Get found, or that a Put requires
  * @param value the value that a Get found or a Put writes; empty if the Get found none
- * @param callStamp the stamp of the call
- * @param returnStamp the stamp of the return; {@link Operation#NEVER} if pending
+ * @param returnStamp {@link Operation#NEVER} if the operation is pending
  */
 record KeyOperation(
     Operation<KvInput, KvOutput> operation,
@@ -39,7 +38,6 @@ record KeyOperation(
     PUT_NO_KEY,
     /** A Put that returned ErrVersion. */
     PUT_REJECTED,
-
     /** A Put that returned ErrMaybe. */
     PUT_MAYBE,
     PUT_PENDING,
@@ -106,7 +104,7 @@ record KeyOperation(
     };
   }
 
-  /** The version that this reply proves the key reached; 0 if it proves nothing. */
+  /** A version that the key must have reached, given this reply; 0 if the reply proves nothing. */
   long provenVersion() {
     return switch (kind) {
       case GET_FOUND -> version;

@@ -73,15 +73,13 @@ enum KeyViolationKind {
             || conditions.contains(RunCondition.LOST_MESSAGES);
     String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
     return conditions.contains(RunCondition.SNAPSHOTS_RESTORED)
-        ? SNAPSHOT_CAUSE + "; or " + cause
+        ? "a snapshot or a restart lost earlier Puts; or " + cause
         : cause;
   }
 
   private String causeWithoutDataLoss() {
     return this == LOST_UPDATE
-        ? "a server replies before executing the operation, or with another operation's" + " result"
+        ? "a server replies before executing the operation, or with another operation's result"
         : STALE_READ.commonCause;
   }
-
-  private static final String SNAPSHOT_CAUSE = "a snapshot or a restart lost earlier Puts";
 }

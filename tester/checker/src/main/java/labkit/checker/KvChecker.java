@@ -65,7 +65,7 @@ public final class KvChecker {
   private CheckResult.Illegal explainFirst(List<KeyExplainer> illegal) {
     illegal.sort(Comparator.comparingLong(KeyExplainer::firstIllegalStamp));
     List<String> others =
-        illegal.stream().skip(1).map(KeyExplainer::key).map(OperationText::truncate).toList();
+        illegal.stream().skip(1).map(KeyExplainer::keyLabel).map(OperationText::truncate).toList();
     return illegal.getFirst().explain(others, conditions);
   }
 }

@@ -33,7 +33,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     return buildProof(proof, evidence, why, suspicion);
   }
 
-  /** The proof when {@link #facts}, a prefix of the full history, has no possible creator. */
+  /** The proof when no Put in {@link #facts}, a prefix of the history, could have created it. */
   Proof neverCalled(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
     KeyOperation evidence = version.seenBy != null ? version.seenBy : earliestEvidence;
     Suspicion suspicion =
@@ -88,29 +88,23 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
 
   /** Looks for a Put that wrote the observed value at an earlier version. */
   private Optional<Suspicion> suspectDoubleExecution() {
+    String hint = "a Put with version %d wrote that value, so it may have been executed twice";
     return facts.operations().stream()
         .filter(put -> put.kind() == Kind.PUT_STORED || put.kind() == Kind.PUT_MAYBE)
         .filter(put -> version.seenBy != null && version.matchesValueOf(put))
         .filter(put -> put.version() < version.number - 1)
         .max(Comparator.comparingLong(KeyOperation::version))
         .map(put ->
-            new Suspicion(
-                KeyViolationKind.EXECUTED_TWICE,
-                "a Put with version %d wrote that value, so it may have been executed twice"
-                    .formatted(put.version()),
-                put));
+            new Suspicion(KeyViolationKind.EXECUTED_TWICE, hint.formatted(put.version()), put));
   }
 
   private Optional<Suspicion> suspectLaterPut(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
+    String hint = "the matching Put was not called until later";
     return putsRequiringPreviousVersion(fullHistory)
         .filter(put -> put.callStamp() > evidence.returnStamp() && version.matchesValueOf(put))
         .findFirst()
-        .map(put ->
-            new Suspicion(
-                kindForPrematureReply(evidence),
-                "the matching Put was not called until later",
-                put));
+        .map(put -> new Suspicion(kindForPrematureReply(evidence), hint, put));
   }
 
   /** The fallback when no operation hints at where the version came from. */

@@ -7,8 +7,8 @@ import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains a violation with two facts: a version existed at one time, but at a later time it either
- * did not exist yet or no Put that could have created it had been called.
+ * Explains a violation with two facts. One reply proves that a version existed. Yet a later read
+ * finds an older version, or no Put that could have created the version had been called by then.
  */
 final class PairProof {
 
@@ -24,9 +24,8 @@ final class PairProof {
   static Optional<Proof> of(VersionFacts facts, List<KeyOperation> fullHistory) {
     KeyOperation reader = null;
     KeyOperation creator = null;
-    // A version cannot be created before its predecessors, so carry forward the last-called
-    // operation that found an older version (reader) and the last-called Put that is needed
-    // (creator).
+    // A version cannot be created before its predecessors, so track two lower bounds across them:
+    // the last-called operation that found an older version, and the last-called Put it depends on.
     for (Version version : facts.versions()) {
       reader = KeyOperation.laterCalled(reader, version.previousVersionReader);
       creator = KeyOperation.laterCalled(creator, version.firstCandidatePut);
@@ -55,6 +54,7 @@ final class PairProof {
   private static Proof versionDisappeared(
       KeyOperation evidence, KeyOperation reader, List<KeyOperation> fullHistory) {
     long version = evidence.provenVersion();
+    // Another successful Put with the same version, which would mean that an update was lost.
     KeyOperation rivalPut =
         fullHistory.stream()
             .filter(put -> evidence.kind() == Kind.PUT_STORED && put.kind() == Kind.PUT_STORED)

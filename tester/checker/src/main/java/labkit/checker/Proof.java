@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text that explains why one key's history is not linearizable. It takes its operations up
- * front, because they determine how many decimals the times need.
+ * The text that explains why one key's history is not linearizable. The constructor needs every
+ * operation that the text will mention, because they determine how many decimals the times need.
  */
 final class Proof {
 

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
  * What the replies for one key prove about each of its versions.
  *
  * <p>Exactly one Put creates each version, so two values for one version conflict, as do two
- * successful Puts that create it. Times are checked only if there is no such conflict.
+ * successful Puts that create it. Times are checked only if there is no such conflict. They are
+ * stamps, the sequence numbers defined by {@link Operation}.
  */
 final class VersionFacts {
 
@@ -41,17 +42,20 @@ final class VersionFacts {
       this.number = number;
     }
 
-    /** The earliest possible creation stamp; {@link Operation#NEVER} if it never existed. */
-    long earliestCreation() {
-      if (firstCandidatePut == null) {
-        return Operation.NEVER;
-      }
-      return previousVersionReader == null
-          ? firstCandidatePut.callStamp()
-          : Math.max(firstCandidatePut.callStamp(), previousVersionReader.callStamp());
+    /** The operation whose call the creation cannot precede; null if the version never existed. */
+    @Nullable KeyOperation earliestCreationWitness() {
+      return firstCandidatePut == null
+          ? null
+          : KeyOperation.laterCalled(firstCandidatePut, previousVersionReader);
     }
 
-    /** The latest possible creation time. */
+    /** The earliest possible creation stamp; {@link Operation#NEVER} if it never existed. */
+    long earliestCreation() {
+      KeyOperation witness = earliestCreationWitness();
+      return witness == null ? Operation.NEVER : witness.callStamp();
+    }
+
+    /** The latest possible creation stamp; {@link Operation#NEVER} if there is no bound. */
     long latestCreation() {
       return evidence == null ? Operation.NEVER : evidence.returnStamp();
     }
@@ -158,8 +162,7 @@ final class VersionFacts {
       return null;
     }
     String why =
-        ("a Get returned version %d with a different value from the Put that created"
-                + " that version")
+        "a Get returned version %d with a different value from the Put that created that version"
             .formatted(version.number);
     return Proof.of(KeyViolationKind.WRONG_VALUE, why, version.storedBy, version.seenBy);
   }
