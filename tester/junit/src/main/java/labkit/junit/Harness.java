@@ -5,7 +5,7 @@ import java.util.List;
 import labkit.simulator.Simulation.Body;
 import labkit.simulator.SimulationOptions;
 
-/** Supervises one run of a test inside the simulation, and describes how it failed. */
+/** Supervises a run (one test with one seed) inside the simulation, and describes its failure. */
 interface Harness {
 
   default SimulationOptions options() {

@@ -19,12 +19,12 @@ final class JvmState {
 
   private static final Locale LOCALE = Locale.getDefault();
   private static final TimeZone TIME_ZONE = TimeZone.getDefault();
-  private static final String JDK_DOMAINS = "JMImplementation|(java|jdk|com\\.sun)\\..*";
+  private static final String JDK_MBEAN_DOMAINS = "JMImplementation|(java|jdk|com\\.sun)\\..*";
   private static final OutputStream STDOUT = new FileOutputStream(FileDescriptor.out);
 
   private static volatile OutputStream destination = STDOUT;
 
-  /** Outlives the runs, because the JDK's loggers hold on to the first stream they see. */
+  /** Shared by all runs, because the JDK's loggers hold on to the first stream they see. */
   private static final OutputStream TEST_OUTPUT =
       new OutputStream() {
         @Override
@@ -59,7 +59,7 @@ final class JvmState {
   private static void unregisterBeans(MBeanServer server) {
     for (ObjectName name : server.queryNames(null, null)) {
       try {
-        if (!name.getDomain().matches(JDK_DOMAINS)) {
+        if (!name.getDomain().matches(JDK_MBEAN_DOMAINS)) {
           server.unregisterMBean(name);
         }
       } catch (JMException _) {

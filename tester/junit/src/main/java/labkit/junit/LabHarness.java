@@ -5,19 +5,18 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import labkit.cluster.LabTest;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 import labkit.events.EventLog;
-import labkit.events.RecordedRun;
 import labkit.events.TraceLevel;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner.Pace;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.FailureText;
-import labkit.simulator.ScheduleParameters.FaultProfile;
+import labkit.runner.execution.SimulatedTestExecutor;
+import labkit.runner.workers.LatestRun;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 import labkit.simulator.SimulationOptions;
@@ -25,7 +24,7 @@ import labkit.timeline.RunSummary;
 
 /**
  * The harness for a project that depends on labkit-harness, so that its tests can start a cluster
- * and a failure comes with a timeline.
+ * and a failure comes with a timeline, the HTML visualization of the run.
  */
 record LabHarness(Class<?> testClass, String method) implements Harness {
 
@@ -37,10 +36,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
 
   @Override
   public SimulationOptions options() {
-    LabTest lab = testClass.getAnnotation(LabTest.class);
-    return lab != null && lab.faultProfile() == LabTest.FaultProfile.TORTURE
-        ? SimulationOptions.DEFAULT.withProfile(FaultProfile.TORTURE)
-        : SimulationOptions.DEFAULT;
+    return SimulatedTestExecutor.withFaultProfile(testClass, SimulationOptions.DEFAULT);
   }
 
   @Override
@@ -57,10 +53,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
 
   @Override
   public List<String> describe(Throwable thrown, String replayCommand) {
-    Failure failure =
-        FailureText.of(thrown)
-            .explainedBy(
-                RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
+    Failure failure = LatestRun.describeFailure(thrown);
     RunSummary summary =
         new RunSummary(
             RunSummary.Result.FAILED, failure.reason(), failure.lines(), replayCommand, true);

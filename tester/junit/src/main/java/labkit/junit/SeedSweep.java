@@ -25,13 +25,13 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** The simulator throws on these calls. They are listed if the test caught that and passed. */
+  /** Calls that the simulator rejected with an exception, which a passing test swallowed. */
   private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private volatile long currentSeed;
   private int passed;
 
-  /** Combines the seeds' run hashes, so that users can tell whether two sweeps were identical. */
+  /** A digest of all runs, so that users can tell whether two sweeps behaved identically. */
   private long combinedHash;
 
   private @Nullable Throwable failedAssumption;
@@ -66,7 +66,7 @@ final class SeedSweep {
       if (failureOf(outcome).isPresent()) {
         return replay(outcome);
       }
-      count(outcome);
+      tally(outcome);
     }
     return summarize();
   }
@@ -92,7 +92,7 @@ final class SeedSweep {
         .map(RemoteThrowable::sanitize);
   }
 
-  private void count(Outcome outcome) {
+  private void tally(Outcome outcome) {
     unsupportedCalls.addAll(outcome.refusals());
     combinedHash = 31 * combinedHash + outcome.hash();
     if (outcome.failure() == null) {
@@ -124,7 +124,7 @@ final class SeedSweep {
         Simulation.rerunForRaceStacks(seed, harness.options(), earlier, prepare(seed, limit, true));
     Throwable failure = failureOf(again).or(() -> failureOf(earlier)).orElse(null);
     if (failure == null) {
-      count(again);
+      tally(again);
       return summarize();
     }
     List<String> lines = new ArrayList<>(harness.describe(failure, job.replayCommand(seed)));
@@ -141,10 +141,10 @@ final class SeedSweep {
     return failed(lines, failure, !(failure instanceof VirtualMachineError));
   }
 
+  /** Reruns a seed with fewer injected faults and delays, to find those that the failure needs. */
   private FailureMinimizer.Result rerun(
       long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration cutoff) {
-    // The minimizer reruns the seed with fewer faults and delays. A rerun that reaches its cutoff
-    // counts as passed, not as the test's own timeout.
+    // A rerun that reaches its cutoff counts as passed, not as the test's own timeout.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;
     Body body = prepare(seed, hasCutoff ? cutoff : limit, false);
     Outcome run = Simulation.run(seed, harness.options().with(allowed, recording), body);

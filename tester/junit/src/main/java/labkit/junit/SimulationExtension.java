@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Runs a test in the simulator's JVM instead of this one. */
+/** Skips a test and its per-test lifecycle methods here, and runs them in the simulator's JVM. */
 final class SimulationExtension implements InvocationInterceptor {
 
   private static final int MAX_PORT = 65_535;

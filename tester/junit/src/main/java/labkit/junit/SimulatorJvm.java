@@ -60,6 +60,7 @@ final class SimulatorJvm {
     }
     String lastOutput = "";
     for (String line = readLine(); line != null; line = readLine()) {
+      // The verdict shares its line with any output that did not end in a newline.
       String[] parts = line.split(Verdict.MARKER, 2);
       if (parts.length == 1 || !parts[0].isEmpty()) {
         lastOutput = parts[0];

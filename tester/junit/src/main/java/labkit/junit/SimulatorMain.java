@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** The simulator's JVM: reads jobs from standard input, and prints a verdict for each. */
 final class SimulatorMain {
 
+  /** The real time without progress after which a simulation counts as hung. */
   private static final Duration HANG_TIMEOUT = Duration.ofSeconds(20);
 
   private static volatile @Nullable SeedSweep sweep;

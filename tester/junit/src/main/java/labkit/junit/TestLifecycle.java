@@ -102,6 +102,7 @@ final class TestLifecycle {
         () -> ReflectionSupport.invokeMethod(method, isStatic ? null : instance(depth)));
   }
 
+  /** The instance of the class at this nesting depth, which is created on first use. */
   private Object instance(int depth) throws Throwable {
     if (instances.size() <= depth) {
       Object[] enclosing = depth == 0 ? new Object[0] : new Object[] {instance(depth - 1)};

@@ -41,7 +41,10 @@ record Verdict(@Nullable Throwable thrown, boolean isJvmReusable) implements Ser
     return new Verdict(failure, isJvmReusable);
   }
 
-  /** Copies the stack without JUnit's frames, and other exceptions down to a limited depth. */
+  /**
+   * Copies the stack without JUnit's frames, and up to {@code depth} levels of causes. Suppressed
+   * exceptions get half that depth, because there can be many at each level.
+   */
   private static void copyDetails(Throwable from, Throwable to, int depth) {
     to.setStackTrace(
         Arrays.stream(from.getStackTrace())

@@ -10,7 +10,7 @@ import labkit.script.Syntax;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The most recently compiled solution, on which the playground runs scripts.
+ * The most recently compiled solution, on which the {@link Playground} runs scripts.
  *
  * <p>Thread-safe. Scripts run one at a time.
  */
@@ -22,15 +22,11 @@ final class CurrentSolution {
   private @Nullable ScriptPlayer player;
 
   // Guarded by this.
-  private int version;
+  private int version; // increases with each compilation
   private List<String> errors = List.of("Compiling your solution...");
   private List<Syntax> syntax = List.of();
 
-  /**
-   * The result of a script.
-   *
-   * @param version the version of the solution that ran it; increases with each compilation
-   */
+  /** A script's result, and the version of the solution that ran it. */
   record VersionedResult(int version, Result result) {}
 
   /** Switches to a newly compiled solution, given the player that runs scripts on it. */
@@ -74,8 +70,8 @@ final class CurrentSolution {
       try {
         return new VersionedResult(currentVersion, player.play(script));
       } catch (Worker.NotStartedException e) {
-        return new VersionedResult(
-            currentVersion, Result.notRun(List.of(String.valueOf(e.getMessage()))));
+        List<String> problem = List.of(String.valueOf(e.getMessage()));
+        return new VersionedResult(currentVersion, Result.notRun(problem));
       }
     }
   }

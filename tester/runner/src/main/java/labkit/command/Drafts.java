@@ -15,25 +15,17 @@ import labkit.FileTree;
 import labkit.script.ScriptFile;
 
 /**
- * Scripts that the user has edited in the playground but perhaps not saved. They are kept in files
- * because the browser's storage belongs to a port, and the playground gets a new port each time it
- * starts.
+ * Scripts that the user has edited in the {@link Playground} but perhaps not saved. They are kept
+ * in files because the browser's storage belongs to a port, and the playground gets a new port each
+ * time it starts.
  */
-final class Drafts {
+record Drafts(Path folder) {
 
-  /**
-   * Exceeds the limit for running a script, so that the user can shorten an oversized draft later.
-   */
+  /** Above the limit for running a script, so that an oversized draft can be shortened later. */
   static final int MAX_BYTES = 2_000_000;
 
   private static final int MAX_LISTED = 20;
   private static final Pattern ID = Pattern.compile("[a-z0-9-]{1,40}");
-
-  private final Path folder;
-
-  Drafts(Path folder) {
-    this.folder = folder;
-  }
 
   /** One draft. The browser picks the id, and never shares it between tabs. */
   record Draft(String id, String text) {}

@@ -32,16 +32,14 @@ import labkit.solution.SolutionRejectedException;
  * classes rewritten for simulation. They depend on the JDK, so each machine records its own after
  * the first run.
  */
-final class JvmCaches {
-
-  private static final Path TARGET = ProjectLayout.CURRENT.target();
-
-  /** A temporary folder that doubles as a lock. It is deleted if it outlives the timeout. */
-  private static final Path RECORDING_FOLDER = TARGET.resolve("recording");
+record JvmCaches(ProjectLayout project) {
 
   private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
-  private JvmCaches() {}
+  /** A temporary folder that doubles as a lock. It is deleted if it outlives the timeout. */
+  private Path recordingFolder() {
+    return project.target().resolve("recording");
+  }
 
   /** The command that starts another {@link LabCommand}, using its AOT cache if there is one. */
   static List<String> labCommand(List<String> arguments) {
@@ -50,12 +48,12 @@ final class JvmCaches {
 
   private static List<String> labCommand(List<String> options, List<String> arguments) {
     List<String> program =
-        new ArrayList<>(
-            KitJar.isInHandout()
-                ? List.of("-jar", KitJar.path().toString())
-                : List.of("-cp", kitClassPath(), LabCommand.class.getName()));
-    program.addAll(arguments);
-    return Jvm.command(withLauncherOptions(options), program);
+        KitJar.isInHandout()
+            ? List.of("-jar", KitJar.path().toString())
+            : List.of("-cp", kitClassPath(), LabCommand.class.getName());
+    List<String> command = Jvm.command(withLauncherOptions(options), program);
+    command.addAll(arguments);
+    return command;
   }
 
   /** Adds the {@code lab} shell script's JVM options, since a cache requires matching options. */
@@ -75,8 +73,8 @@ final class JvmCaches {
     return Jvm.classPath(KitJar.classPath());
   }
 
-  private static Path temporaryFile(Cache cache) {
-    return RECORDING_FOLDER.resolve(cache.file().getFileName());
+  private Path temporaryFile(Cache cache) {
+    return recordingFolder().resolve(cache.file().getFileName());
   }
 
   /**
@@ -129,7 +127,7 @@ final class JvmCaches {
   }
 
   /** Records all caches, unless another process is already doing so. */
-  static void recordAll() throws IOException, InterruptedException {
+  void recordAll() throws IOException, InterruptedException {
     if (!tryLock()) {
       return;
     }
@@ -137,7 +135,7 @@ final class JvmCaches {
       run(labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train")));
       List<String> nodeCommand =
           Jvm.command(withLauncherOptions(List.of()), kitClassPath(), NodeCommand.class);
-      // NodeCommand passes its arguments on to the server JVM that it starts.
+      // NodeCommand starts a sample server process, with these arguments as its JVM options.
       nodeCommand.addAll(recordingOptions(temporaryFile(Cache.NODE)));
       run(nodeCommand);
       for (Cache cache : Cache.values()) {
@@ -149,29 +147,28 @@ final class JvmCaches {
       }
       RewrittenClassCache.ensureCached();
     } finally {
-      FileTree.delete(RECORDING_FOLDER);
+      FileTree.delete(recordingFolder());
     }
   }
 
-  private static boolean tryLock() throws IOException {
-    if (Files.exists(RECORDING_FOLDER)
-        && Files.getLastModifiedTime(RECORDING_FOLDER)
-            .toInstant()
-            .isBefore(Instant.now().minus(RECORDING_TIMEOUT))) {
-      FileTree.delete(RECORDING_FOLDER);
+  private boolean tryLock() throws IOException {
+    Path lock = recordingFolder();
+    Instant staleBefore = Instant.now().minus(RECORDING_TIMEOUT);
+    if (Files.exists(lock) && Files.getLastModifiedTime(lock).toInstant().isBefore(staleBefore)) {
+      FileTree.delete(lock);
     }
     try {
-      Files.createDirectory(RECORDING_FOLDER);
+      Files.createDirectory(lock);
       return true;
     } catch (FileAlreadyExistsException _) {
       return false;
     }
   }
 
-  private static void run(List<String> command) throws IOException, InterruptedException {
+  private void run(List<String> command) throws IOException, InterruptedException {
     new ProcessBuilder(command)
         .redirectErrorStream(true)
-        .redirectOutput(TARGET.resolve("aot.log").toFile())
+        .redirectOutput(project.target().resolve("aot.log").toFile())
         .start()
         .waitFor();
   }
@@ -180,17 +177,18 @@ final class JvmCaches {
    * The training run whose classes end up in the caches: compiles a solution, and runs a passing
    * and a failing test.
    */
-  static int runTrainingWorkload() throws IOException, InterruptedException {
-    Lab lab = Lab.all().getFirst();
+  int runTrainingWorkload() throws IOException, InterruptedException {
+    Lab lab = Lab.all(project).getFirst();
     try {
-      SolutionBuild.of(Map.of(), lab, RECORDING_FOLDER.resolve("build")).compile();
+      SolutionBuild.of(Map.of(), lab, recordingFolder().resolve("build")).compile();
     } catch (SolutionRejectedException _) {
       // Most of the compiler has been loaded anyway.
     }
     Locale.setDefault(Locale.US);
     return Main.run(
+        project,
         Flags.parse(
-            Map.of("VIS_FILE", RECORDING_FOLDER.resolve("page.html").toString()),
+            Map.of("VIS_FILE", recordingFolder().resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),
             Launch.of(kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
         Main.Hooks.NONE);

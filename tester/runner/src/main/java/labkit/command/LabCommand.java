@@ -48,6 +48,8 @@ public final class LabCommand {
 
   static final String WATCH_FLAG = "-watch";
   private static final String CLASS_PATH = "class-path";
+
+  // The targets for the torture tests (harsher fault injection) of Labs 3 and 4.
   private static final String TORTURE = "torture";
   private static final String LAB_4_TORTURE = "torture4";
 
@@ -81,12 +83,13 @@ public final class LabCommand {
       System.out.println("Raft lab kit " + KitVersion.number() + ", Java " + Runtime.version());
       return;
     }
-    Runtime.getRuntime().halt(execute(arguments));
+    Runtime.getRuntime().halt(execute(ProjectLayout.CURRENT, arguments));
   }
 
-  private static int execute(String... arguments) throws InterruptedException {
+  private static int execute(ProjectLayout project, String... arguments)
+      throws InterruptedException {
     try {
-      return new LabCommand(ProjectLayout.CURRENT, System.getenv(), arguments).run();
+      return new LabCommand(project, System.getenv(), arguments).run();
     } catch (UsageException e) {
       System.err.println(e.getMessage());
       return EXIT_USAGE;
@@ -137,9 +140,9 @@ public final class LabCommand {
       targets.add(
           find(DEFAULT_PLAYGROUND_LAB)
               .or(() -> labsWithScripts().findFirst())
+              .map(Lab::name)
               .orElseThrow(
-                  () -> new UsageException("None of the labs here supports the playground"))
-              .name());
+                  () -> new UsageException("None of the labs here supports the playground")));
     }
     if (wantsPlayground && targets.size() > 1) {
       throw new UsageException("play takes only one lab at a time");
@@ -193,15 +196,12 @@ public final class LabCommand {
   /** A copy of the lab whose test class runs scripts; a usage error if there is no such class. */
   private Lab forScripts(Lab lab) {
     String others = labsWithScripts().map(Lab::name).collect(Collectors.joining(", "));
+    String hint = others.isEmpty() ? "" : "; try one of these labs: " + others;
     return lab.forScripts()
-        .orElseThrow(() ->
-            new UsageException(
-                lab.name()
-                    + " does not support scripts"
-                    + (others.isEmpty() ? "" : "; try one of these labs: " + others)));
+        .orElseThrow(() -> new UsageException(lab.name() + " does not support scripts" + hint));
   }
 
-  /** In the kit's own repository, {@code test} is a Makefile target for the kit's tests instead. */
+  /** {@code test} runs all labs only in a student handout; in the repository it tests the kit. */
   private static boolean runsAllLabs(String target) {
     return target.equals("all") || (target.equals("test") && KitJar.isInHandout());
   }
@@ -249,18 +249,15 @@ public final class LabCommand {
         return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
       }
       case "clean" -> FileTree.delete(project.target());
-      case "record-caches" -> JvmCaches.recordAll();
+      case "record-caches" -> new JvmCaches(project).recordAll();
       case "train" -> { // the workload that record-caches runs in a child JVM
-        return JvmCaches.runTrainingWorkload();
+        return new JvmCaches(project).runTrainingWorkload();
       }
       default -> {
         if (KitJar.isInHandout()) {
           throw new UsageException(
-              "Unknown target "
-                  + target
-                  + "; run "
-                  + shell.program()
-                  + " help for a list of targets");
+              "Unknown target %s; run %s help for a list of targets"
+                  .formatted(target, shell.program()));
         }
         return new MultiTargetRun(project, args, variables).runMake(target);
       }

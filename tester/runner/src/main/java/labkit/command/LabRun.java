@@ -56,7 +56,7 @@ record LabRun(
           "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
     }
     Optional<Path> folder = folder();
-    if (folder.isPresent()) { // real input needs several cores, so run servers as processes
+    if (folder.isPresent()) { // large inputs need several cores, so run servers as processes
       values.putAll(Map.of("PROCESS", "1", "VIS_ENABLE", "always"));
       workerOptions.add("-Dlab.folder=" + folder.get());
       workerOptions.add(
@@ -67,10 +67,11 @@ record LabRun(
             shell.program(),
             classPath(build),
             shell.isTerminal(),
-            folder.isPresent(),
+            /* isRealTimeOnly= */ folder.isPresent(),
             serversAreProcesses ? port : 0,
             workerOptions);
     return Main.run(
+        lab.project(),
         parseFlags(values, launch),
         new Main.Hooks() {
           @Override
@@ -130,7 +131,7 @@ record LabRun(
         Stream.concat(KitJar.classPath().stream(), build.classPath().stream()).toList());
   }
 
-  /** The user's folder, if FOLDER names one. */
+  /** The folder of input files, if FOLDER is set. Throws a usage error if it cannot be used. */
   Optional<Path> folder() {
     Optional<String> folder = variables.get(FOLDER_VARIABLE);
     if (folder.isEmpty()) {

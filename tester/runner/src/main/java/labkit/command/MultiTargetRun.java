@@ -11,7 +11,7 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
 
-/** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
+/** Runs several labs or commands, each in its own process, since a test run halts its JVM. */
 final class MultiTargetRun {
 
   /** Ctrl-C also reaches the child process, which may need this long to print its result. */
@@ -45,7 +45,7 @@ final class MultiTargetRun {
         case "all" -> {
           for (Lab lab : studentLabs) {
             if (worstStatus == 0) {
-              run(lab.name());
+              runChild(lab.name());
             }
           }
         }
@@ -53,10 +53,10 @@ final class MultiTargetRun {
           String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
           for (Lab lab : studentLabs) {
             // The empty assignments clear the user's SEED and RUN.
-            run("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
+            runChild("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
           }
         }
-        default -> run(target);
+        default -> runChild(target);
       }
       if (worstStatus != 0) {
         break;
@@ -78,7 +78,7 @@ final class MultiTargetRun {
     return true;
   }
 
-  private void run(String... arguments) throws IOException, InterruptedException {
+  private void runChild(String... arguments) throws IOException, InterruptedException {
     List<String> childArguments = assignments();
     childArguments.addAll(List.of(arguments)); // these come later, so they take precedence
     childArguments.addAll(args.flags());
@@ -89,6 +89,7 @@ final class MultiTargetRun {
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 
+  /** The command line's variables, as a mutable list of {@code NAME=value} arguments. */
   private List<String> assignments() {
     return new ArrayList<>(args.variables().entrySet().stream().map(Object::toString).toList());
   }

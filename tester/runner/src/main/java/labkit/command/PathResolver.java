@@ -60,7 +60,7 @@ record PathResolver(Path userFolder) {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Falls back on the project folder, against which earlier releases resolved all paths. */
+  /** Keeps a path that exists only in the project folder, where earlier releases looked. */
   private String resolveOne(String original) {
     Path resolved = userFolder.resolve(original);
     return original.isEmpty() || (Files.exists(Path.of(original)) && !Files.exists(resolved))

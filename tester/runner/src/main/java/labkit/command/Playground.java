@@ -55,13 +55,10 @@ final class Playground {
 
   /** The contents of the script that SCRIPT names, or an empty string. */
   private String initialScript() {
-    Optional<String> scriptName = labRun.variables().get("SCRIPT");
+    Optional<Path> script = labRun.variables().get("SCRIPT").map(Path::of);
+    String labPackage = labRun.lab().testPackage();
     try {
-      return scriptName.isEmpty()
-          ? ""
-          : ScriptFile.find(Path.of(scriptName.get()), labRun.lab().testPackage())
-              .getFirst()
-              .text();
+      return script.isEmpty() ? "" : ScriptFile.find(script.get(), labPackage).getFirst().text();
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
@@ -87,7 +84,6 @@ final class Playground {
   /** Opens the user's browser, if this computer has one. */
   private void openBrowser(URI address) {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-
     boolean isWindows = system.startsWith("windows");
     boolean isMac = system.startsWith("mac");
     if (!isWindows && !isMac && !labRun.shell().hasDisplay()) {

@@ -14,7 +14,6 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -22,13 +21,14 @@ import java.util.regex.Pattern;
 import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
 import labkit.report.PlaygroundPage;
+import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Serves the playground on the IPv4 loopback address. A secret in the URL keeps out the other users
- * of this machine, and {@link RequestOrigin} keeps out other web sites.
+ * Serves the {@link Playground} on the IPv4 loopback address. A secret in the URL keeps out the
+ * other users of this machine, and {@link RequestOrigin} keeps out other web sites.
  */
 final class PlaygroundServer implements AutoCloseable {
 
@@ -60,34 +60,9 @@ final class PlaygroundServer implements AutoCloseable {
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
 
-  /** Keyed by the last segment of the URL. */
-  private final Map<String, Handler> routes =
-      Map.ofEntries(
-          Map.entry(
-              "", _ -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")))),
-          Map.entry("play.css", staticFile("text/css", "play.css")),
-          Map.entry("play.js", staticFile("text/javascript", "play.js")),
-          Map.entry("edit.js", staticFile("text/javascript", "edit.js")),
-          Map.entry("drafts.js", staticFile("text/javascript", "drafts.js")),
-          Map.entry("files.js", staticFile("text/javascript", "files.js")),
-          Map.entry("history.js", staticFile("text/javascript", "history.js")),
-          Map.entry("actions.js", staticFile("text/javascript", "actions.js")),
-          Map.entry("lesson", this::catalog),
-          Map.entry("solution", this::awaitSolution),
-          Map.entry("drafts", this::recentDrafts),
-          Map.entry("draft", postOnly(Drafts.MAX_BYTES, this::storeDraft)),
-          Map.entry("run", postOnly(ScriptFile.MAX_BYTES, (_, script) -> run(script))),
-          Map.entry("save", postOnly(ScriptFile.MAX_BYTES, this::save)));
-
-  @FunctionalInterface
-  private interface Handler {
-    Reply handle(HttpExchange request) throws IOException, InterruptedException;
-  }
-
   /** Handles a request whose body is a script. */
-  @FunctionalInterface
   private interface ScriptHandler {
-    Reply handle(HttpExchange request, String script) throws IOException;
+    Reply handle(String script) throws IOException;
   }
 
   private record Reply(int status, String type, String text) {}
@@ -120,7 +95,7 @@ final class PlaygroundServer implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       Reply reply = reply(exchange);
-      // A browser that is still sending would report a broken connection instead of the reply.
+      // Drain the body, or a browser that is still sending would report a broken connection.
       if (reply.status == CONTENT_TOO_LARGE) {
         exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
       }
@@ -148,33 +123,45 @@ final class PlaygroundServer implements AutoCloseable {
           "Access denied. Open the full URL that the play command printed, including the"
               + " part after the port.");
     }
-    Handler handler = routes.get(path.substring(prefix.length()));
     try {
-      return handler == null ? error(NOT_FOUND, "Page not found.") : handler.handle(exchange);
+      return route(path.substring(prefix.length()), exchange);
     } catch (IOException | RuntimeException e) {
       // Without a reply, the web page would report that the server has stopped.
       return error(INTERNAL_ERROR, "The request failed: " + e);
     }
   }
 
-  private static Handler staticFile(String type, String name) {
-    return _ -> new Reply(OK, type, resource(name));
+  /** Dispatches on the part of the URL after the secret. */
+  private Reply route(String name, HttpExchange request) throws IOException, InterruptedException {
+    return switch (name) {
+      case "" -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")));
+      case "play.css" -> new Reply(OK, "text/css", resource(name));
+      case "play.js", "edit.js", "drafts.js", "files.js", "history.js", "actions.js" ->
+          new Reply(OK, "text/javascript", resource(name));
+      case "lesson" -> json(scripts.catalog(solution.syntax()));
+      case "solution" -> awaitSolution(request);
+      case "drafts" -> json(drafts.recent());
+      case "draft" -> handlePost(request, Drafts.MAX_BYTES, script -> storeDraft(request, script));
+      case "run" -> handlePost(request, ScriptFile.MAX_BYTES, this::run);
+      case "save" -> handlePost(request, ScriptFile.MAX_BYTES, script -> save(request, script));
+      default -> error(NOT_FOUND, "Page not found.");
+    };
   }
 
   /** Accepts only a POST, and refuses an oversized script rather than truncating it. */
-  private static Handler postOnly(int maxBytes, ScriptHandler handler) {
-    return request -> {
-      if (!request.getRequestMethod().equals("POST")) {
-        request.getResponseHeaders().set("Allow", "POST");
-        return error(METHOD_NOT_ALLOWED, "Send the script with POST.");
-      }
-      byte[] body = request.getRequestBody().readNBytes(maxBytes + 1);
-      return body.length > maxBytes
-          ? error(
-              CONTENT_TOO_LARGE,
-              "The script is too large: the limit is %,d bytes.".formatted(maxBytes))
-          : handler.handle(request, new String(body, UTF_8));
-    };
+  private static Reply handlePost(HttpExchange request, int maxBytes, ScriptHandler handler)
+      throws IOException {
+    if (!request.getRequestMethod().equals("POST")) {
+      request.getResponseHeaders().set("Allow", "POST");
+      return error(METHOD_NOT_ALLOWED, "Send the script with POST.");
+    }
+    byte[] body = request.getRequestBody().readNBytes(maxBytes + 1);
+    if (body.length > maxBytes) {
+      return error(
+          CONTENT_TOO_LARGE,
+          "The script is too large: the limit is %,d bytes.".formatted(maxBytes));
+    }
+    return handler.handle(new String(body, UTF_8));
   }
 
   private static Reply error(int status, String message) {
@@ -199,14 +186,6 @@ final class PlaygroundServer implements AutoCloseable {
   }
 
   // ---- Handlers
-
-  private Reply catalog(HttpExchange request) {
-    return json(scripts.catalog(solution.syntax()));
-  }
-
-  private Reply recentDrafts(HttpExchange request) {
-    return json(drafts.recent());
-  }
 
   private Reply storeDraft(HttpExchange request, String script) throws IOException {
     String id = query(request);
@@ -243,20 +222,15 @@ final class PlaygroundServer implements AutoCloseable {
    * @param problem why the script failed or could not run; empty if it passed
    * @param printed the solution's output
    */
-  private record Result(int version, List<String> problem, List<String> printed) {}
+  private record RunReply(int version, List<String> problem, List<String> printed) {}
 
   private Reply run(String script) throws IOException {
     VersionedResult played = solution.play(new ScriptFile("script", script));
-    String data = played.result().timelineJson();
-    String result =
-        GSON.toJson(
-            new Result(
-                played.version(), played.result().failureLines(), played.result().printed()));
+    ScriptPlayer.Result result = played.result();
+    String fields =
+        GSON.toJson(new RunReply(played.version(), result.failureLines(), result.printed()));
+    String data = result.timelineJson().isEmpty() ? "null" : result.timelineJson();
     // The timeline data is already JSON, so splice it in before the closing brace.
-    return new Reply(
-        OK,
-        "application/json",
-        "%s,\"data\":%s}"
-            .formatted(result.substring(0, result.length() - 1), data.isEmpty() ? null : data));
+    return new Reply(OK, "application/json", StringUtils.chop(fields) + ",\"data\":" + data + "}");
   }
 }

@@ -23,7 +23,7 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.apache.commons.lang3.Strings;
 
-/** The folder of a lab's scripts, which the playground lists and saves to. Thread-safe. */
+/** The folder of a lab's scripts, which the {@link Playground} lists and saves to. Thread-safe. */
 final class ScriptFolder {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
@@ -143,7 +143,7 @@ final class ScriptFolder {
       return SaveResult.refused("cannot write %s: %s".formatted(file, e));
     }
     lastSaved.put(name, revision);
-    // SCRIPT=name prefers a project file of that name, such as lab, so give the path in that case.
+    // SCRIPT=name would pick a project file of that name, such as ./lab, so use the path then.
     String argument = Files.exists(Path.of(name)) ? file.toString() : name;
     return new SaveResult(
         "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, argument, lab),

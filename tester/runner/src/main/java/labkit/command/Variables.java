@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -41,8 +42,6 @@ public record Variables(Map<String, String> values, List<String> notes) {
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
 
-  private static final List<String> SIMULATION_VARIABLES = List.of("SIM", "SEEDS");
-
   private static final Set<String> FLAG_VARIABLES = Flags.variableNames();
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
@@ -66,11 +65,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
       }
       Variable known = Variable.named(name).orElse(null);
       if (known == null) {
-        intendedName(name)
-            .map(
-                ("note: ignoring unknown environment variable " + name + "; did you mean %s?")
-                    ::formatted)
-            .ifPresent(notes::add);
+        String note = "note: ignoring unknown environment variable " + name + "; did you mean ";
+        intendedName(name).ifPresent(intended -> notes.add(note + intended + "?"));
       } else if (isMeantForKit(known, variable.getValue())
           && (known != Variable.ONLY || isSimulated(all, environment))) {
         all.put(name, variable.getValue());
@@ -104,11 +100,11 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   /**
-   * Whether the command simulates. ONLY limits the injected faults, so its value in the environment
-   * is ignored otherwise.
+   * Whether the command simulates. If not, the environment's ONLY variable is ignored, because it
+   * restricts the faults that the simulator injects.
    */
   private static boolean isSimulated(Map<String, String> all, Map<String, String> environment) {
-    return SIMULATION_VARIABLES.stream()
+    return Stream.of("SIM", "SEEDS")
         .map(name -> all.getOrDefault(name, environment.getOrDefault(name, "")))
         .anyMatch(value -> !value.isBlank() && !Variable.isOff(value));
   }
@@ -130,9 +126,9 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   /**
-   * The name that a misspelled environment variable probably stands for: {@code RACES=1 make rsm1}
-   * would silently skip race detection. Only near misses count, since most variables belong to
-   * other programs.
+   * The name that a misspelled environment variable probably stands for. Without a note, {@code
+   * RACES=1 make rsm1} would silently skip race detection. Only near misses count, since most
+   * variables belong to other programs.
    */
   private static Optional<String> intendedName(String name) {
     return FLAG_VARIABLES.stream()
@@ -152,12 +148,9 @@ public record Variables(Map<String, String> values, List<String> notes) {
     return get(name).filter(value -> !Variable.isOff(value)).isPresent();
   }
 
-  private static String quoted(String value) {
-    return value
-            .chars()
-            .allMatch(c -> Character.isLetterOrDigit(c) || "_-./+,@=%~:".indexOf(c) >= 0)
-        ? value
-        : '"' + value + '"';
+  private static String quoteIfNeeded(String value) {
+    IntPredicate isShellSafe = c -> Character.isLetterOrDigit(c) || "_-./+,@=%~:".indexOf(c) >= 0;
+    return value.chars().allMatch(isShellSafe) ? value : '"' + value + '"';
   }
 
   /** The variables that select the code under test, for the command that reruns a failure. */
@@ -168,7 +161,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
       boolean isDefault =
           variable == Variable.SOLUTION && ProjectLayout.DEFAULT_SOLUTION.equals(value);
       if (variable.has(Trait.IN_REPLAY_COMMAND) && value != null && !isDefault) {
-        prefix.append(variable).append('=').append(quoted(value)).append(' ');
+        prefix.append(variable).append('=').append(quoteIfNeeded(value)).append(' ');
       }
     }
     return prefix.toString();

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import labkit.runner.Flags;
 import labkit.runner.UsageException;
 import labkit.runner.WatchRound;
 import labkit.runner.WatchScreen;
@@ -29,7 +30,7 @@ final class Watch {
   private @Nullable PreparedRound next;
 
   /**
-   * The next round, whose worker JVM boots while the student is still editing.
+   * The next round (compile, then test), whose worker JVM boots while the student is still editing.
    *
    * @param build compiles into a folder that is already on that worker's class path
    */
@@ -88,8 +89,9 @@ final class Watch {
   private PreparedRound prepare(SolutionBuild previousBuild)
       throws IOException, SolutionRejectedException, Worker.NotStartedException {
     SolutionBuild build = previousBuild.inNewFolder();
+    Flags flags = labRun.simulatedFlags(build);
     return new PreparedRound(
-        build, new WatchRound(labRun.simulatedFlags(build), seeds, failedSeeds, screen));
+        build, new WatchRound(labRun.lab().project(), flags, seeds, failedSeeds, screen));
   }
 
   /** Compiles, and returns the compiler's error messages; empty on success. */

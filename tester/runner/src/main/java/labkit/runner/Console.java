@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class Console {
 
   // What a shell reports for a program that was ended by SIGPIPE.
-  private static final int BROKEN_PIPE = 141;
+  private static final int EXIT_BROKEN_PIPE = 141;
 
   private final String packageName;
   private final @Nullable Gson json; // null for plain text
@@ -89,9 +89,7 @@ final class Console {
     String enclosingTest = currentTest;
     currentTest = name + "/seed=" + seed;
     writeEvent("run", null, null);
-    for (String line : json == null ? List.<String>of() : lines) {
-      writeEvent("output", null, line + "\n");
-    }
+    lines.forEach(line -> writeEvent("output", null, line + "\n"));
     writeEvent("fail", elapsedSeconds, null);
     currentTest = enclosingTest;
   }
@@ -149,7 +147,7 @@ final class Console {
       out.flush();
     } catch (IOException e) {
       // The pipe was closed, as in `make rsm1 | head`.
-      Runtime.getRuntime().halt(BROKEN_PIPE);
+      Runtime.getRuntime().halt(EXIT_BROKEN_PIPE);
     }
   }
 }

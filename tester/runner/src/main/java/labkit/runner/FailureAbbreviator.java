@@ -24,17 +24,15 @@ final class FailureAbbreviator {
   private int failureCount;
   private int abbreviatedCount;
 
-  /**
-   * Counts a failure and returns whether to print it in full. A worker's death always qualifies.
-   */
+  /** Counts a failure, and returns whether to print it in full. A worker's death qualifies. */
   boolean admitInFull(TaskResult result) {
     failureCount++;
+    String key = result.requireFailure().groupingKey();
     boolean isInFull =
         result.kind() == TaskResult.Kind.WORKER_EXITED
-            || (keysShownInFull.size() < MAX_IN_FULL
-                && !keysShownInFull.contains(result.requireFailure().groupingKey()));
+            || (keysShownInFull.size() < MAX_IN_FULL && !keysShownInFull.contains(key));
     if (isInFull) {
-      keysShownInFull.add(result.requireFailure().groupingKey());
+      keysShownInFull.add(key);
     } else {
       abbreviatedCount++;
     }
@@ -60,7 +58,7 @@ final class FailureAbbreviator {
     return abbreviatedCount == 0
         ? List.of()
         : List.of(
-            ("note: %d of %d failures are shown in brief; replay one to see it" + " in full")
+            "note: %d of %d failures are shown in brief; replay one to see it in full"
                 .formatted(abbreviatedCount, failureCount));
   }
 }

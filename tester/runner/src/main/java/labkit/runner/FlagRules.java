@@ -75,13 +75,9 @@ record FlagRules(Flags flags) {
   static final class ChoicesConverter implements ITypeConverter<String> {
 
     @Override
-    public String convert(String text) {
-      try {
-        ChoiceList.parse(text);
-        return text;
-      } catch (IllegalArgumentException e) {
-        throw new TypeConversionException(String.valueOf(e.getMessage()));
-      }
+    public String convert(String text) throws Exception {
+      converter(ChoiceList::parse).convert(text);
+      return text;
     }
   }
 
@@ -104,7 +100,7 @@ record FlagRules(Flags flags) {
   }
 
   /** Throws a {@link UsageException} for the first invalid value or combination. */
-  void check() {
+  void check(boolean isSeedGiven) {
     rejectIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
     rejectIf(flags.timeout.isNegative(), "-timeout must not be negative");
     rejectIf(
@@ -139,12 +135,11 @@ record FlagRules(Flags flags) {
     rejectIf(
         flags.visFile != null && Files.isDirectory(flags.visFile),
         "-vis-file: " + flags.visFile + " is a folder; specify a file");
-  }
-
-  /** The extra checks for a sweep, which simulates each test with a range of seeds. */
-  void checkSweep(boolean isSeedGiven) {
-    rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
-    rejectIf(flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
-    rejectIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
+    if (flags.isSweep()) {
+      rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
+      rejectIf(
+          flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
+      rejectIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
+    }
   }
 }

@@ -49,7 +49,7 @@ public final class Flags {
   // Small, so that a seed is easy to retype.
   private static final int MAX_RANDOM_SEED = 999_999;
 
-  private static final int TESTS_PER_CORE = 4;
+  private static final int REAL_TIME_TESTS_PER_CORE = 4;
 
   @Option(names = "-run", paramLabel = "REGEX")
   TestSelection runFilter = new TestSelection("");
@@ -108,7 +108,7 @@ public final class Flags {
   @Option(names = "-script", paramLabel = "FILE")
   @Nullable Path scriptFile;
 
-  /** The scripts in {@link #scriptFile}, which run instead of the class's tests; often empty. */
+  /** The scripted fault scenarios in {@link #scriptFile}, if any; they replace the tests. */
   List<ScriptFile> scripts = List.of();
 
   /** What to do about invariant violations; null selects the test class's default. */
@@ -218,7 +218,7 @@ public final class Flags {
   public static Flags parse(Map<String, String> variables, List<String> arguments, Launch launch) {
     Flags flags = new Flags(variables, launch);
     CommandLine commandLine =
-        parser(flags).setDefaultValueProvider(argument -> fromVariable(argument, variables));
+        parser(flags).setDefaultValueProvider(argument -> defaultFromVariable(argument, variables));
     try {
       commandLine.parseArgs(
           Stream.concat(arguments.stream(), Stream.of(flagsFromRunVariable(variables)))
@@ -242,16 +242,13 @@ public final class Flags {
     }
     flags.sim |= flags.isSweep();
     flags.jobs = flags.parallel == null ? flags.jobs : flags.parallel;
-    new FlagRules(flags).check();
-    if (flags.isSweep()) {
-      new FlagRules(flags).checkSweep(isSeedGiven);
-    }
+    new FlagRules(flags).check(isSeedGiven);
     flags.verbose |= flags.json;
     flags.simulation.faults = List.copyOf(flags.simulation.faults);
     return flags;
   }
 
-  /** Unless a seed is given, scripts run without injected faults, which is easiest to follow. */
+  /** Turns on simulation. Without a seed, no faults are injected, which is easiest to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = List.copyOf(ScriptFile.find(file, packageName()));
@@ -302,15 +299,14 @@ public final class Flags {
         .toList();
   }
 
-  private static @Nullable String fromVariable(ArgSpec argument, Map<String, String> variables) {
-    String value =
-        argument instanceof OptionSpec option
-            ? Variable.forFlag(option.longestName()).map(it -> value(variables, it)).orElse(null)
-            : null;
-    if (value == null || !isSwitch(argument)) {
-      return value;
+  private static @Nullable String defaultFromVariable(
+      ArgSpec argument, Map<String, String> variables) {
+    if (!(argument instanceof OptionSpec option)) {
+      return null;
     }
-    return Variable.isOff(value) ? "false" : "true";
+    String value =
+        Variable.forFlag(option.longestName()).map(it -> value(variables, it)).orElse(null);
+    return value != null && isSwitch(option) ? String.valueOf(!Variable.isOff(value)) : value;
   }
 
   String packageName() {
@@ -332,17 +328,16 @@ public final class Flags {
 
   WorkerSetup workerSetup() {
     MonitorMode mode = monitors == null ? MonitorMode.defaultFor(testClass) : monitors;
+    Set<String> topics = RunSettings.parseTopics(trace);
     return new WorkerSetup(
         testClass,
         mode,
         isSweep() ? mode.sweepTraces() : TraceLevel.FULL,
-        RunSettings.parseTopics(trace),
+        topics,
         new FailureArtifacts(
             isSweep() ? TimelinePolicy.NONE : timelines,
             visFile == null ? null : visFile.toString(),
-            RunSettings.parseTopics(trace).contains(FULL_MESSAGES_TOPIC)
-                ? MessageDetail.WHOLE
-                : MessageDetail.SHORT),
+            topics.contains(FULL_MESSAGES_TOPIC) ? MessageDetail.WHOLE : MessageDetail.SHORT),
         new ProcessMode(processes, launch.debugPort(), debugServer),
         sim ? simulation.setup(this) : null,
         scripts);
@@ -369,7 +364,7 @@ public final class Flags {
   /** How many real-time tests the cores sustain at once, if the tests mostly sleep. */
   int realTimeCapacity() {
     int cores = Runtime.getRuntime().availableProcessors();
-    return processes == Which.NONE ? TESTS_PER_CORE * cores : cores;
+    return processes == Which.NONE ? REAL_TIME_TESTS_PER_CORE * cores : cores;
   }
 
   /** The most workers that may run at once. */

@@ -14,8 +14,8 @@ import java.util.List;
  */
 final class MachineLoad {
 
-  /** A quarter of the capacity is always used, so that a busy machine still makes progress. */
-  private static final int CAPACITY_PER_GUARANTEED_TEST = 4;
+  /** This share of the capacity is used at any load, so that a busy machine makes progress. */
+  private static final double GUARANTEED_SHARE = 0.25;
 
   /** Above this load, more tests would only take CPU time from the running ones. */
   private static final double BUSY_LOAD = 0.85;
@@ -25,7 +25,7 @@ final class MachineLoad {
   /** The share of saturated samples that counts as overload. A JVM's startup stays below it. */
   private static final double OVERLOAD_SHARE = 0.75;
 
-  /** A thread that wakes up this late can miss a heartbeat. */
+  /** Waking up this late counts as a stall, because a Raft leader could miss a heartbeat. */
   private static final Duration MIN_STALL = Duration.ofMillis(100);
 
   /**
@@ -69,7 +69,7 @@ final class MachineLoad {
    */
   MachineLoad(int maxTests, int capacity) {
     this.maxTests = maxTests;
-    this.guaranteedTests = Math.max(1, capacity / CAPACITY_PER_GUARANTEED_TEST);
+    this.guaranteedTests = Math.max(1, (int) (capacity * GUARANTEED_SHARE));
   }
 
   /** Adds the load since the last sample, and how late the sampling thread woke up. */
@@ -77,7 +77,7 @@ final class MachineLoad {
     double previous = samples.isEmpty() ? load : samples.getLast().load;
     samples.add(new Sample(nanos, load, lateness.compareTo(MIN_STALL) >= 0));
     samples.removeIf(sample -> nanos - sample.nanos > SAMPLE_WINDOW.toNanos());
-    double recent = (previous + load) / 2;
+    double recent = (previous + load) / 2; // the lower it is, the more tests may start
     spareSlots = recent < BUSY_LOAD ? (int) Math.ceil((BUSY_LOAD - recent) * guaranteedTests) : 0;
   }
 

@@ -5,6 +5,7 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import labkit.ProjectLayout;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker;
 import labkit.simulator.Simulation;
@@ -28,11 +29,7 @@ public final class Main {
 
     Hooks NONE = new Hooks() {};
 
-    /**
-     * Compiles the tests' classes while the first worker boots.
-     *
-     * @return 0, or the exit status if the tests cannot run
-     */
+    /** Compiles the tests while the first worker boots. Returns 0, or else the exit status. */
     default int compile() throws IOException {
       return 0;
     }
@@ -45,7 +42,8 @@ public final class Main {
     Locale.setDefault(Locale.US);
     int status;
     try {
-      status = run(Flags.parse(System.getenv(), List.of(arguments)), Hooks.NONE);
+      Flags flags = Flags.parse(System.getenv(), List.of(arguments));
+      status = run(ProjectLayout.CURRENT, flags, Hooks.NONE);
     } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
       status = EXIT_USAGE;
@@ -57,16 +55,17 @@ public final class Main {
    * Runs the tests and returns the exit status. The caller must use {@link Runtime#halt}, because
    * {@link RunShutdown} reports any other exit as a failure.
    */
-  public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
+  public static int run(ProjectLayout project, Flags flags, Hooks hooks)
+      throws IOException, InterruptedException {
     try {
-      return runTests(flags, hooks);
+      return runTests(project, flags, hooks);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
       return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
     }
   }
 
-  private static int runTests(Flags flags, Hooks hooks)
+  private static int runTests(ProjectLayout project, Flags flags, Hooks hooks)
       throws Worker.NotStartedException, IOException, InterruptedException {
     Console console =
         new Console(
@@ -76,8 +75,8 @@ public final class Main {
     Reporter reporter =
         flags.isSweep() ? new SweepReport(flags, console) : new PerRunReport(flags, console);
     TestPool pool =
-        reporter instanceof PerRunReport progress && flags.isParallel()
-            ? new ParallelPool(flags, progress)
+        reporter instanceof PerRunReport perRun && flags.isParallel()
+            ? new ParallelPool(project, flags, perRun)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
     WorkerSlot first = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
@@ -93,7 +92,7 @@ public final class Main {
       }
       shutdown.installHandlers();
     }
-    Suite suite = Suite.of(flags, first.ensureWorker().tests());
+    Suite suite = Suite.inProject(project, flags, first.ensureWorker().tests());
     if (flags.listFilter != null) {
       reporter.printList(
           suite.selected().stream()

@@ -7,6 +7,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import labkit.ProjectLayout;
 import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -34,20 +35,20 @@ final class ParallelPool implements TestPool {
   private final TestTimes times;
   private final Deque<Lane> idle = new ArrayDeque<>();
 
-  /** In the order in which their tests started. */
+  /** The lanes (workers) that are running a test, in the order in which those tests started. */
   private final List<Lane> busy = new ArrayList<>();
 
   private boolean isStopped;
   private long finishedRuns;
   private long failedRuns;
 
-  ParallelPool(Flags flags, PerRunReport reporter) {
+  ParallelPool(ProjectLayout project, Flags flags, PerRunReport reporter) {
     this.flags = flags;
     this.reporter = reporter;
     command = flags.workerCommand();
     output = new OrderedOutput(reporter);
     load = new MachineLoad(flags.maxWorkers(), flags.realTimeCapacity());
-    times = TestTimes.read(TestTimes.MEASURED_FILE, flags.packageName());
+    times = new TestTimes(project.target().resolve("test-times.properties"), flags.packageName());
     idle.add(new Lane());
     first = idle.getFirst().slot;
   }
@@ -101,15 +102,14 @@ final class ParallelPool implements TestPool {
     Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(lane, pending));
   }
 
-  // Any exception must fail the command, or it would look as if every test had run.
+  // Reports any exception as a failure, or the command would look as if every test had run.
   private void work(Lane lane, PendingRun pending) {
     TaskResult result;
     try {
       result = lane.slot.run(pending.run);
     } catch (Worker.NotStartedException e) {
-      result =
-          TaskResult.workerExited(
-              0, Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
+      Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage()));
+      result = TaskResult.workerExited(0, failure);
     } catch (Throwable e) {
       result = TaskResult.workerExited(0, FailureText.of(e));
     }

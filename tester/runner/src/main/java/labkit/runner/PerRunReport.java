@@ -15,8 +15,8 @@ import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports each run in the format of {@code go test -v}, between {@code === RUN} and {@code ---
- * PASS}. Simulated tests show virtual time, unless they are aborted. Thread-safe.
+ * Reports each run (one test with one seed) in the format of {@code go test -v}. Simulated tests
+ * show virtual time, unless they are aborted. Thread-safe.
  */
 final class PerRunReport extends Reporter {
 
@@ -90,7 +90,7 @@ final class PerRunReport extends Reporter {
     buffered.addLast(line);
   }
 
-  /** Shows progress, because simulation and minimization can be silent for a long time. */
+  /** Shows progress, because simulating a test and analyzing its failure can take a long time. */
   @Override
   public synchronized void stillRunning(String activity) {
     if (flags.sim && !flags.json && running != null) {
@@ -106,12 +106,8 @@ final class PerRunReport extends Reporter {
   }
 
   static String progressText(String test, String activity, double seconds) {
-    return String.format(
-        Locale.ROOT,
-        "%s %s (%.0f s)",
-        test,
-        activity.isEmpty() ? "is being simulated" : "failed; " + activity,
-        seconds);
+    String state = activity.isEmpty() ? "is being simulated" : "failed; " + activity;
+    return String.format(Locale.ROOT, "%s %s (%.0f s)", test, state, seconds);
   }
 
   @Override
@@ -250,8 +246,11 @@ final class PerRunReport extends Reporter {
     return lines;
   }
 
-  // In real time a seed fixes the network's behavior but not the thread schedule. Replaying a
-  // blocked test would probably just block again, so in that case the hunt command comes first.
+  /**
+   * The commands that reproduce a failure. In real time a seed fixes the network's behavior but not
+   * the thread schedule. Replaying a blocked test would probably just block again, so in that case
+   * the command that simulates many seeds comes first.
+   */
   private List<String> commandLines(Run endedRun, TaskResult result) {
     MinimizedFailure minimized = result.details().minimized();
     String replay = REPLAY_PREFIX + replay(endedRun, minimized);

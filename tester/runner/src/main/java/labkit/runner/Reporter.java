@@ -75,7 +75,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     failure.lines().forEach(this::println);
   }
 
-  /** Whether anything failed. After {@link #runEnded}, tests that never ran count too. */
+  /** Whether anything failed. After {@link #commandEnded}, tests that never ran count too. */
   synchronized boolean hasFailed() {
     return hasFailed;
   }

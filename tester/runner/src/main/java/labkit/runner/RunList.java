@@ -31,9 +31,7 @@ record RunList(List<SeededTest> tests, int repetitions) {
     return new RunList(tests, flags.count);
   }
 
-  /**
-   * The run at an index. It is computed, because a sweep may have more seeds than fit in memory.
-   */
+  /** Computes the run at an index, because there may be more runs than fit in memory. */
   Run get(long index) {
     long repetition = index / runsPerRepetition();
     long offset = index % runsPerRepetition();

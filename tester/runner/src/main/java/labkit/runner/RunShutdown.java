@@ -34,10 +34,9 @@ final class RunShutdown implements ExitDetector.Listener {
   private final Stopper stopper;
   private final Runnable beforeExit;
   private final AtomicBoolean isEnding = new AtomicBoolean();
+  private final AtomicReference<@Nullable Stop> earlyStop = new AtomicReference<>();
 
-  /** Set if the run was stopped early. */
-  private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
-
+  /** Why the command was stopped early, and its exit status. */
   private record Stop(Failure reason, int status) {}
 
   /** The {@code beforeExit} callback is skipped if a signal ends the run. */
@@ -69,7 +68,7 @@ final class RunShutdown implements ExitDetector.Listener {
   /** Prints the overall result after the last test, and returns the exit status. */
   int finishNormally() {
     claimShutdown();
-    Stop stopped = stop.get();
+    Stop stopped = earlyStop.get();
     if (stopped != null && !reporter.hasFailed()) { // the stop came after the last test
       reporter.aborted(stopped.reason);
     }
@@ -94,7 +93,7 @@ final class RunShutdown implements ExitDetector.Listener {
 
   /** Gives the running test a moment to report, which lets the main thread finish normally. */
   private void stop(Stop next, boolean wantsThreadDump) {
-    if (!stop.compareAndSet(null, next)) {
+    if (!earlyStop.compareAndSet(null, next)) {
       return;
     }
     if (stopper.stop(next.reason, wantsThreadDump)) {
@@ -123,7 +122,7 @@ final class RunShutdown implements ExitDetector.Listener {
   /** The second Ctrl-C ends the process at once. */
   @Override
   public void signalReceived(int status, String name) {
-    Stop stopped = stop.get();
+    Stop stopped = earlyStop.get();
     if (stopped != null && status == EXIT_INTERRUPTED) {
       haltNow(stopped);
     }
@@ -135,8 +134,7 @@ final class RunShutdown implements ExitDetector.Listener {
 
   @Override
   public void shuttingDown() {
-    stop(
-        new Stop(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"), EXIT_FAILED),
-        false);
+    Failure reason = Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly");
+    stop(new Stop(reason, EXIT_FAILED), /* wantsThreadDump= */ false);
   }
 }

@@ -14,7 +14,7 @@ import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.ScriptSupport;
 import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
+import labkit.runner.workers.WorkerSetup;
 import labkit.script.Grammar;
 import labkit.script.Script;
 import labkit.script.ScriptException;
@@ -23,8 +23,8 @@ import labkit.script.Syntax;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Runs the playground's scripts on a compiled solution. They run in a worker process, which is
- * replaced if the solution hangs or kills it.
+ * Runs scripts (scenarios of faults and client requests) on a compiled solution, for the playground
+ * web page. They run in a worker process, which is replaced if the solution hangs or kills it.
  *
  * <p>One thread runs scripts; any thread may call {@link #close}.
  */
@@ -71,20 +71,14 @@ public final class ScriptPlayer implements AutoCloseable {
     timelineFile =
         folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     timelineFile.toFile().deleteOnExit();
-    List<String> command =
-        WorkerCommand.forSingleWorker(flags.workerSetup(), flags.launch.classPath(), List.of());
-    slot =
-        new WorkerSlot(
-            flags,
-            command,
-            flags.workerSetup().forPlayground(timelineFile, HANG_TIMEOUT),
-            new Output());
+    WorkerSetup setup = flags.workerSetup().forPlayground(timelineFile, HANG_TIMEOUT);
+    slot = WorkerSlot.interactive(flags, setup, new Output());
     slot.prestart();
   }
 
   /** Prepares to run scripts. Call it once the solution has been compiled. */
   public void open() throws IOException, Worker.NotStartedException {
-    grammar = loadGrammar(flags);
+    grammar = loadGrammar();
     slot.ensureWorker();
   }
 
@@ -93,15 +87,14 @@ public final class ScriptPlayer implements AutoCloseable {
     return grammar.all();
   }
 
-  private static Grammar loadGrammar(Flags flags) throws IOException {
+  private Grammar loadGrammar() throws IOException {
     List<URL> urls = new ArrayList<>();
     for (String entry : StringUtils.split(flags.launch.classPath(), File.pathSeparator)) {
       urls.add(Path.of(entry).toUri().toURL());
     }
     // The test class is trusted, and is not initialized, so no solution code runs here.
     try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
-      Class<?> test = Class.forName(flags.testClass, false, loader);
-      return ScriptSupport.grammarOf(test);
+      return ScriptSupport.grammarOf(Class.forName(flags.testClass, false, loader));
     } catch (ClassNotFoundException e) {
       throw new IOException(flags.testClass + " was not compiled", e);
     }

@@ -1,9 +1,9 @@
 package labkit.runner;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** An inclusive range of seeds. */
 record SeedRange(long first, long last) {
@@ -38,13 +38,8 @@ record SeedRange(long first, long last) {
     if (!contains(seed)) {
       return List.of(this);
     }
-    List<SeedRange> remaining = new ArrayList<>();
-    if (first < seed) {
-      remaining.add(new SeedRange(first, seed - 1));
-    }
-    if (seed < last) {
-      remaining.add(new SeedRange(seed + 1, last));
-    }
-    return remaining;
+    return Stream.of(new SeedRange(first, seed - 1), new SeedRange(seed + 1, last))
+        .filter(range -> range.count() > 0)
+        .toList();
   }
 }

@@ -50,7 +50,7 @@ final class SimulationFlags {
 
   /** A simulation that makes no progress for this much real time counts as hung. */
   @Option(names = "-patience", hidden = true)
-  Duration patience = Duration.ofSeconds(20);
+  Duration hangTimeout = Duration.ofSeconds(20);
 
   void check(boolean isSimulated) {
     boolean isRealTime = !isSimulated;
@@ -62,7 +62,7 @@ final class SimulationFlags {
     rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add -sim");
   }
 
-  /** The variables of a replay command. Scripts are always simulated, so they need no SIM. */
+  /** The variables of a replay command. SIM=1 is not needed for scripts, which imply it. */
   List<String> replayVariables(boolean needsSim) {
     List<String> variables = new ArrayList<>();
     if (race) {
@@ -84,8 +84,9 @@ final class SimulationFlags {
 
   SimulationSetup setup(Flags flags) {
     Runs runs = twice ? Runs.TWICE : Runs.ONCE;
+    long timeoutMillis = hangTimeout.toMillis();
     return new SimulationSetup(
-        Set.copyOf(faults), raceDetection(), runs, patience.toMillis(), only, minimization(flags));
+        Set.copyOf(faults), raceDetection(), runs, timeoutMillis, only, minimization(flags));
   }
 
   private Minimization minimization(Flags flags) {

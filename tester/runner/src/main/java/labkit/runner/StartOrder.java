@@ -18,8 +18,8 @@ final class StartOrder {
 
   private final RunList runs;
   private final List<TestMethod> tests;
-  private final List<Integer> testIndexes;
-  private long started; // the number of runs
+  private final List<Integer> indexesByPriority; // into tests
+  private long startedRuns;
 
   /** Each repetition of {@code runs} must consist of exactly these tests. */
   StartOrder(RunList runs, List<TestMethod> tests, TestTimes times) {
@@ -28,7 +28,7 @@ final class StartOrder {
     Comparator<TestMethod> priority =
         Comparator.comparing(TestMethod::measuresSpeed)
             .thenComparing(test -> times.expected(test.name()));
-    testIndexes =
+    indexesByPriority =
         IntStream.range(0, tests.size())
             .boxed()
             .sorted(Comparator.comparing(tests::get, priority.reversed()))
@@ -36,19 +36,19 @@ final class StartOrder {
   }
 
   boolean hasNext() {
-    return started < runs.size();
+    return startedRuns < runs.size();
   }
 
   Entry peek() {
-    int position = (int) (started % tests.size());
-    int test = testIndexes.get(position);
-    long index = started - position + test;
+    int position = (int) (startedRuns % tests.size());
+    int test = indexesByPriority.get(position);
+    long index = startedRuns - position + test;
     return new Entry(index, runs.get(index), tests.get(test).measuresSpeed());
   }
 
   Entry next() {
     Entry next = peek();
-    started++;
+    startedRuns++;
     return next;
   }
 }

@@ -15,7 +15,7 @@ final class SuggestedCommands {
 
   private final Flags flags;
 
-  /** Computed once, because that reads files and every run needs it; null if there is none. */
+  /** Cached, because finding it reads files; null if the lab does not support scripts. */
   private final @Nullable ScriptCommand scriptCommand;
 
   SuggestedCommands(Flags flags) {
@@ -41,8 +41,8 @@ final class SuggestedCommands {
   }
 
   /**
-   * How to run a script on this solution. The command names the regular lab, because a torture
-   * target cannot run scripts.
+   * How to run a script (a saved fault scenario) on this solution. The command names the regular
+   * lab even after a torture test, because the torture targets cannot run scripts.
    */
   private static @Nullable ScriptCommand findScriptCommand(Flags flags) {
     if (flags.target == null) {

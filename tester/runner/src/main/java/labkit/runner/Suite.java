@@ -10,7 +10,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
@@ -38,16 +37,16 @@ record Suite(
     notes = List.copyOf(notes);
   }
 
-  static Suite of(Flags flags, List<TestMethod> all) {
-    Suite suite =
-        of(flags, all, GivenPackages.usedBy(ProjectLayout.CURRENT, flags.variables).keySet());
+  /** Like {@link #of}, but looks up the provided packages, and adds notes about edited scripts. */
+  static Suite inProject(ProjectLayout project, Flags flags, List<TestMethod> all) {
+    Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());
     List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
     return new Suite(suite.testClass, all, suite.selected, notes);
   }
 
   /**
-   * Script tests run the kit's bundled copy of a script rather than the file in scripts/, which
-   * surprises anyone who has just edited that file.
+   * A note for each edited file in scripts/. Tests that play a script use the kit's bundled copy
+   * instead, which would surprise the user.
    */
   private Stream<String> editedScriptNotes() {
     return selected.stream()
@@ -79,21 +78,18 @@ record Suite(
         flags.testClass,
         all,
         matching.stream().filter(isOmitted.negate()).toList(),
-        notes(matching.stream().filter(isOmitted).toList()));
+        omissionNotes(matching.stream().filter(isOmitted).toList()));
   }
 
-  private static List<String> notes(List<TestMethod> omitted) {
-    return omitted.isEmpty()
-        ? List.of()
-        : List.of(
-            "note: skipping %d tests that cover only the provided %s code; use RUN=\"-run .\" to include them"
-                .formatted(
-                    omitted.size(),
-                    omitted.stream()
-                        .map(TestMethod::packageName)
-                        .distinct()
-                        .sorted()
-                        .collect(Collectors.joining(" and "))));
+  private static List<String> omissionNotes(List<TestMethod> omitted) {
+    if (omitted.isEmpty()) {
+      return List.of();
+    }
+    List<String> packages =
+        omitted.stream().map(TestMethod::packageName).distinct().sorted().toList();
+    return List.of(
+        "note: skipping %d tests that cover only the provided %s code; use RUN=\"-run .\" to include them"
+            .formatted(omitted.size(), String.join(" and ", packages)));
   }
 
   private static boolean isSelected(Flags flags, String name) {
@@ -124,10 +120,11 @@ record Suite(
     }
     // Reduces the pattern to a plain name, without its seed or regex syntax.
     String wanted = flags.runFilter.toString().replaceAll("/.*|\\W", "");
+    int maxTypos = wanted.length() / 4;
     Optional<String> similar =
         all.stream()
             .map(TestMethod::name)
-            .filter(name -> DISTANCE.apply(wanted, name) <= wanted.length() / 4)
+            .filter(name -> DISTANCE.apply(wanted, name) <= maxTypos)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
     return NO_TESTS

@@ -18,13 +18,11 @@ import labkit.runner.workers.TaskResult;
  */
 final class SweepReport extends Reporter {
 
-  /** The first few failing tests list each kind of failure; later tests list only one kind. */
+  /** This many failing tests list each kind of failure; later tests list only one kind. */
   private static final int MAX_FULL_REPORTS = 3;
 
-  /** The tests that have not been reported yet, in order. Guarded by this. */
-  private final SequencedMap<String, TestTally> pending = new LinkedHashMap<>();
-
   // Guarded by this.
+  private final SequencedMap<String, TestTally> unreported = new LinkedHashMap<>();
   private final Map<Run, Long> runStartNanos = new LinkedHashMap<>();
   private boolean isFinished;
   private int nameWidth;
@@ -42,7 +40,7 @@ final class SweepReport extends Reporter {
     for (TestMethod test : suite.selected()) {
       long count =
           Suite.selectedSeeds(flags, seeds, test.name()).stream().mapToLong(SeedRange::count).sum();
-      pending.put(test.name(), new TestTally(test, count));
+      unreported.put(test.name(), new TestTally(test, count));
       nameWidth = Math.max(nameWidth, test.name().length());
     }
     reportCompletedTests();
@@ -81,12 +79,12 @@ final class SweepReport extends Reporter {
   }
 
   private TestTally tally(Run run) {
-    return Objects.requireNonNull(pending.get(run.test()), "all its seeds had ended");
+    return Objects.requireNonNull(unreported.get(run.test()), "all its seeds had ended");
   }
 
   private void reportCompletedTests() {
-    while (!pending.isEmpty() && pending.firstEntry().getValue().isComplete()) {
-      report(pending.pollFirstEntry().getValue());
+    while (!unreported.isEmpty() && unreported.firstEntry().getValue().isComplete()) {
+      report(unreported.pollFirstEntry().getValue());
     }
   }
 
@@ -117,7 +115,7 @@ final class SweepReport extends Reporter {
   }
 
   private void showProgress() {
-    Map.Entry<String, TestTally> first = pending.firstEntry();
+    Map.Entry<String, TestTally> first = unreported.firstEntry();
     if (first != null) {
       progressLine.show(first.getValue().progressText());
     }
@@ -137,36 +135,35 @@ final class SweepReport extends Reporter {
   synchronized void aborted(Failure reason) {
     isFinished = true;
     hasFailed = true;
-    reportPending();
+    reportRemaining();
     reason.lines().forEach(this::println);
     if (reason.kind() != Failure.Kind.STOPPED) {
       println("running: " + describeRunning());
     }
   }
 
-  private void reportPending() {
+  private void reportRemaining() {
     List<TestTally> started =
-        pending.values().stream().filter(tally -> tally.finishedSeeds() > 0).toList();
+        unreported.values().stream().filter(tally -> tally.finishedSeeds() > 0).toList();
     started.forEach(this::report);
-    for (TestTally tally : pending.values()) {
+    for (TestTally tally : unreported.values()) {
       if (tally.finishedSeeds() == 0 && tally.isStarted()) {
         console.testResumed(tally.test.name());
         console.testEnded(tally.jsonAction(), tally.seconds());
       }
     }
-    if (pending.size() > started.size()) {
-      println("tests not run: " + (pending.size() - started.size()));
+    if (unreported.size() > started.size()) {
+      println("tests not run: " + (unreported.size() - started.size()));
     }
-    pending.clear();
+    unreported.clear();
   }
 
   @Override
   synchronized void commandEnded() {
     isFinished = true;
-    hasFailed |=
-        !pending.isEmpty()
-            || !(hasPassedRun || hasInapplicableRun); // a test that never ran did not pass
-    reportPending();
+    // A test that never ran did not pass.
+    hasFailed |= !unreported.isEmpty() || !(hasPassedRun || hasInapplicableRun);
+    reportRemaining();
     progressLine.clear();
     if (abbreviatedTests > 0) {
       console.println(

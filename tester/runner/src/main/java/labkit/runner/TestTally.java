@@ -18,8 +18,8 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 
 /**
- * One test's results across the seeds of a sweep, with similar failures grouped. Guarded by its
- * {@link SweepReport}.
+ * One test's results across many seeds. Failures with similar messages are grouped into a "kind".
+ * Guarded by its {@link SweepReport}.
  */
 final class TestTally {
 
@@ -61,10 +61,8 @@ final class TestTally {
   /** The seeds with similar messages: their count, the lowest few, and the lowest seed's lines. */
   private static final class Group {
 
-    private List<String> lines = List.of();
-
     private final NavigableSet<Long> seeds = new TreeSet<>();
-
+    private List<String> lines = List.of();
     private long count;
 
     static void add(Map<String, Group> groups, String key, long seed, List<String> lines) {
@@ -86,6 +84,13 @@ final class TestTally {
 
     long first() {
       return seeds.first();
+    }
+
+    /** A line such as {@code warning for seed 3: ...}, with the message cut to a length. */
+    String summaryLine(String label, String message, int maxLength) {
+      String several = count == 1 ? "" : count + " seeds, starting with ";
+      return "    %s for %sseed %s: %s"
+          .formatted(label, several, first(), StringUtils.abbreviate(message, maxLength));
     }
 
     String describe() {
@@ -111,26 +116,24 @@ final class TestTally {
     switch (result.kind()) {
       case PASSED -> {
         passed++;
-        add(result.warnings().stream(), seed, warnings);
+        addDistinct(result.warnings().stream(), seed, warnings);
       }
       case SKIPPED -> {
         skipped++;
-        add(Stream.ofNullable(result.skipReason()), seed, skipReasons);
+        addDistinct(Stream.ofNullable(result.skipReason()), seed, skipReasons);
       }
       case FAILED, WORKER_EXITED -> {
         failedSeeds++;
         Failure failure = result.requireFailure();
         Group.add(failures, failure.groupingKey(), seed, failure.headlines());
-        add(
-            result.warnings().stream().filter(line -> line.startsWith(NOTE_PREFIX)),
-            seed,
-            failureNotes);
+        Stream<String> notes = result.warnings().stream().filter(it -> it.startsWith(NOTE_PREFIX));
+        addDistinct(notes, seed, failureNotes);
       }
     }
   }
 
-  /** Similar lines count once per seed. */
-  private static void add(Stream<String> lines, long seed, Map<String, Group> groups) {
+  /** Adds a seed's lines to their groups. Similar lines count once per seed. */
+  private static void addDistinct(Stream<String> lines, long seed, Map<String, Group> groups) {
     Map<String, String> byKind = new LinkedHashMap<>();
     lines.forEach(line -> byKind.putIfAbsent(Failure.groupingKey(line), line));
     byKind.forEach((kind, line) -> Group.add(groups, kind, seed, List.of(line)));
@@ -161,13 +164,8 @@ final class TestTally {
     if (test.disabledReason() != null) {
       return name + "  skipped: " + test.disabledReason();
     }
-    String all = pluralize(seeds, "seed");
-    return name
-        + "  "
-        + all
-        + "  "
-        + StringUtils.leftPad(Long.toString(passed), Long.toString(seeds).length())
-        + " passed"
+    String paddedPassed = StringUtils.leftPad(Long.toString(passed), Long.toString(seeds).length());
+    return "%s  %s  %s passed".formatted(name, formatSeedCount(seeds), paddedPassed)
         + (skipped > 0 ? "  " + skipped + " skipped" : "")
         + (failedSeeds > 0 ? "  " + failedSeeds + " FAILED" : "")
         + (isComplete() ? "" : "  " + (seeds - finishedSeeds()) + " not run")
@@ -176,7 +174,7 @@ final class TestTally {
 
   String progressText() {
     String failures = failedSeeds > 0 ? ", " + failedSeeds + " failed" : "";
-    return test.name() + "  " + finishedSeeds() + "/" + pluralize(seeds, "seed") + failures;
+    return test.name() + "  " + finishedSeeds() + "/" + formatSeedCount(seeds) + failures;
   }
 
   boolean hasSeveralFailureKinds() {
@@ -202,17 +200,15 @@ final class TestTally {
     }
     if (failures.size() > shown.size()) {
       long others = failedSeeds - shown.stream().mapToLong(group -> group.count).sum();
-      lines.add("    and other failures in " + pluralize(others, "seed"));
+      lines.add("    and other failures in " + formatSeedCount(others));
     }
     failureNotes.values().stream()
         .filter(group -> group.count == failedSeeds)
         .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE_PREFIX))
         .sorted()
         .limit(MAX_WARNINGS_SHOWN)
-        .forEach(note ->
-            lines.add(
-                "    note in every failing seed: "
-                    + StringUtils.abbreviate(note, MAX_NOTE_LENGTH)));
+        .map(note -> StringUtils.abbreviate(note, MAX_NOTE_LENGTH))
+        .forEach(note -> lines.add("    note in every failing seed: " + note));
     return lines;
   }
 
@@ -221,11 +217,7 @@ final class TestTally {
     return skipReasons.values().stream()
         .sorted(Comparator.comparingLong(Group::first))
         .limit(MAX_WARNINGS_SHOWN)
-        .map(group ->
-            "    skipped for %s: %s"
-                .formatted(
-                    describeSeeds(group),
-                    StringUtils.abbreviate(group.lines.getFirst(), MAX_NOTE_LENGTH)))
+        .map(group -> group.summaryLine("skipped", group.lines.getFirst(), MAX_NOTE_LENGTH))
         .toList();
   }
 
@@ -240,13 +232,9 @@ final class TestTally {
         .limit(MAX_WARNINGS_SHOWN)
         .forEach(group -> {
           String line = group.lines.getFirst();
-          lines.add(
-              "    %s for %s: %s"
-                  .formatted(
-                      line.startsWith(NOTE_PREFIX) ? "note" : "warning",
-                      describeSeeds(group),
-                      StringUtils.abbreviate(
-                          Strings.CS.removeStart(line, NOTE_PREFIX), MAX_WARNING_LENGTH)));
+          String label = line.startsWith(NOTE_PREFIX) ? "note" : "warning";
+          String message = Strings.CS.removeStart(line, NOTE_PREFIX);
+          lines.add(group.summaryLine(label, message, MAX_WARNING_LENGTH));
         });
     if (warnings.size() > MAX_WARNINGS_SHOWN) {
       lines.add("    and other warnings");
@@ -254,13 +242,7 @@ final class TestTally {
     return lines;
   }
 
-  private static String pluralize(long number, String what) {
-    return number + " " + what + (number == 1 ? "" : "s");
-  }
-
-  private static String describeSeeds(Group group) {
-    return (group.count == 1 ? "" : group.count + " seeds, starting with ")
-        + "seed "
-        + group.first();
+  private static String formatSeedCount(long count) {
+    return count + (count == 1 ? " seed" : " seeds");
   }
 }

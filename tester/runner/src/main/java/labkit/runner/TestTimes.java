@@ -8,7 +8,6 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import labkit.AtomicFile;
-import labkit.ProjectLayout;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**
@@ -18,32 +17,26 @@ import org.apache.commons.lang3.math.NumberUtils;
  */
 final class TestTimes {
 
-  static final Path MEASURED_FILE = ProjectLayout.CURRENT.target().resolve("test-times.properties");
-
   private final Path file;
   private final String prefix;
 
   /** Seconds, by package and test name. */
   private final Properties seconds;
 
-  private TestTimes(Path file, String packageName, Properties seconds) {
+  /** Reads the times that earlier runs saved in {@code file}. */
+  TestTimes(Path file, String packageName) {
     this.file = file;
-    this.prefix = packageName + ".";
-    this.seconds = seconds;
-  }
-
-  static TestTimes read(Path file, String packageName) {
+    prefix = packageName + ".";
     Properties typical = new Properties();
-    Properties measured = new Properties(typical);
+    seconds = new Properties(typical);
     try (InputStream resource = TestTimes.class.getResourceAsStream("long-tests.properties")) {
       typical.load(Objects.requireNonNull(resource));
       try (InputStream in = Files.newInputStream(file)) {
-        measured.load(in);
+        seconds.load(in);
       }
     } catch (IOException | IllegalArgumentException _) {
-      measured.clear();
+      seconds.clear(); // leaves the typical times
     }
-    return new TestTimes(file, packageName, measured);
   }
 
   /** Zero for a test that is not known to be long. */

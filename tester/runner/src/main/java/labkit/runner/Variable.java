@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Settings given as {@code NAME=value} on the command line or in the environment, each with its
- * equivalent flag, if any. docs/command-line.md describes them.
+ * equivalent flag, if any. docs/command-line.md describes them. Suggested commands list them in
+ * this order.
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
@@ -49,7 +50,7 @@ public enum Variable {
   public enum Trait {
     /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /** Selects what is tested, so replay commands include the variable, in declaration order. */
+    /** Selects what is tested, so it appears in the command that reruns a failure. */
     IN_REPLAY_COMMAND,
     /** Other programs use the same name, so an invalid value in the environment gets no note. */
     SILENT_IF_INVALID,

@@ -8,13 +8,12 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.ProjectLayout;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,11 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchRound {
 
+  private final ProjectLayout project;
   private final Flags flags;
   private final SeedRange seeds;
   private final Map<String, Long> failedBefore;
   private final WatchScreen screen;
-  private final Map<String, Long> failed = new LinkedHashMap<>();
+  private final Map<String, Long> failedNow = new LinkedHashMap<>();
   private final Set<String> passed = new HashSet<>();
   private volatile WorkerSlot slot;
   private volatile boolean isStopped;
@@ -46,8 +46,14 @@ public final class WatchRound {
    * @param seeds the range of seeds for each test
    * @param failedBefore the failing seed of each test that failed in the last round
    */
-  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
+  public WatchRound(
+      ProjectLayout project,
+      Flags flags,
+      String seeds,
+      Map<String, Long> failedBefore,
+      WatchScreen screen)
       throws Worker.NotStartedException {
+    this.project = project;
     this.flags = flags;
     try {
       this.seeds = SeedRange.parse(seeds);
@@ -56,20 +62,14 @@ public final class WatchRound {
     }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
-    slot = newSlot(flags.workerSetup());
+    slot = WorkerSlot.interactive(flags, flags.workerSetup(), new Output());
     slot.prestart();
-  }
-
-  private WorkerSlot newSlot(WorkerSetup setup) {
-    List<String> command =
-        WorkerCommand.forSingleWorker(setup, flags.launch.classPath(), List.of());
-    return new WorkerSlot(flags, command, setup, new Output());
   }
 
   /** Runs the tests, and shows the result unless the round was stopped. */
   public void run() {
     try {
-      runAll(Suite.of(flags, slot.ensureWorker().tests()));
+      runAll(Suite.inProject(project, flags, slot.ensureWorker().tests()));
     } catch (Worker.NotStartedException e) {
       if (!isStopped) {
         screen.showError(String.valueOf(e.getMessage()));
@@ -86,13 +86,13 @@ public final class WatchRound {
       return;
     }
     for (int i = 0; i < runs.size() && !isStopped; i++) {
-      if (!failed.containsKey(runs.get(i).test())) {
+      if (!failedNow.containsKey(runs.get(i).test())) {
         run(runs.get(i));
       }
       screen.showProgress(i + 1, runs.size());
     }
     if (!isStopped) {
-      passed.removeAll(failed.keySet());
+      passed.removeAll(failedNow.keySet());
       screen.showSummary(passed.size());
     }
   }
@@ -130,17 +130,17 @@ public final class WatchRound {
       passed.add(run.test());
       return;
     }
-    if (failed.isEmpty()) { // explaining a failure takes time, so do it only for the first
+    if (failedNow.isEmpty()) { // explaining a failure takes time, so do it only for the first
       slot.close();
-      slot = newSlot(flags.workerSetup().resultsOnly());
+      slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new Output());
     }
-    failed.put(run.test(), run.seed());
+    failedNow.put(run.test(), run.seed());
     screen.showFailure(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
   }
 
   /** The failing seed of each failed test, including earlier failures that were not rerun. */
   public Map<String, Long> failedSeeds() {
-    Map<String, Long> all = new LinkedHashMap<>(failed);
+    Map<String, Long> all = new LinkedHashMap<>(failedNow);
     failedBefore.forEach((test, seed) -> {
       if (!passed.contains(test)) {
         all.putIfAbsent(test, seed);

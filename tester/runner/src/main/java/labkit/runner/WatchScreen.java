@@ -32,7 +32,6 @@ public final class WatchScreen {
   private long startNanos;
   private int finishedRuns;
   private int totalRuns;
-
   private long lastPrintNanos;
 
   public WatchScreen(String lab) {
@@ -70,6 +69,7 @@ public final class WatchScreen {
     print("Waiting for the next save.\n");
   }
 
+  /** If the lines do not fit on the screen, ends with an ellipsis line and the replay command. */
   private void show(List<String> lines) {
     int maxLines = Math.max(1, height() - RESERVED_LINES);
     if (!isTerminal || lines.size() <= maxLines) {
@@ -107,25 +107,22 @@ public final class WatchScreen {
 
   synchronized void showSummary(int passed) {
     double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1e3;
-    showStatus(
+    String verdict = failedTests.isEmpty() ? "PASS" : "FAIL";
+    String failures =
+        failedTests.isEmpty()
+            ? ""
+            : ", %d failed: %s".formatted(failedTests.size(), String.join(", ", failedTests));
+    String summary =
         String.format(
-            Locale.ROOT,
-            "%s: %d tests passed%s (%.1f s). Waiting for the next save.\n",
-            failedTests.isEmpty() ? "PASS" : "FAIL",
-            passed,
-            failedTests.isEmpty()
-                ? ""
-                : ", %d failed: %s".formatted(failedTests.size(), String.join(", ", failedTests)),
-            seconds));
+            Locale.ROOT, "%s: %d tests passed%s (%.1f s)", verdict, passed, failures, seconds);
+    showStatus(summary + ". Waiting for the next save.\n");
   }
 
   private String failedSuffix() {
-    List<String> few = failedTests.subList(0, Math.min(MAX_FAILED_NAMES, failedTests.size()));
-    String more =
-        failedTests.size() > MAX_FAILED_NAMES
-            ? " and %d more".formatted(failedTests.size() - MAX_FAILED_NAMES)
-            : "";
-    return failedTests.isEmpty() ? "" : "; failed: " + String.join(", ", few) + more;
+    List<String> shown = failedTests.stream().limit(MAX_FAILED_NAMES).toList();
+    int omitted = failedTests.size() - shown.size();
+    String more = omitted > 0 ? " and %d more".formatted(omitted) : "";
+    return shown.isEmpty() ? "" : "; failed: " + String.join(", ", shown) + more;
   }
 
   private void showStatus(String text) {

@@ -9,6 +9,7 @@ import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
+import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,7 +50,7 @@ final class WorkerPool implements TestPool {
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
     Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.maxWorkers()) : Jit.QUICK;
-    boolean isFirstReused = jit == Jit.QUICK; // the first worker was started with QUICK
+    boolean isFirstReused = jit == Jit.QUICK; // other JIT options need a new JVM
     if (!isFirstReused) {
       first.close();
     }
@@ -60,7 +61,7 @@ final class WorkerPool implements TestPool {
           i == 0 && isFirstReused
               ? first
               : new WorkerSlot(flags, tunedCommand, flags.workerSetup(), reporter);
-      if (flags.isSweep()) { // any other command's worker ends with this process
+      if (flags.isSweep()) { // otherwise the only worker ends with this process
         closeOnStop(slot);
       }
       threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> work(slot, runs)));
@@ -74,14 +75,14 @@ final class WorkerPool implements TestPool {
     }
   }
 
-  // Any exception must fail the command, or it would look as if every test had run.
+  // Aborts on any exception, or the command would look as if every test had run.
   private void work(WorkerSlot slot, RunList runs) {
     try {
       WorkerSlot comparisonSlot = flags.simulation.twice ? slotForComparison() : null;
       for (Run run = startNext(runs); run != null; run = startNext(runs)) {
         TaskResult result = slot.run(run);
         if (flags.isSweep() && slot.mayHaveDiedFromEarlierRun()) {
-          result = slot.run(run);
+          result = slot.run(run); // in a fresh worker
         }
         ended(run, comparisonSlot == null ? result : checkDeterminism(run, result, comparisonSlot));
       }
@@ -92,15 +93,12 @@ final class WorkerPool implements TestPool {
     }
   }
 
+  /** The second worker for {@code -twice}, which repeats each run. */
   private WorkerSlot slotForComparison() {
     List<String> sweepCommand =
         WorkerCommand.forSweep(flags.simulation.raceDetection(), flags.launch.classPath());
-    WorkerSlot slot =
-        new WorkerSlot(
-            flags,
-            sweepCommand,
-            flags.workerSetup().forDeterminismCheck(),
-            new Worker.Listener() {});
+    WorkerSetup setup = flags.workerSetup().forDeterminismCheck();
+    WorkerSlot slot = new WorkerSlot(flags, sweepCommand, setup, new Worker.Listener() {});
     closeOnStop(slot);
     return slot;
   }

@@ -10,6 +10,7 @@ import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.Worker.NotStartedException;
+import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,13 @@ final class WorkerSlot implements AutoCloseable {
     this.listener = listener;
   }
 
+  /** The slot for the only worker of watch mode or the playground. */
+  static WorkerSlot interactive(Flags flags, WorkerSetup setup, Worker.Listener listener) {
+    List<String> command =
+        WorkerCommand.forSingleWorker(flags.workerSetup(), flags.launch.classPath(), List.of());
+    return new WorkerSlot(flags, command, setup, listener);
+  }
+
   /** Starts the worker's JVM, so that it boots while the tests are being compiled. */
   void prestart() throws NotStartedException {
     prestarted = Worker.startProcess(command);
@@ -62,16 +70,12 @@ final class WorkerSlot implements AutoCloseable {
     if (last != null) {
       last.close();
     }
-    Process process = prestarted;
+    Process booted = prestarted;
     prestarted = null;
-    Worker next =
-        new Worker(
-            process == null ? Worker.startProcess(command) : process,
-            setup,
-            listener,
-            KEEP_ALIVE_TIMEOUT);
+    Process process = booted == null ? Worker.startProcess(command) : booted;
+    Worker next = new Worker(process, setup, listener, KEEP_ALIVE_TIMEOUT);
     worker = next;
-    if (isClosed) {
+    if (isClosed) { // another thread may have closed the slot while the worker was starting
       next.close();
     }
     return next;

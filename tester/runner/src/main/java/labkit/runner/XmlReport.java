@@ -90,7 +90,7 @@ final class XmlReport {
     if (run.seed() != seed) {
       beginRepetition(run.seed());
     }
-    setResult(run.test(), ABORTED); // stands until the test ends
+    setResult(run.test(), ABORTED); // replaced if the test ends
   }
 
   void setResult(String test, TaskResult result) {
@@ -166,7 +166,7 @@ final class XmlReport {
     };
   }
 
-  // XML 1.0 cannot represent most control characters, even escaped.
+  // Replaces most control characters, because XML 1.0 cannot represent them even when escaped.
   private static String escaped(String text) {
     return StringEscapeUtils.escapeXml10(
         text.replaceAll("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "\uFFFD"));

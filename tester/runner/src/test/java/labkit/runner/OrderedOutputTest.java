@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
@@ -62,7 +63,7 @@ class OrderedOutputTest {
     output = new OrderedOutput(reporter);
     List<TestMethod> tests =
         List.of(new TestMethod("", "TestA", null), new TestMethod("", "TestB", null));
-    reporter.commandStarted(Suite.of(reporter.flags, tests));
+    reporter.commandStarted(Suite.of(reporter.flags, tests, Set.of()));
     output.ended(b, PASSED, false);
     output.ended(new PendingRun(2, new Run("TestA", 2)), PASSED, false);
 

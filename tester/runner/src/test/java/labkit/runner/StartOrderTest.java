@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import labkit.runner.execution.TestMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,12 +56,12 @@ class StartOrderTest {
   }
 
   private TestTimes times() {
-    return TestTimes.read(folder.resolve("times"), "raft");
+    return new TestTimes(folder.resolve("times"), "raft");
   }
 
   private List<String> order(String flag) {
     Flags flags = Flags.parse("raft.RaftTest", "-seed=7", flag);
-    Suite suite = Suite.of(flags, TESTS);
+    Suite suite = Suite.of(flags, TESTS, Set.of());
     StartOrder order = new StartOrder(RunList.of(flags, suite), suite.selected(), times());
     List<String> entries = new ArrayList<>();
     while (order.hasNext()) {

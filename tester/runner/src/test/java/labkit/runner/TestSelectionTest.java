@@ -3,6 +3,7 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import java.util.Set;
 import labkit.runner.execution.TestMethod;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -46,9 +47,9 @@ class TestSelectionTest {
   @Test
   void aTestWithoutSeedsIsNotRun() {
     List<TestMethod> tests = List.of(new TestMethod("", "TestX", null));
-    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=5"), tests).selected())
-        .hasSize(1);
-    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=6"), tests).selected())
-        .isEmpty();
+    Flags inRange = Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=5");
+    Flags outOfRange = Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=6");
+    assertThat(Suite.of(inRange, tests, Set.of()).selected()).hasSize(1);
+    assertThat(Suite.of(outOfRange, tests, Set.of()).selected()).isEmpty();
   }
 }

@@ -3,6 +3,7 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 
 class WatchRoundTest {
@@ -11,7 +12,8 @@ class WatchRoundTest {
   void rejectsInvalidSeedRange() {
     Flags flags = Flags.parse("some.Tests", "-sim");
 
-    assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))
+    assertThatThrownBy(() ->
+            new WatchRound(ProjectLayout.CURRENT, flags, "few", Map.of(), new WatchScreen("rsm1")))
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("SEEDS: 'few'");
   }

@@ -15,8 +15,8 @@ import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 
 /**
- * Runs a real-time test's invariant monitors on their own thread, so that recording an event never
- * waits for them. Thread-safe.
+ * Runs a real-time test's monitors, which check its events against invariants, on their own thread,
+ * so that recording an event never waits for them. Thread-safe.
  */
 final class BackgroundMonitors implements EventListener {
 
@@ -61,9 +61,7 @@ final class BackgroundMonitors implements EventListener {
     executor.shutdown();
   }
 
-  /**
-   * The violations so far. It does not wait for {@link #onEnd}, which an aborted test never calls.
-   */
+  /** Does not wait for {@link #onEnd}, which an aborted test never calls. */
   @Override
   public List<Violation> violations() {
     return query(monitors::violations).orElse(List.of());

@@ -51,8 +51,8 @@ public record Failure(
     lines = List.copyOf(lines);
   }
 
-  Failure(Kind kind, String reason, String place, List<String> lines) {
-    this(kind, reason, place, lines, "", Cause.OTHER);
+  Failure(Kind kind, String reason, String location, List<String> lines) {
+    this(kind, reason, location, lines, "", Cause.OTHER);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -64,8 +64,8 @@ public record Failure(
   }
 
   /**
-   * A copy whose report shows, below the reason, the first invariant violation and the first sign
-   * that a restart changed a server's state.
+   * A copy whose report shows the first invariant violation below the reason. If another violation
+   * says that a server's state changed across a restart, that one follows.
    *
    * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
    */
@@ -84,7 +84,7 @@ public record Failure(
         .skip(1)
         .filter(Violation::isAboutRestart)
         .limit(1)
-        .forEach(difference -> violationLines.add(INDENT + "also: " + difference.text()));
+        .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
     return new Failure(kind, reason, location, newLines, first.title(), cause);
   }
@@ -103,9 +103,7 @@ public record Failure(
     return StringUtils.abbreviate(text, MAX_SUMMARY_LENGTH);
   }
 
-  /**
-   * The short form for a multi-seed report: the first violation if one is known, and the summary.
-   */
+  /** The short form for a multi-seed report: the first violation, if known, and the summary. */
   public List<String> headlines() {
     return firstViolation.isEmpty() ? List.of(summary()) : List.of(firstViolation, summary());
   }

@@ -87,9 +87,8 @@ public record FailureArtifacts(
             recording.get(), summary, Path.of(Objects.requireNonNull(timelineFile)));
         return List.of();
       }
-      RunFiles.Destination destination =
-          new RunFiles.Destination(
-              RunFiles.FOLDER, Optional.ofNullable(timelineFile).map(Path::of));
+      Optional<Path> file = Optional.ofNullable(timelineFile).map(Path::of);
+      RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
       RunFiles.WrittenFiles files =
           RunFiles.write(recording.get(), summary, destination, rpcDetail, similarRun);
       List<String> lines = new ArrayList<>();

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** Turns a throwable into a short {@link Failure} that shows only the user's stack frames. */
 public final class FailureText {
 
-  // One screen.
+  // These limits keep a report on one screen.
   private static final int MAX_LINES = 24;
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 3;
@@ -46,7 +46,7 @@ public final class FailureText {
           new Failure(
               Kind.PANIC,
               firstLine(safe.toString()),
-              placeAndCaller(safe),
+              locationAndCaller(safe),
               lines(Kind.PANIC.prefix, safe.toString(), frames(safe), safe));
     };
   }
@@ -57,14 +57,14 @@ public final class FailureText {
     return new Failure(
         kind,
         firstLine(message(check)),
-        placeAndCaller(check),
+        locationAndCaller(check),
         lines(kind.prefix, message(check), places, check),
         "",
         check.failureCause());
   }
 
   private static Failure ofAssertion(AssertionError failed) {
-    String place = firstPlace(failed);
+    String place = topLocation(failed);
     String prefix = INDENT + (place.isEmpty() ? "" : place + ": ");
     // A two-line message is a statement and its reason. In longer ones, the first line is enough.
     List<String> message = message(failed).strip().lines().map(String::strip).toList();
@@ -78,7 +78,7 @@ public final class FailureText {
   public static Failure ofProcessExit(String what, Throwable stack) {
     List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + what));
     lines.addAll(frames(stack));
-    return new Failure(Kind.PANIC, what, firstPlace(stack), truncate(lines));
+    return new Failure(Kind.PANIC, what, topLocation(stack), truncate(lines));
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */
@@ -122,7 +122,7 @@ public final class FailureText {
     return message.strip().lines().findFirst().orElse("");
   }
 
-  private static String firstPlace(Throwable thrown) {
+  private static String topLocation(Throwable thrown) {
     return framesWithSource(thrown).findFirst().map(UserCode::describeLocation).orElse("");
   }
 
@@ -130,8 +130,8 @@ public final class FailureText {
    * The location of the throw, plus the first caller in another file, because the top frame is
    * often in a widely used helper such as the Raft log.
    */
-  private static String placeAndCaller(Throwable thrown) {
-    String where = firstPlace(thrown);
+  private static String locationAndCaller(Throwable thrown) {
+    String where = topLocation(thrown);
     String file = StringUtils.substringBefore(where, ":") + ":";
     return framesWithSource(thrown)
         .map(UserCode::describeLocation)

@@ -39,7 +39,7 @@ record LoadedTest(Class<?> owner, Method method) {
         /* measuresSpeed= */ hasTag(method, "speed") || hasTag(owner, "speed"));
   }
 
-  /** The bundled script that the test runs, if any. */
+  /** The script (a fault scenario bundled with the kit) that the test runs, if any. */
   Optional<ScriptFile> script() {
     return Optional.ofNullable(method.getAnnotation(PlaysScript.class))
         .map(it -> ScriptFile.bundled(method.getDeclaringClass().getPackageName(), it.value()));

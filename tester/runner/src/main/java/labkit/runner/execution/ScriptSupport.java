@@ -8,7 +8,7 @@ import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 
-/** Works out which script actions a test class supports. */
+/** Works out which actions a lab's test class supports in scripts (scenarios of faults). */
 public final class ScriptSupport {
 
   private ScriptSupport() {}

@@ -16,6 +16,8 @@ import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.ScheduleParameters.FaultProfile;
 import labkit.simulator.Simulation;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.Simulation.Outcome;
 import labkit.simulator.SimulationOptions;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +74,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  /** A user's script is not a method, so it runs as part of the main test class. */
+  /** The class that runs a test. For a user's script, which has no method, the main test class. */
   private Class<?> ownerOf(String test) {
     return TestFinder.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
   }
@@ -110,7 +112,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     return isSilentRerun;
   }
 
-  // Initializes the test classes, only once: if that fails, no test can ever run in this JVM.
+  /** Initializes the test classes once. A failure is kept, because the JVM never retries. */
   private void prepare() {
     if (isPrepared) {
       return;
@@ -132,14 +134,12 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   /** Reruns a test with different options. Must be called after {@link #execute}. */
-  public Simulation.Outcome rerun(
-      String test, RunSettings settings, SimulationOptions rerunOptions) {
+  public Outcome rerun(String test, RunSettings settings, SimulationOptions rerunOptions) {
     Class<?> type = ownerOf(test);
     isSilentRerun = true;
     try {
-      Simulation.Outcome run =
-          Simulation.run(
-              settings.seed(), withFaultProfile(type, rerunOptions), body(type, test, settings));
+      SimulationOptions runOptions = withFaultProfile(type, rerunOptions);
+      Outcome run = Simulation.run(settings.seed(), runOptions, body(type, test, settings));
       addNotes(run);
       return run;
     } finally {
@@ -147,16 +147,16 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  private Simulation.Body body(Class<?> type, String test, RunSettings settings) {
+  private Body body(Class<?> type, String test, RunSettings settings) {
     Optional<ScriptFile> script = settings.script().or(() -> bundledScript(test));
     scriptHasPause = script.filter(SimulatedTestExecutor::hasPause).isPresent();
     return () -> SimulatedTest.run(type.getName(), test, settings.with(script));
   }
 
   private TestOutcome simulate(Class<?> type, String test, RunSettings settings) {
-    Simulation.Body body = body(type, test, settings);
+    Body body = body(type, test, settings);
     SimulationOptions runOptions = withFaultProfile(type, options);
-    Simulation.Outcome run =
+    Outcome run =
         switch (runs) {
           case ONCE -> Simulation.run(settings.seed(), runOptions, body);
           case TWICE -> simulateTwice(settings.seed(), runOptions, body);
@@ -181,7 +181,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  private void addNotes(Simulation.Outcome run) {
+  private void addNotes(Outcome run) {
     pendingNotes.forEach(RunNotes::add);
     pendingNotes.clear();
     noteFailedInitializers(run);
@@ -192,7 +192,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
    * NoClassDefFoundError}. A library often has classes that fail this way and are never used, so
    * those are mentioned only if the run failed.
    */
-  private static void noteFailedInitializers(Simulation.Outcome run) {
+  private static void noteFailedInitializers(Outcome run) {
     StaticState.failedInitializers().stream()
         .filter(failed -> run.failure() != null || !failed.isInLibrary())
         .limit(MAX_INITIALIZER_NOTES)
@@ -200,16 +200,14 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   /** Reruns the test, which finds more races now that the racy locations are known. */
-  private Simulation.Outcome withMoreRaces(
-      long seed, SimulationOptions runOptions, Simulation.Outcome run, Simulation.Body body) {
+  private Outcome withMoreRaces(long seed, SimulationOptions runOptions, Outcome run, Body body) {
     isSilentRerun = true;
-    Simulation.Outcome again = Simulation.rerunForRaceStacks(seed, runOptions, run, body);
+    Outcome again = Simulation.rerunForRaceStacks(seed, runOptions, run, body);
     isSilentRerun = false;
     return again.hash() == run.hash() ? again : run;
   }
 
-  private Simulation.Outcome simulateTwice(
-      long seed, SimulationOptions runOptions, Simulation.Body body) {
+  private Outcome simulateTwice(long seed, SimulationOptions runOptions, Body body) {
     isSilentRerun = true;
     boolean[] isFirstRun = {true};
     return Simulation.runTwice(
@@ -222,7 +220,8 @@ public final class SimulatedTestExecutor implements TestExecutor {
         });
   }
 
-  private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
+  /** Applies the fault profile that a test class's {@link LabTest} annotation asks for. */
+  public static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
     LabTest labTest = type.getAnnotation(LabTest.class);
     return labTest != null && labTest.faultProfile() == LabTest.FaultProfile.TORTURE
         ? runOptions.withProfile(FaultProfile.TORTURE)

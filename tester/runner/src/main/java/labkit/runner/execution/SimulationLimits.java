@@ -49,7 +49,7 @@ final class SimulationLimits {
     return TestFinder.<Class<?>>hierarchy(testClass, ClassOutline::of)
         .flatMap(SimulationLimits::elements)
         .flatMap(element ->
-            unsupportedAnnotationsOf(element).stream()
+            collectUnsupported(element, new LinkedHashSet<>()).stream()
                 .filter(type -> type.getName().startsWith(JUNIT))
                 .map(type -> "%s has @%s".formatted(nameOf(element), type.getSimpleName())));
   }
@@ -63,23 +63,18 @@ final class SimulationLimits {
         .flatMap(Arrays::stream);
   }
 
-  /** An element's unsupported annotations, including meta-annotations. */
-  private static Set<Class<?>> unsupportedAnnotationsOf(AnnotatedElement element) {
-    Set<Class<?>> found = new LinkedHashSet<>();
-    addAnnotations(element, found);
-    return found;
-  }
-
-  private static void addAnnotations(AnnotatedElement element, Set<Class<?>> found) {
+  /** Adds the unsupported annotations and meta-annotations to {@code found}, and returns it. */
+  private static Set<Class<?>> collectUnsupported(AnnotatedElement element, Set<Class<?>> found) {
     for (Annotation annotation : element.getAnnotations()) {
       Class<? extends Annotation> type = annotation.annotationType();
       if (!SUPPORTED.contains(type) && found.add(type)) {
-        addAnnotations(type, found);
+        collectUnsupported(type, found);
       }
     }
+    return found;
   }
 
-  /** JUnit would supply the arguments, such as a {@code TestInfo}. */
+  /** Reports parameters, such as a {@code TestInfo}, because only JUnit can supply them. */
   private static Stream<String> unresolvedParameters(Class<?> type, List<LoadedTest> all) {
     List<Method> tests =
         all.stream().filter(test -> test.owner() == type).map(LoadedTest::method).toList();
@@ -94,7 +89,7 @@ final class SimulationLimits {
             .map(test -> nameOf(test) + " has parameters");
   }
 
-  /** A run names its test without the class, so only one of two such tests would ever run. */
+  /** Reports two tests with the same name. Tests are looked up by name, so only one would run. */
   private static Optional<String> duplicateName(List<LoadedTest> tests) {
     Map<String, Class<?>> owners = new HashMap<>();
     for (LoadedTest test : tests) {

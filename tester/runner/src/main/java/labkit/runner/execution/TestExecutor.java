@@ -7,7 +7,10 @@ public interface TestExecutor {
 
   TestOutcome execute(String test, RunSettings settings);
 
-  /** Whether the test runs a bundled script that lacks {@code skip if unreachable}. */
+  /**
+   * Whether the test runs a bundled script that fails, rather than being skipped, if its scenario
+   * cannot be set up: one without the line {@code skip if unreachable}.
+   */
   default boolean playsStrictScript(String test) {
     return false;
   }

@@ -132,9 +132,9 @@ public final class TestFinder {
   }
 
   /**
-   * Puts tests in run order: within each part of a lab, such as 3B, scripts and tests tagged {@code
-   * quick} move to the front. They take a fraction of a second, and their failures would otherwise
-   * show up minutes later.
+   * Puts tests in run order: within each part of a lab, such as 3B, scripted tests and tests tagged
+   * {@code quick} move to the front. They take a fraction of a second, and their failures would
+   * otherwise show up minutes later.
    */
   public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
     Predicate<TestMethod> isQuick =

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public record TestMethod(
     String packageName, String name, @Nullable String disabledReason, boolean measuresSpeed) {
 
-  public TestMethod(String packageName, String name, @Nullable String disabled) {
-    this(packageName, name, disabled, false);
+  public TestMethod(String packageName, String name, @Nullable String disabledReason) {
+    this(packageName, name, disabledReason, false);
   }
 }

@@ -23,7 +23,7 @@ public record TestOutcome(
   }
 
   /** The outcome of a test that was disabled or could not start. */
-  static TestOutcome notRun(@Nullable String skipped, @Nullable Throwable failure) {
-    return new TestOutcome(skipped, failure, Duration.ZERO, null);
+  static TestOutcome notRun(@Nullable String skipReason, @Nullable Throwable failure) {
+    return new TestOutcome(skipReason, failure, Duration.ZERO, null);
   }
 }

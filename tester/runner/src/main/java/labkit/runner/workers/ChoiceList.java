@@ -30,7 +30,7 @@ public final class ChoiceList {
         .collect(Collectors.joining(","));
   }
 
-  /** An empty value allows everything. The error for an unknown kind lists the valid ones. */
+  /** An empty value allows everything. IDs are uppercase, and have up to 13 digits (64 bits). */
   public static AllowedChoices parse(String value) {
     String text = value.strip();
     if (text.isEmpty()) {

@@ -51,11 +51,7 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
     return new ChoiceText(true, text, plural);
   }
 
-  /**
-   * One line with the time, subject, effect and location.
-   *
-   * @param describeRpc turns an RPC's name into a description
-   */
+  /** One line with the time, subject, effect and location. */
   static String describe(AdverseChoice choice, UnaryOperator<String> describeRpc) {
     ChoiceText text = of(choice.kind());
     String effect =
@@ -63,15 +59,14 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
             .replace("{ns}", formatMillis(choice.value() / NANOS_PER_MS))
             .replace("{ms}", formatMillis((double) choice.value()))
             .replace("{%}", choice.value() + " %");
-    String line =
-        text.affectsMessage
-            ? effect
-                + ": "
-                + (choice.rpc().isEmpty() ? choice.chooserName() : describeRpc.apply(choice.rpc()))
-            : choice.chooserName()
-                + " "
-                + effect
-                + (choice.place().isEmpty() ? "" : " at " + choice.place());
+    String line;
+    if (text.affectsMessage) {
+      String rpc = choice.rpc().isEmpty() ? choice.chooserName() : describeRpc.apply(choice.rpc());
+      line = effect + ": " + rpc;
+    } else {
+      String place = choice.place().isEmpty() ? "" : " at " + choice.place();
+      line = choice.chooserName() + " " + effect + place;
+    }
     return String.format(Locale.ROOT, "%.6f s  %s", choice.nanos() / NANOS_PER_S, line);
   }
 

@@ -44,11 +44,7 @@ record FailureExplanation(
     return new FailureExplanation(kind, verdict, List.of(), List.of(), seed, only);
   }
 
-  /**
-   * The lines to print.
-   *
-   * @param describeRpc turns an RPC's name into a description
-   */
+  /** The lines to print. {@code describeRpc} turns an RPC's name into a description. */
   List<String> lines(UnaryOperator<String> describeRpc) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
     choices.forEach(choice -> lines.add("  " + ChoiceText.describe(choice, describeRpc)));

@@ -25,10 +25,8 @@ import labkit.simulator.ChoiceRecordingLevel;
 public final class FailureMinimizer {
 
   /**
-   * Limits the cost of a search. It counts runs and thread switches rather than seconds, so that a
-   * failure gets the same explanation on every machine.
-   *
-   * @param switches the total across all runs
+   * Limits the total cost of a search. It counts runs and thread switches rather than seconds, so
+   * that a failure gets the same explanation on every machine.
    */
   record Budget(int runs, long switches) {
 
@@ -46,7 +44,7 @@ public final class FailureMinimizer {
   public interface TestRerun {
 
     /** A run that reaches the limit, in virtual time, counts as passed. */
-    Result run(long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit);
+    Result run(long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit);
   }
 
   /**
@@ -129,17 +127,18 @@ public final class FailureMinimizer {
       return FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "");
     }
     List<AdverseChoice> smallest = reduce(from);
-    boolean isEndedEarly = isBudgetSpent() && smallest.size() > MAX_LISTED;
-    return isEndedEarly && budget.equals(Budget.QUICK)
+    boolean isUnfinished = isBudgetSpent() && smallest.size() > MAX_LISTED;
+    return isUnfinished && budget.equals(Budget.QUICK)
         ? FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "")
         : explainChoices(from.seed, smallest);
   }
 
-  /** The runs needed to bisect the choices twice. With fewer, a search is not worth starting. */
+  /** Two binary searches, or 2 log2(choices) runs. With fewer, a search is not worth starting. */
   private static int minRunsNeeded(Result failing) {
     return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.injected().size()));
   }
 
+  /** A failing run whose choices the search goes on to reduce. */
   private record StartingPoint(long seed, Result result) {}
 
   private Optional<StartingPoint> trySingleKinds(long runSeed) {
@@ -182,16 +181,12 @@ public final class FailureMinimizer {
   private FailureExplanation explainNothingInjected(long runSeed) {
     String suffix = runSeed == seed ? "" : ", as seed " + runSeed + " shows";
     String verdict = "the failure does not depend on any injected fault or delay" + suffix;
+    List<String> comparisons = compareOtherSeeds(runSeed);
     return new FailureExplanation(
-        Kind.NOTHING_INJECTED,
-        verdict,
-        List.of(),
-        compareOtherSeeds(runSeed),
-        runSeed,
-        ChoiceList.NONE);
+        Kind.NOTHING_INJECTED, verdict, List.of(), comparisons, runSeed, ChoiceList.NONE);
   }
 
-  /** A seed also fixes the solution's own random numbers, so other seeds may well pass. */
+  /** Counts the seeds that fail with nothing injected. They differ in the solution's randomness. */
   private List<String> compareOtherSeeds(long runSeed) {
     if (!budget.equals(Budget.THOROUGH)) {
       return List.of();
@@ -217,30 +212,24 @@ public final class FailureMinimizer {
     Optional<Result> described =
         reproduce(runSeed, allowOnly(smallest), ChoiceRecordingLevel.DETAILS);
     if (described.isEmpty()) {
-      return FailureExplanation.of(
-          Kind.NONDETERMINISTIC,
-          "not deterministic: the same faults and delays caused a failure once, but not"
-              + " on a rerun",
-          seed,
-          "");
+      String verdict =
+          "not deterministic: the same faults and delays caused a failure once, but not on a rerun";
+      return FailureExplanation.of(Kind.NONDETERMINISTIC, verdict, seed, "");
     }
     List<AdverseChoice> choices = described.get().injected();
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
     String count =
         String.format(Locale.ROOT, "%,d of %,d events", choices.size(), original.injected().size());
-    if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED)) {
+    int maxListed = budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED;
+    if (choices.size() > maxListed) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
     }
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
+    String verdict = "the failure needs only " + count + suffix;
     return new FailureExplanation(
-        Kind.FEW_CHOICES,
-        "the failure needs only " + count + suffix,
-        choices,
-        comparisons,
-        runSeed,
-        ChoiceList.format(choices));
+        Kind.FEW_CHOICES, verdict, choices, comparisons, runSeed, ChoiceList.format(choices));
   }
 
   /**
@@ -282,16 +271,16 @@ public final class FailureMinimizer {
   }
 
   private Optional<Result> reproduce(
-      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recorder) {
+      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recording) {
     long nanos =
         Math.max(MIN_TIME_LIMIT.toNanos(), (long) (original.time().toNanos() * TIME_LIMIT_FACTOR));
-    return Optional.of(run(runSeed, allowed, recorder, Duration.ofNanos(nanos)))
+    return Optional.of(run(runSeed, allowed, recording, Duration.ofNanos(nanos)))
         .filter(it -> it.failureKey().equals(original.failureKey()));
   }
 
   private Result run(
-      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
-    Result result = test.run(runSeed, allowed, recorder, limit);
+      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit) {
+    Result result = test.run(runSeed, allowed, recording, limit);
     runs++;
     switches += result.switches();
     return result;

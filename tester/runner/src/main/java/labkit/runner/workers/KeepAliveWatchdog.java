@@ -11,12 +11,12 @@ import org.apache.commons.lang3.ThreadUtils;
  */
 final class KeepAliveWatchdog {
 
+  private static final int CHECKS_PER_TIMEOUT = 20;
+
   final Duration timeout;
   private final Runnable onTimeout;
   private volatile long lastMessageNanos = System.nanoTime();
-
   volatile boolean hasTimedOut;
-
   private volatile boolean isStopped;
   private volatile boolean isPaused = true;
 
@@ -32,7 +32,7 @@ final class KeepAliveWatchdog {
     lastMessageNanos = System.nanoTime();
   }
 
-  /** Nobody reads an idle worker's messages, so its silence means nothing. */
+  /** Stops counting while the worker is idle, because nobody reads its messages then. */
   void pause() {
     isPaused = true;
   }
@@ -48,7 +48,7 @@ final class KeepAliveWatchdog {
   // Oversleeping means that the machine was suspended, so that time does not count. On a busy
   // machine the worker may just be waiting for a core, so only part of the time counts.
   private void watch() {
-    long stepNanos = timeout.dividedBy(20).toNanos();
+    long stepNanos = timeout.dividedBy(CHECKS_PER_TIMEOUT).toNanos();
     long silentNanos = 0;
     long lastCheckNanos = System.nanoTime();
     while (!isStopped && silentNanos <= timeout.toNanos()) {

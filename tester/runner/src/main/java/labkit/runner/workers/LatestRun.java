@@ -14,9 +14,9 @@ import labkit.runner.execution.FailureText;
  * state, so code that reruns a test saves it first, and restores it if the report should still
  * describe the original run.
  *
- * @param notes the kit's notes about the failure
+ * @param notes the kit's notes about the run's failure
  */
-record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
+public record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
 
   static LatestRun save() {
     return new LatestRun(RecordedRun.latest(), TestOutput.explanation());
@@ -41,7 +41,7 @@ record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
   }
 
   /** Describes what the run threw, together with its first invariant violation. */
-  static Failure describeFailure(Throwable thrown) {
+  public static Failure describeFailure(Throwable thrown) {
     return FailureText.of(thrown).explainedBy(explainingViolations());
   }
 }

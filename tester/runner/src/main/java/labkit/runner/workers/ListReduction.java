@@ -17,10 +17,8 @@ final class ListReduction<E> {
   private List<E> smallest;
 
   /**
-   * Starts with the whole list.
-   *
-   * @param reproduce runs the test on a candidate; returns the elements used if the failure recurs
-   * @param isBudgetSpent whether to stop searching
+   * Starts with the whole list. {@code reproduce} runs the test on a candidate, and returns the
+   * elements that the run used if the failure recurs.
    */
   ListReduction(
       List<E> all, Function<List<E>, Optional<List<E>>> reproduce, BooleanSupplier isBudgetSpent) {

@@ -38,6 +38,7 @@ final class OutputCapture {
     err.flushPartialLine();
   }
 
+  /** Forwards a line, unless the limit has been reached. */
   void accept(String line) {
     boolean exceedsLimit;
     synchronized (this) {

@@ -34,11 +34,7 @@ public record ReplayLine(
     this("make", target, null, testClass, variables, run);
   }
 
-  /**
-   * The command for a seed.
-   *
-   * @param only the ONLY value, which restricts the injected faults; omitted if empty
-   */
+  /** The command for a seed. If {@code only} is not empty, it restricts the injected faults. */
   public String forSeed(long seed, String only) {
     return withVariables(
         only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
@@ -48,15 +44,14 @@ public record ReplayLine(
   public String withVariables(List<String> extraVariables) {
     List<String> all = new ArrayList<>(variables);
     all.addAll(extraVariables);
-    return target == null
-        ? "labkit.runner.Main " + testClass + asFlags(all) + " " + runFlags
-        : program
-            + " "
-            + String.join(" ", all)
-            + (runFlags.isEmpty() ? " " : " RUN=\"" + runFlags + "\" ")
-            + target;
+    if (target == null) {
+      return "labkit.runner.Main " + testClass + asFlags(all) + " " + runFlags;
+    }
+    String run = runFlags.isEmpty() ? "" : "RUN=\"" + runFlags + "\" ";
+    return program + " " + String.join(" ", all) + " " + run + target;
   }
 
+  /** Turns {@code SIM=1 SEED=3} into {@code -sim -seed 3}, with a leading space. */
   private static String asFlags(List<String> all) {
     return all.stream()
         .map(variable -> variable.split("=", 2))

@@ -10,23 +10,20 @@ import java.util.Optional;
 import java.util.function.Function;
 import labkit.report.RunFiles;
 import labkit.script.ScriptFile;
+import org.apache.commons.lang3.Strings;
 
-/** Finds the lines of a script that its failure needs. */
+/** Shrinks a failing script (a scenario of faults and requests) to the lines that it needs. */
 final class ScriptMinimizer {
 
   private static final int MAX_RUNS = 300;
   private static final String MINIMIZED_SUFFIX = "-short";
   private static final String WAIT = "wait ";
 
+  /** Runs a script, and returns a key that is equal for similar failures; empty if it passes. */
   private final Function<ScriptFile, Optional<String>> failureKeyOf;
+
   private int runs;
 
-  /**
-   * Creates a minimizer.
-   *
-   * @param failureKeyOf runs a script, and returns a key that is equal for similar failures; empty
-   *     if the script passes
-   */
   ScriptMinimizer(Function<ScriptFile, Optional<String>> failureKeyOf) {
     this.failureKeyOf = failureKeyOf;
   }
@@ -36,8 +33,8 @@ final class ScriptMinimizer {
     List<String> all = script.actions();
     return failureKeyOf
         .apply(withLines(script, all))
-        .map(failure ->
-            saveAndDescribe(script, all.size(), joinWaits(reduce(script, all, failure))));
+        .map(failure -> mergeConsecutiveWaits(reduce(script, all, failure)))
+        .map(needed -> saveAndDescribe(script, all.size(), needed));
   }
 
   private List<String> reduce(ScriptFile script, List<String> all, String failure) {
@@ -60,8 +57,7 @@ final class ScriptMinimizer {
     return new ScriptFile(script.name(), String.join("\n", lines) + "\n");
   }
 
-  /** Merges consecutive waits. */
-  private static List<String> joinWaits(List<String> lines) {
+  private static List<String> mergeConsecutiveWaits(List<String> lines) {
     List<String> joined = new ArrayList<>();
     for (String line : lines) {
       boolean followsWait =
@@ -82,10 +78,7 @@ final class ScriptMinimizer {
     List<String> lines = new ArrayList<>();
     lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), totalLines));
     needed.forEach(line -> lines.add("  " + line));
-    String name =
-        script.testName().endsWith(MINIMIZED_SUFFIX)
-            ? script.testName()
-            : script.testName() + MINIMIZED_SUFFIX;
+    String name = Strings.CS.appendIfMissing(script.testName(), MINIMIZED_SUFFIX);
     Path file = RunFiles.FOLDER.resolve(name + ScriptFile.EXTENSION);
     try {
       Files.createDirectories(RunFiles.FOLDER);

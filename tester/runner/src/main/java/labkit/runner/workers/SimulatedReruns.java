@@ -64,7 +64,7 @@ record SimulatedReruns(
    */
   private static final long SLOW_SWITCH_NANOS = 40_000;
 
-  private static final Pattern BEFORE_3C = Pattern.compile(".*3[AB]");
+  private static final Pattern TESTS_WITHOUT_PERSISTENCE = Pattern.compile(".*3[AB]");
   private static final String NONDETERMINISM_NOTE =
       "note: rerunning the same seed produced a different run; use -twice to see"
           + " where the two diverge";
@@ -106,7 +106,7 @@ record SimulatedReruns(
    */
   static List<Violation> attackableViolations(
       String test, boolean isUserScript, List<Violation> violations) {
-    return (isUserScript || BEFORE_3C.matcher(test).matches())
+    return (isUserScript || TESTS_WITHOUT_PERSISTENCE.matcher(test).matches())
             && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
         : violations.stream().filter(Violation::isSure).toList();
@@ -117,7 +117,7 @@ record SimulatedReruns(
    * moment of the violation. The test fails only if clients then see a wrong result, because a
    * correct solution may work differently than the monitor expects.
    *
-   * @param violations the {@link #attackableViolations} ones
+   * @param violations from {@link #attackableViolations}
    * @return a note about the outcome
    */
   String attack(List<Violation> violations, TaskReport report) {
@@ -137,16 +137,15 @@ record SimulatedReruns(
     }
     before.restore();
     String note =
-        "note: "
-            + violations.getFirst().headline()
-            + ", but targeted fault injection did not turn this into a failure";
+        "note: %s, but targeted fault injection did not turn this into a failure"
+            .formatted(violations.getFirst().headline());
     report.warn(note);
     return note;
   }
 
   /**
-   * The attacks to try, starting with the first violation of each invariant. Only servers in the
-   * first Raft group (group 0) are attacked.
+   * The attacks to try, starting with the first violation of each invariant. In a cluster with
+   * several Raft groups, only the first group's servers are attacked.
    */
   private static List<AttackPlan> attacks(List<Violation> violations) {
     Set<RuleId> seenRules = new HashSet<>();
@@ -179,8 +178,8 @@ record SimulatedReruns(
     }
     Budget budget = search == Minimization.THOROUGH ? Budget.THOROUGH : Budget.QUICK;
     FailureExplanation explanation = FailureMinimizer.minimize(this::rerun, task.seed(), budget);
-    if (explanation.only().isEmpty()
-        && explanation.seed() == task.seed()) { // no simpler run was found
+    boolean hasSimplerRun = !explanation.only().isEmpty() || explanation.seed() != task.seed();
+    if (!hasSimplerRun) {
       before.restore();
       report.setMinimized(describeMinimization(explanation), Optional.empty());
       return;
@@ -247,7 +246,7 @@ record SimulatedReruns(
   }
 
   private FailureMinimizer.Result rerun(
-      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
+      long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit) {
     Duration cappedLimit = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
     TraceLevel traces =
         setup.monitorMode() == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
@@ -256,14 +255,14 @@ record SimulatedReruns(
             .with(setup.script(task.test()));
     long begin = cpuNanos();
     Simulation.Outcome run =
-        executor.rerun(task.test(), settings, options().with(allowed, recorder));
+        executor.rerun(task.test(), settings, options().with(allowed, recording));
     long switches = effectiveSwitches(run.switches(), cpuNanos() - begin);
-    // In similar failures the details after a semicolon may differ.
-    Optional<String> kind =
+    // The key omits the details after a semicolon, which differ between similar failures.
+    Optional<String> key =
         failureExtractor
             .apply(run)
             .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
-    return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());
+    return new FailureMinimizer.Result(key, run.virtualTime(), switches, run.choices());
   }
 
   /** A run's cost in thread switches, scaled up if it computed a lot between them. */

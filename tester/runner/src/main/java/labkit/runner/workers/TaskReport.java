@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects information about the running task (one test with one seed), then writes its timeline
- * and builds its result.
+ * (an HTML visualization) and builds its result.
  *
  * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
  */
@@ -78,10 +78,10 @@ final class TaskReport {
     saved = new SavedFailure(cause, LatestRun.save());
   }
 
-  /** Records the result of minimization, and a similar passing run if one was found. */
-  void setMinimized(MinimizedFailure needed, Optional<SimilarRun> passing) {
-    minimized = needed;
-    similarRun = passing;
+  /** Records which injected faults the failure needs, and a similar passing run if any. */
+  void setMinimized(MinimizedFailure minimized, Optional<SimilarRun> similarRun) {
+    this.minimized = minimized;
+    this.similarRun = similarRun;
   }
 
   TaskResult result(TestOutcome outcome) {
@@ -92,13 +92,10 @@ final class TaskReport {
       details = details(failure);
     } else if (outcome.skipReason() == null) {
       kind = Kind.PASSED;
-      details =
-          Details.of(List.of(), writeArtifacts(summary(Result.PASSED, "", List.of(), replay())));
+      details = Details.ofFiles(writeArtifacts(Result.PASSED, "", List.of()));
     } else if (LatestRun.log().flatMap(EventLog::skipReason).isPresent()) {
-      String cause = "does not apply: " + outcome.skipReason();
-      details =
-          Details.of(
-              List.of(), writeArtifacts(summary(Result.SKIPPED, cause, List.of(), replay())));
+      String reason = "does not apply: " + outcome.skipReason();
+      details = Details.ofFiles(writeArtifacts(Result.SKIPPED, reason, List.of()));
     }
     return new TaskResult(
         task.number(),
@@ -119,14 +116,14 @@ final class TaskReport {
       lines.addAll(minimized.lines());
       replay = task.replay().forSeed(minimized.seed(), minimized.only());
     }
-    List<String> explanation = TestOutput.explanation();
+    List<String> notes = TestOutput.explanation();
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
     boolean isSlow = overload != null && overload.explains(cause);
-    boolean mayBeTiming =
+    boolean mayBeLoad =
         setup.simulation() == null
             && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
-    return new Details(explanation, minimized, serverStateLines(lines), files, isSlow, mayBeTiming);
+    return new Details(notes, minimized, serverStateLines(lines), files, isSlow, mayBeLoad);
   }
 
   // ---- Aborted tasks
@@ -137,9 +134,9 @@ final class TaskReport {
    * machine, whereas the timeline can take much longer.
    */
   List<String> immediateLines(Failure cause) {
-    SavedFailure kept = saved;
-    if (kept != null) {
-      return kept.failure.linesWithSeed(task.seed());
+    SavedFailure original = saved;
+    if (original != null) {
+      return original.failure.linesWithSeed(task.seed());
     }
     if (cause.kind() != Failure.Kind.STOPPED) {
       return List.of();
@@ -171,10 +168,10 @@ final class TaskReport {
 
   /** The result of a stopped task, with the details of the saved failure if there is one. */
   TaskResult abort(Worker.Stop stop) {
-    SavedFailure kept = saved;
-    if (kept != null) {
-      kept.run.restore();
-      return abortedResult(stop.reason(), Result.FAILED, kept.failure, kept.run.notes());
+    SavedFailure original = saved;
+    if (original != null) {
+      original.run.restore();
+      return abortedResult(stop.reason(), Result.FAILED, original.failure, original.run.notes());
     }
     Failure cause = describeStop(stop, toString());
     Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
@@ -192,10 +189,10 @@ final class TaskReport {
   }
 
   private TaskResult abortedResult(
-      Failure cause, Result result, Failure shown, List<String> explanation) {
-    List<String> files = writeArtifacts(summary(result, shown.reason(), shown.lines(), replay()));
+      Failure cause, Result result, Failure shown, List<String> notes) {
+    List<String> files = writeArtifacts(result, shown.reason(), shown.lines());
     return TaskResult.workerExited(task.number(), cause)
-        .withDetails(new Details(explanation, null, serverStateLines(shown.lines()), files, false));
+        .withDetails(new Details(notes, null, serverStateLines(shown.lines()), files, false));
   }
 
   // ---- Artifacts of the latest run
@@ -206,8 +203,8 @@ final class TaskReport {
         : List.of();
   }
 
-  private List<String> writeArtifacts(RunSummary summary) {
-    return setup.artifacts().write(summary, Optional.empty());
+  private List<String> writeArtifacts(Result result, String reason, List<String> lines) {
+    return setup.artifacts().write(summary(result, reason, lines, replay()), Optional.empty());
   }
 
   private RunSummary summary(Result result, String reason, List<String> lines, String replay) {

@@ -58,19 +58,20 @@ public record TaskResult(
       boolean wasSlowedByLoad,
       boolean mayBeCausedByLoad) {
 
-    static final Details NONE = Details.of(List.of(), List.of());
+    static final Details NONE = ofFiles(List.of());
 
-    static Details of(List<String> summary, List<String> files) {
-      return new Details(List.of(), null, summary, files, false);
+    static Details ofFiles(List<String> fileLines) {
+      return new Details(List.of(), null, List.of(), fileLines, false);
     }
 
+    /** Details in which CPU load is either the known cause of the failure, or ruled out. */
     public Details(
-        List<String> explanation,
-        @Nullable MinimizedFailure choices,
-        List<String> summary,
-        List<String> files,
-        boolean isSlow) {
-      this(explanation, choices, summary, files, isSlow, isSlow);
+        List<String> notes,
+        @Nullable MinimizedFailure minimized,
+        List<String> serverStateLines,
+        List<String> fileLines,
+        boolean wasSlowedByLoad) {
+      this(notes, minimized, serverStateLines, fileLines, wasSlowedByLoad, wasSlowedByLoad);
     }
 
     public Details {

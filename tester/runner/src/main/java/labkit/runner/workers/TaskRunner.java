@@ -42,7 +42,7 @@ final class TaskRunner {
 
   private final WorkerSetup setup;
   private final TestExecutor executor;
-  private final Consumer<WorkerMessage> out;
+  private final Consumer<WorkerMessage> toParent;
   private final OutputCapture output = new OutputCapture(this::print);
 
   // The first uncaught exception of the running test's threads.
@@ -52,10 +52,10 @@ final class TaskRunner {
   /** Suppresses output, which the first attempt has already printed. */
   private volatile boolean isRetrying;
 
-  TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> out) {
+  TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> toParent) {
     this.setup = setup;
     this.executor = executor;
-    this.out = out;
+    this.toParent = toParent;
   }
 
   /** Captures all of this process's output and uncaught exceptions from now on. */
@@ -65,7 +65,7 @@ final class TaskRunner {
       if (running != null) {
         uncaught.compareAndSet(null, thrown);
       } else {
-        out.accept(WorkerMessage.failedOutsideTests(FailureText.of(thrown)));
+        toParent.accept(WorkerMessage.failedOutsideTests(FailureText.of(thrown)));
       }
     });
   }
@@ -83,7 +83,7 @@ final class TaskRunner {
 
   private void print(String line) {
     if (!executor.isSilentRerun() && !isRetrying) {
-      out.accept(WorkerMessage.printed(line));
+      toParent.accept(WorkerMessage.printed(line));
     }
   }
 
@@ -95,7 +95,7 @@ final class TaskRunner {
     TaskReport report = new TaskReport(setup, task);
     running = report;
     TestOutcome outcome = execute(task);
-    Throwable thrown = orUncaught(outcome.failure());
+    Throwable thrown = takeFailure(outcome.failure());
     Optional<SimulatedReruns> reruns =
         executor instanceof SimulatedTestExecutor simulated && simulated.canRerun()
             ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
@@ -136,10 +136,10 @@ final class TaskRunner {
   }
 
   /**
-   * Whether to retry a failed test with other seeds. A script that lacks {@code skip if
-   * unreachable} fails if an unplanned election spoils its setup. The kit has no such script, but
-   * instructors' scripts for earlier releases rely on the retry. Runs with ONLY or race detection
-   * are never retried.
+   * Whether to retry a failed test with other seeds. A strict script ({@link
+   * TestExecutor#playsStrictScript}) fails if an unplanned election spoils its setup. The kit has
+   * none, but instructors' scripts for earlier releases rely on the retry. Runs with restricted
+   * faults or race detection are never retried.
    */
   private boolean isRetryable(String test) {
     WorkerSetup.SimulationSetup simulation = setup.simulation();
@@ -168,7 +168,8 @@ final class TaskRunner {
     }
   }
 
-  private @Nullable Throwable orUncaught(@Nullable Throwable failure) {
+  /** The test's own failure, or else an uncaught exception. Clears the latter in either case. */
+  private @Nullable Throwable takeFailure(@Nullable Throwable failure) {
     Throwable thrown = uncaught.getAndSet(null);
     return failure == null ? thrown : failure;
   }
@@ -186,7 +187,7 @@ final class TaskRunner {
     }
     TestOutcome again =
         executor.execute(task.test(), setup.settings(task, TraceLevel.MONITORS_ONLY));
-    Throwable thrownAgain = orUncaught(again.failure());
+    Throwable thrownAgain = takeFailure(again.failure());
     return outcome.hash().equals(again.hash())
         ? LatestRun.describeFailure(thrownAgain == null ? thrown : thrownAgain)
         : FailureText.of(thrown);
@@ -223,7 +224,7 @@ final class TaskRunner {
   }
 
   private Optional<Throwable> failureOfRerun(Simulation.Outcome run) {
-    Throwable thrown = orUncaught(run.failure());
+    Throwable thrown = takeFailure(run.failure());
     return Optional.ofNullable(thrown == null ? strictFailure(LatestRun.violations()) : thrown);
   }
 
@@ -234,14 +235,14 @@ final class TaskRunner {
     if (search != Minimization.NONE) {
       announceRerun(
           report, failure, "searching for the faults and delays that trigger the failure");
-      reruns.ifPresent(all -> all.minimize(search, report));
+      reruns.ifPresent(it -> it.minimize(search, report));
     }
   }
 
   /** Saves the failure, and tells the parent process why the task is not finished yet. */
   private void announceRerun(TaskReport report, Failure failure, String activity) {
     report.saveFailure(failure);
-    out.accept(WorkerMessage.activity(activity));
+    toParent.accept(WorkerMessage.activity(activity));
   }
 
   /** Prints what is known about a stopped task at once, since building its result can be slow. */

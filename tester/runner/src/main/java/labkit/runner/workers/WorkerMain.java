@@ -85,11 +85,11 @@ public final class WorkerMain implements ExitDetector.Listener {
       requireScriptsSupported(testClass);
       executor = executor(testClass, setup.simulation());
     } catch (RefusedException e) {
-      write(WorkerMessage.refused(String.valueOf(e.getMessage())));
+      sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
       Runtime.getRuntime().halt(0);
       return;
     }
-    TaskRunner taskRunner = new TaskRunner(setup, executor, this::write);
+    TaskRunner taskRunner = new TaskRunner(setup, executor, this::sendUnlessEnding);
     runner = taskRunner;
     if (setup.simulation() != null) {
       Duration timeout = Duration.ofMillis(setup.simulation().hangTimeoutMillis());
@@ -99,11 +99,11 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
     Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
     Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-    write(WorkerMessage.ready(tests(testClass)));
+    sendUnlessEnding(WorkerMessage.ready(tests(testClass)));
     try {
       taskRunner.installHandlers();
       while (true) {
-        write(WorkerMessage.result(taskRunner.run(tasks.take())));
+        sendUnlessEnding(WorkerMessage.result(taskRunner.run(tasks.take())));
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
       abort(FailureText.ofProcessExit("internal error in the lab kit: " + e, e));
@@ -120,9 +120,9 @@ public final class WorkerMain implements ExitDetector.Listener {
           "-sim: this JVM is not set up for simulation; start it with @build/sim.args");
     }
     Optional<String> problem =
-        (simulation.raceDetection() == WorkerSetup.RaceDetection.OFF
-                ? Optional.<String>empty()
-                : Simulation.raceDetectionOffReason().map(reason -> "-race: " + reason))
+        Simulation.raceDetectionOffReason()
+            .filter(_ -> simulation.raceDetection() != WorkerSetup.RaceDetection.OFF)
+            .map(reason -> "-race: " + reason)
             .or(() -> TestFinder.whyNotSimulated(testClass));
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
@@ -141,15 +141,15 @@ public final class WorkerMain implements ExitDetector.Listener {
   }
 
   private List<TestMethod> tests(Class<?> testClass) {
-    return setup.scripts().isEmpty()
-        ? TestFinder.quickFirst(
-            testClass,
-            setup.simulation() == null
-                ? TestFinder.forRealTime(testClass)
-                : TestFinder.forSimulation(testClass))
-        : setup.scripts().stream()
-            .map(script -> new TestMethod(testClass.getPackageName(), script.testName(), null))
-            .toList();
+    if (!setup.scripts().isEmpty()) {
+      return setup.scripts().stream()
+          .map(script -> new TestMethod(testClass.getPackageName(), script.testName(), null))
+          .toList();
+    }
+    boolean isRealTime = setup.simulation() == null;
+    return TestFinder.quickFirst(
+        testClass,
+        isRealTime ? TestFinder.forRealTime(testClass) : TestFinder.forSimulation(testClass));
   }
 
   private Class<?> testClass() throws RefusedException {
@@ -182,11 +182,11 @@ public final class WorkerMain implements ExitDetector.Listener {
     while (true) {
       LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NANOS);
       Thread.interrupted(); // some solutions interrupt all threads that they find
-      write(WorkerMessage.KEEP_ALIVE);
+      sendUnlessEnding(WorkerMessage.KEEP_ALIVE);
     }
   }
 
-  private synchronized void write(WorkerMessage message) {
+  private synchronized void sendUnlessEnding(WorkerMessage message) {
     if (!isEnding) {
       send(message);
     }

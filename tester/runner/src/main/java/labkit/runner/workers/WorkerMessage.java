@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param tests the list of tests, which means that the worker is ready
  * @param refusal why the worker cannot run these tests
- * @param printed a line of output
+ * @param printed a line of the test's output
  * @param failure a failure outside any test
  * @param activity what the worker is about to do after a test failure
  */
