@@ -12,6 +12,7 @@ import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.Submission;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -44,19 +45,19 @@ final class CalibrateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    ResultsFolder existing = new ResultsFolder(out);
-    existing.requireSupportedFormats(_ -> true);
-    existing.requireSupportedRuns(SKELETON);
+    ResultsFolder results = new ResultsFolder(out);
+    results.requireSupportedFormats(/* includingJournals= */ true);
+    results.requireSupportedRuns(SKELETON);
     GradingSettings settings = options.createSettings(out);
+    List<Submission> skeleton = List.of(KitClasses.skeleton());
     int status =
-        Grading.run(settings, List.of(KitClasses.skeleton()), options.parallelRuns(settings.plan()))
+        Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()))
             .map(GradingSummary::exitStatus)
             .orElse(GraderCommand.EXIT_INCOMPLETE);
     if (status != GraderCommand.EXIT_OK) {
       return status;
     }
-    SubmissionResult result =
-        SubmissionResult.read(settings.resultsFolder().submissionFolder(SKELETON));
+    SubmissionResult result = SubmissionResult.read(results.submissionFolder(SKELETON));
     Map<String, Double> floors =
         result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
     Plan plan = settings.plan().withFloors(floors);

@@ -20,7 +20,6 @@ import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.FileNames;
 import labkit.grader.submissions.KitClasses;
-import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.SubmissionPreparation;
@@ -63,26 +62,37 @@ final class CheckCommand implements Callable<Integer> {
       description = "Use this plan's labs, Raft setting and per-student exceptions.")
   private @Nullable Path planFile;
 
-  private int rejectedCount;
-
   @Override
   public Integer call() throws Exception {
     TestList testList = TestList.read();
     Optional<Plan> plan =
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
     Set<RaftImplementation> rafts =
-        plan.map(loadedPlan -> loadedPlan.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
+        plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
+    List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
+    List<String> given = plan.map(Plan::given).orElse(List.of());
     KitClasses kit = KitClasses.open();
-    Map<String, Optional<Submission>> all =
-        read(plan.isPresent() ? plan.get().labs(testList) : Lab.all());
-    plan.ifPresent(loadedPlan ->
-        all.replaceAll((_, read) ->
-            read.map(submission -> kit.addGivenPackages(submission, loadedPlan.given()))));
-    Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
+    Map<String, Optional<Submission>> all = read(plan.isPresent() ? planLabs : Lab.all());
+    all.replaceAll((_, found) -> found.map(submission -> kit.addGivenPackages(submission, given)));
+
+    int rejectedCount = 0;
     try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
-      for (Map.Entry<String, Optional<Submission>> each : all.entrySet()) {
-        check(each.getKey(), each.getValue(), plan, preparation, workFolder);
+      for (Map.Entry<String, Optional<Submission>> entry : all.entrySet()) {
+        String prefix = entry.getKey() + ": ";
+        List<String> reasons = List.of("file not found");
+        if (entry.getValue().isPresent()) {
+          Submission submission = entry.getValue().get();
+          List<String> allowed =
+              plan.map(each -> each.allowedCode(submission.id())).orElse(List.of());
+          reasons = check(preparation, submission, allowed, planLabs, prefix);
+        }
+        if (reasons.isEmpty()) {
+          System.out.println(prefix + "accepted");
+        } else {
+          reasons.forEach(reason -> System.out.println(prefix + reason));
+          rejectedCount++;
+        }
       }
     }
     if (all.size() > 1) {
@@ -93,56 +103,47 @@ final class CheckCommand implements Callable<Integer> {
     return rejectedCount == 0 ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
   }
 
+  /** Prints the submission's notes after the prefix, and returns the reasons to reject it. */
+  private static List<String> check(
+      SubmissionPreparation preparation,
+      Submission submission,
+      List<String> allowed,
+      List<Lab> labs,
+      String prefix)
+      throws IOException {
+    Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
+    Path folder = Files.createTempDirectory(workFolder, "check-");
+    try {
+      List<String> reasons = preparation.prepare(submission, folder, allowed, labs).why();
+      for (String note : AboutFile.read(folder).map(AboutFile::notes).orElse(List.of())) {
+        System.out.println(prefix + "note: " + note);
+      }
+      return reasons;
+    } finally {
+      FileTree.delete(folder);
+    }
+  }
+
   /** Maps each submission's display name to the submission; empty if its file does not exist. */
   private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
     if (sources.size() == 1 && Submission.containsSeveral(sources.getFirst())) {
       List<Submission> submissions = Submission.readAll(sources.getFirst(), _ -> false, labs);
-      boolean isArchive = submissions.stream().map(Submission::origin).distinct().count() == 1;
+      boolean shareOneArchive =
+          submissions.stream().map(Submission::origin).distinct().count() == 1;
       for (Submission submission : submissions) {
         String source = submission.origin().toString();
         boolean sourceShowsId = FileNames.fileName(submission.origin()).startsWith(submission.id());
-        String nameFormat = isArchive ? "%s: %s" : sourceShowsId ? "%s" : "%s (%s)";
+        String nameFormat = shareOneArchive ? "%s: %s" : sourceShowsId ? "%s" : "%s (%s)";
         all.put(nameFormat.formatted(source, submission.id()), Optional.of(submission));
       }
       return all;
     }
     for (Path source : sources) {
-      boolean exists = Files.exists(source);
       all.put(
           source.toString(),
-          exists ? Optional.of(Submission.read(source, labs)) : Optional.empty());
+          Files.exists(source) ? Optional.of(Submission.read(source, labs)) : Optional.empty());
     }
     return all;
-  }
-
-  private void check(
-      String source,
-      Optional<Submission> submission,
-      Optional<Plan> plan,
-      SubmissionPreparation preparation,
-      Path workFolder)
-      throws IOException, MachineException {
-    List<String> reasons = List.of("file not found");
-    if (submission.isPresent()) {
-      Path folder = Files.createTempDirectory(workFolder, "check-");
-      try {
-        Submission present = submission.get();
-        List<String> allowed = plan.map(each -> each.allowedCode(present.id())).orElse(List.of());
-        List<Lab> labs = plan.isPresent() ? plan.get().labs(TestList.read()) : List.of();
-        reasons = preparation.prepare(present, folder, allowed, labs).why();
-        AboutFile.read(folder).stream()
-            .flatMap(about -> about.notes().stream())
-            .forEach(note -> System.out.println(source + ": note: " + note));
-      } finally {
-        FileTree.delete(folder);
-      }
-    }
-    reasons.forEach(sentence -> System.out.println(source + ": " + sentence));
-    if (reasons.isEmpty()) {
-      System.out.println(source + ": accepted");
-    } else {
-      rejectedCount++;
-    }
   }
 }

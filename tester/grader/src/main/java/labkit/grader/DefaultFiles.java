@@ -13,7 +13,7 @@ final class DefaultFiles {
 
   private DefaultFiles() {}
 
-  /** Creates the default folder with a .gitignore, if it is missing and this file belongs there. */
+  /** If the file is in the default folder and that is missing, creates it with a .gitignore. */
   static void hideFromGit(Path file) throws IOException {
     Path folder = MakeVariables.resolvePath(FOLDER);
     if (file.startsWith(folder) && Files.notExists(folder)) {

@@ -49,8 +49,9 @@ final class Differences {
     return keys;
   }
 
+  /** Describes the differences at the coarsest level that shows any. */
   private static List<String> compareResults(SubmissionResult first, SubmissionResult second) {
-    List<String> lines = compareValues(keyFacts(first), keyFacts(second));
+    List<String> lines = compareValues(mainFacts(first), mainFacts(second));
     if (lines.isEmpty()) {
       lines = compareValues(failures(first), failures(second));
     }
@@ -71,9 +72,10 @@ final class Differences {
         .toList();
   }
 
-  private static Map<String, String> keyFacts(SubmissionResult result) {
+  private static Map<String, String> mainFacts(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("files", result.submission()); // this and the kit are hashes
+    // The files, the kit and the key are compared by hash.
+    facts.put("files", result.submission());
     facts.put("kit", result.kit());
     facts.put("plan", result.plan().label());
     facts.put("key", result.keyHash());

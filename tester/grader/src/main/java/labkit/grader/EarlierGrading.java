@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
+import labkit.events.Plurals;
 import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.TestList;
@@ -28,7 +29,7 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
 
   /**
    * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
-   * the user if the two differ.
+   * the user if the two differ. Throws if the other grades used a different kit or key.
    */
   Plan choosePlan(Plan requested, Path file, Metadata metadata, TestList testList)
       throws IOException {
@@ -64,7 +65,6 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
 
   private String describeOthers() {
     int more = otherIds.size() - 1;
-    return otherIds.getFirst()
-        + (more == 0 ? "" : " and %d other%s".formatted(more, more == 1 ? "" : "s"));
+    return otherIds.getFirst() + (more == 0 ? "" : " and " + Plurals.of(more, "other", "others"));
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.KitVersion;
+import labkit.events.Plurals;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Scorer;
@@ -209,8 +210,7 @@ public final class GraderCommand {
           Exports.Format format,
       @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out)
       throws IOException {
-    ResultsFolder.open(out);
-    Exports.write(format, out).forEach(System.err::println);
+    Exports.write(format, ResultsFolder.open(out).path()).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;
   }
@@ -225,14 +225,11 @@ public final class GraderCommand {
       @Parameters(paramLabel = "OUT2", description = "The results folder to compare it with.")
           Path other)
       throws IOException {
-    ResultsFolder.open(one);
-    ResultsFolder.open(other);
-    List<String> lines = Differences.between(one, other);
+    List<String> lines =
+        Differences.between(ResultsFolder.open(one).path(), ResultsFolder.open(other).path());
     lines.forEach(System.out::println);
     System.out.println(
-        lines.isEmpty()
-            ? "no differences"
-            : lines.size() + (lines.size() == 1 ? " difference" : " differences"));
+        lines.isEmpty() ? "no differences" : Plurals.of(lines.size(), "difference", "differences"));
     return lines.isEmpty() ? EXIT_OK : EXIT_PARTIALLY_GRADED;
   }
 
@@ -254,11 +251,11 @@ public final class GraderCommand {
       @Parameters(
               paramLabel = "K",
               description = "Which of the test's seeds to use, counting from 1.")
-          int k,
+          int seedNumber,
       @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
           Path key)
       throws IOException {
-    System.out.println(HiddenSeedReplays.open(out, key).command(id, test, k));
+    System.out.println(HiddenSeedReplays.open(out, key).command(id, test, seedNumber));
     System.err.println(
         "This command runs the student's code outside the sandbox, so read the code first.");
     return EXIT_OK;

@@ -12,7 +12,7 @@ final class GradingProgress implements AutoCloseable {
   private static final long LOG_INTERVAL_MS = 30_000;
   private static final String ERASE_LINE = "\r\u001b[K";
 
-  // Set by build/grade. Java's Console would not do, because it exists only if both input and
+  // Set by build/grade. System.console() is no substitute, because it exists only if both input and
   // output are terminals.
   private final boolean isTerminal = "1".equals(System.getenv("GRADE_TERMINAL"));
 
@@ -27,7 +27,10 @@ final class GradingProgress implements AutoCloseable {
   private int runs;
   private int finishedCount;
 
-  /** Starts printing. Pass 0 if the number of runs per submission is unknown. */
+  /**
+   * Starts printing. The label says what is counted, as in "3 of 40 LABEL". Pass 0 if the number of
+   * runs per submission is unknown.
+   */
   GradingProgress(String label, int submissions, long maxRunsPerSubmission) {
     this.label = label;
     total = submissions;
@@ -67,7 +70,7 @@ final class GradingProgress implements AutoCloseable {
     }
   }
 
-  // Guarded by this.
+  /** The caller must hold this object's lock. */
   private String line() {
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     String speed =
@@ -86,7 +89,7 @@ final class GradingProgress implements AutoCloseable {
     return "%d of %d %s%s%s".formatted(finishedCount, total, label, speed, timeLeft);
   }
 
-  /** Erases the line before other output. */
+  /** Erases the progress line. Call this before printing anything else. */
   synchronized void clear() {
     if (isOnScreen) {
       System.err.print(ERASE_LINE);

@@ -33,8 +33,8 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
     return new HiddenSeedReplays(resultsFolder, resultsFolder.readPlan(testList), testList, key);
   }
 
-  /** The command with which an instructor can rerun a submission on the test's k-th seed. */
-  String command(String id, String test, int k) {
+  /** The command that reruns a submission on one of a test's seeds, which are numbered from 1. */
+  String command(String id, String test, int seedNumber) {
     Path source = resultsFolder.submissionFolder(id).resolve("src");
     if (!Files.isDirectory(source)) {
       throw new UsageException("submission %s not found in %s".formatted(id, resultsFolder.path()));
@@ -43,17 +43,18 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
         plan.test(test)
             .orElseThrow(() -> new UsageException("the plan has no test " + test))
             .seeds();
-    if (k < 1 || k > seeds) {
+    if (seedNumber < 1 || seedNumber > seeds) {
       throw new UsageException(
-          "the seed number for %s must be between 1 and %d, not %d".formatted(test, seeds, k));
+          "the seed number for %s must be between 1 and %d, not %d"
+              .formatted(test, seeds, seedNumber));
     }
     boolean usesKitRaft = plan.rafts(testList.lab(test)).getFirst() == RaftImplementation.GIVEN;
     return commandWithSeed(
-        "SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, k);
+        "SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, seedNumber);
   }
 
-  private String commandWithSeed(String variables, String test, int k) {
-    return testList.replayCommand(variables, test, key.seed(plan.name(), test, k));
+  private String commandWithSeed(String variables, String test, int seedNumber) {
+    return testList.replayCommand(variables, test, key.seed(plan.name(), test, seedNumber));
   }
 
   /** Stores a replay command for every failure, and returns the number of submissions. */

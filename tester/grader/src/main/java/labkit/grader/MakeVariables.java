@@ -14,7 +14,7 @@ import picocli.CommandLine.Model.OptionSpec;
  */
 final class MakeVariables {
 
-  private static final Map<String, String> VARIABLES =
+  private static final Map<String, String> VARIABLE_BY_OPTION =
       Map.of(
           "--submissions", "SUBMISSIONS",
           "--plan", "PLAN",
@@ -38,24 +38,21 @@ final class MakeVariables {
   /** The value of the option's variable; null unless it was given on the command line. */
   static @Nullable String valueFor(ArgSpec argument) {
     String option = argument instanceof OptionSpec spec ? spec.longestName() : "";
-    String variable = VARIABLES.get(option);
+    String variable = VARIABLE_BY_OPTION.get(option);
     return variable != null && isOnCommandLine(variable)
         ? StringUtils.trimToNull(System.getenv(variable))
         : null;
   }
 
+  /** The Makefile lists the variables set on make's command line in GRADE_TYPED. */
   private static boolean isOnCommandLine(String variable) {
-    return invokedByMake() && commandLineNames().contains(variable);
+    String names = StringUtils.defaultString(System.getenv("GRADE_TYPED"));
+    return invokedByMake() && List.of(StringUtils.split(names)).contains(variable);
   }
 
-  /** The variables set on make's command line, which the Makefile lists in GRADE_TYPED. */
-  private static List<String> commandLineNames() {
-    return List.of(StringUtils.split(StringUtils.defaultString(System.getenv("GRADE_TYPED"))));
-  }
-
-  /** Warns about variables that are ignored because they come from the environment. */
+  /** Warnings about variables that are ignored because they come from the environment. */
   static List<String> ignoredVariableNotes() {
-    return VARIABLES.values().stream()
+    return VARIABLE_BY_OPTION.values().stream()
         .filter(variable -> invokedByMake() && !isOnCommandLine(variable))
         .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))
         .sorted()
@@ -74,8 +71,9 @@ final class MakeVariables {
     if (!invokedByMake()) {
       return message;
     }
+    // Picocli's own messages say, for example, "option '--jobs' (N)".
     String translated = message;
-    for (Map.Entry<String, String> each : VARIABLES.entrySet()) {
+    for (Map.Entry<String, String> each : VARIABLE_BY_OPTION.entrySet()) {
       translated =
           translated
               .replaceAll("option '" + each.getKey() + "'( \\(<?\\w+>?\\))?", each.getValue())

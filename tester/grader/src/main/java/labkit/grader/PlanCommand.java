@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import labkit.grader.marks.DefaultPlan;
@@ -92,7 +93,7 @@ final class PlanCommand implements Callable<Integer> {
           file + " already exists; use --update to change its seeds, or choose another file name");
     }
     TestList testList = TestList.read();
-    Plan plan = createPlan(testList, labs, seeds);
+    Plan plan = createPlan(testList);
     if (otherLabsAreGiven) {
       plan = plan.withGivenPackages(testList.precompiledPackagesFor(plan.labs(testList)));
     }
@@ -115,19 +116,18 @@ final class PlanCommand implements Callable<Integer> {
     return GraderCommand.EXIT_OK;
   }
 
-  static Plan createPlan(TestList testList, List<String> labs, @Nullable Integer seeds) {
-    Set<String> names = new LinkedHashSet<>(); // the valid labs and parts
-    testList.parts().forEach(part -> names.add(part.lab()));
-    testList.parts().forEach(part -> names.add(part.name()));
+  private Plan createPlan(TestList testList) {
+    Set<String> validNames = new LinkedHashSet<>();
+    testList.parts().forEach(part -> validNames.add(part.lab()));
+    testList.parts().forEach(part -> validNames.add(part.name()));
     List<String> chosen = new ArrayList<>();
     for (String lab : labs) {
-      chosen.add(
-          names.stream()
-              .filter(lab::equalsIgnoreCase)
-              .findFirst()
-              .orElseThrow(() ->
-                  new UsageException(
-                      "unknown lab %s; choose from %s".formatted(lab, String.join(", ", names)))));
+      Optional<String> name = validNames.stream().filter(lab::equalsIgnoreCase).findFirst();
+      if (name.isEmpty()) {
+        throw new UsageException(
+            "unknown lab %s; choose from %s".formatted(lab, String.join(", ", validNames)));
+      }
+      chosen.add(name.get());
     }
     Plan plan =
         seeds == null ? DefaultPlan.of(testList, chosen) : DefaultPlan.of(testList, chosen, seeds);

@@ -40,7 +40,7 @@ import labkit.grader.submissions.Submission;
  */
 final class PublicSeedSearch {
 
-  /** Needed because a run with an endless loop can take minutes. */
+  /** Cuts the search short, because each run with an endless loop can take minutes. */
   private static final Duration MAX_TIME_PER_TEST = Duration.ofMinutes(2);
 
   private final GradingSettings settings;
@@ -62,9 +62,7 @@ final class PublicSeedSearch {
     folder = settings.resultsFolder().submissionFolder(result.id());
   }
 
-  /**
-   * Searches for seeds for these submissions, starting with the submissions whose runs are fastest.
-   */
+  /** Searches seeds 1 to {@code lastSeed}, starting with the submissions whose runs are fastest. */
   static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
       throws IOException, InterruptedException {
     DuplicateSubmissions duplicates =
@@ -77,9 +75,9 @@ final class PublicSeedSearch {
       try {
         ClassResults all = ClassResults.read(settings.resultsFolder().path());
         MissingParts missingParts = new MissingParts(all);
-        for (SubmissionResult result : quickestFirst(all, ids)) {
+        for (SubmissionResult result : fastestFirst(all, ids)) {
           jobs.addAll(
-              new PublicSeedSearch(settings, lastSeed, progress, result).jobs(missingParts));
+              new PublicSeedSearch(settings, lastSeed, progress, result).createJobs(missingParts));
         }
       } catch (IOException e) {
         reportAborted(e, progress);
@@ -90,7 +88,7 @@ final class PublicSeedSearch {
     duplicates.shareReplays();
   }
 
-  private static List<SubmissionResult> quickestFirst(ClassResults all, Set<String> ids) {
+  private static List<SubmissionResult> fastestFirst(ClassResults all, Set<String> ids) {
     return all.results().stream()
         .filter(result -> ids.contains(result.id()))
         .sorted(
@@ -105,17 +103,18 @@ final class PublicSeedSearch {
         "the search for public seeds stopped early (grades are not affected): " + e.getMessage());
   }
 
-  /** One job per test that still needs a search, skipping unimplemented parts. */
-  private synchronized List<Job> jobs(MissingParts missingParts) throws IOException {
+  /** Loads earlier findings, and returns a job per failed test that still needs a search. */
+  private synchronized List<Job> createJobs(MissingParts missingParts) throws IOException {
     List<TestResult> tests = List.of();
     try {
       ReplaysFile stored = ReplaysFile.read(folder, result);
       replays.addAll(stored.lines());
-      if (!settings.classPaths(result.id()).isEmpty()) {
+      boolean isCompiled = !settings.classPaths(result.id()).isEmpty();
+      if (isCompiled) {
         tests =
             result.tests().stream()
-                .filter(test ->
-                    needsSearch(test, stored) && !missingParts.needsMissingPart(result, test))
+                .filter(test -> needsSearch(test, stored))
+                .filter(test -> !missingParts.needsMissingPart(result, test))
                 .toList();
       }
     } catch (BrokenFileException _) {
@@ -175,15 +174,14 @@ final class PublicSeedSearch {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
         found.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else {
-        unreproduced.put(
-            CompletedRun.groupingKey(failure.kind(), failure.firstWrong(), failure.reason()),
-            failure);
+        unreproduced.put(failure.groupingKey(), failure);
       }
     }
     long deadlineNanos = System.nanoTime() + MAX_TIME_PER_TEST.toNanos();
     for (int seed = 1;
         seed <= lastSeed && !unreproduced.isEmpty() && System.nanoTime() < deadlineNanos;
         seed++) {
+      // The run is not stored, so the key's Raft is a placeholder. The class path selects the Raft.
       RunKey key = new RunKey(test.name(), RaftImplementation.OWN, seed);
       CompletedRun run = runner.run(classPath, identity, lab, key, seed);
       progress.countRun();

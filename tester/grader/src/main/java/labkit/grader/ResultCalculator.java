@@ -1,6 +1,7 @@
 package labkit.grader;
 
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -22,11 +23,12 @@ import labkit.grader.marks.SubmissionResult.Status;
 record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   SubmissionResult compute(IntakeFile intake) throws IOException {
-    SubmissionResult result = withoutAudit(intake);
-    return hasAudits()
-        ? Audits.noteUnauditedLabs(
-            audits().apply(result, readAudit(result)), scorer.plan().labs(scorer.testList()))
-        : result;
+    SubmissionResult result = scoreWithoutAudit(intake);
+    if (!hasAudits()) {
+      return result;
+    }
+    SubmissionResult audited = audits().apply(result, readAudit(result));
+    return Audits.noteUnauditedLabs(audited, scorer.plan().labs(scorer.testList()));
   }
 
   /** Recomputes every stored result, and returns the exit status. */
@@ -66,7 +68,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     return scorer.plan().audit() != AuditMode.NONE;
   }
 
-  private SubmissionResult withoutAudit(IntakeFile intake) throws IOException {
+  private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
     return scorer.score(
         intake, intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal());
   }
@@ -76,11 +78,12 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
         resultsFolder.submissionFolder(id), scorer.identity(filesHash), scorer.plan().isolation());
   }
 
+  /** The tests that the audit has yet to rerun for this submission. */
   List<String> missingAudits(IntakeFile intake) throws IOException {
     if (!hasAudits()) {
       return List.of();
     }
-    SubmissionResult result = withoutAudit(intake);
+    SubmissionResult result = scoreWithoutAudit(intake);
     return audits().pendingTests(result, readAudit(result));
   }
 
@@ -126,6 +129,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     return problems;
   }
 
+  /** The stored result; empty unless it is readable and has the status GRADED. */
   private Optional<SubmissionResult> storedGrade(String id) throws IOException {
     try {
       return Optional.of(SubmissionResult.read(resultsFolder.submissionFolder(id)))
@@ -146,11 +150,12 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
    * submission.
    */
   private void recordWaivedTests(String id) throws IOException {
-    Optional<AboutFile> before = AboutFile.read(resultsFolder.submissionFolder(id));
+    Path folder = resultsFolder.submissionFolder(id);
+    Optional<AboutFile> before = AboutFile.read(folder);
     Optional<AboutFile> updated =
         before.map(about -> about.withWaivedTests(scorer.plan().waivedTests(id)));
     if (!updated.equals(before)) {
-      updated.orElseThrow().write(resultsFolder.submissionFolder(id));
+      updated.orElseThrow().write(folder);
     }
   }
 }

@@ -9,7 +9,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.grader.marks.AboutFile;
@@ -32,7 +31,8 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The grader's output folder (OUT), with everything needed to resume grading or recompute grades.
+ * The grader's output folder, called OUT in messages and comments. It holds everything needed to
+ * resume grading or recompute grades, including one subfolder per submission id.
  */
 record ResultsFolder(Path path) {
 
@@ -61,20 +61,19 @@ record ResultsFolder(Path path) {
     if (Files.notExists(path.resolve(METADATA))) {
       throw new UsageException(path + " is not a results folder: it does not contain " + METADATA);
     }
-    out.requireSupportedFormats(_ -> true);
+    out.requireSupportedFormats(/* includingJournals= */ true);
     return out;
   }
 
   /**
    * Throws if any stored file has a format that this kit does not support. Commands call this
    * before changing anything.
-   *
-   * @param checkJournal selects the ids whose journals are checked too
    */
-  void requireSupportedFormats(Predicate<String> checkJournal) throws IOException {
+  void requireSupportedFormats(boolean includingJournals) throws IOException {
     JsonFile.requireSupported(path.resolve(PlanFile.NAME));
     JsonFile.requireSupportedLines(path.resolve(MANIFEST));
-    // Missing or corrupt files are fine here: they are rewritten, or reported when needed.
+    // tryRead throws only for an unknown format. Missing or corrupt files are fine here, because
+    // they are rewritten, or reported when needed.
     JsonFile.tryRead(path.resolve(METADATA), Metadata.class);
     for (Path folder : folders()) {
       JsonFile.tryRead(folder.resolve(IntakeFile.NAME), IntakeFile.class);
@@ -83,7 +82,7 @@ record ResultsFolder(Path path) {
       JsonFile.tryRead(folder.resolve(StudentsFile.NAME), StudentsFile.class);
       JsonFile.tryRead(folder.resolve(AuditFile.NAME), AuditFile.class);
       JsonFile.tryRead(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
-      if (checkJournal.test(folder.getFileName().toString())) {
+      if (includingJournals) {
         RunJournal.requireSupported(folder);
       }
     }
@@ -120,10 +119,6 @@ record ResultsFolder(Path path) {
     } catch (UsageException _) {
       return false;
     }
-  }
-
-  Path reportFile() {
-    return path.resolve(ClassReport.NAME);
   }
 
   Metadata readMetadata() throws IOException {
@@ -165,11 +160,9 @@ record ResultsFolder(Path path) {
       return;
     }
     if (2 * gone.size() > before.size()) {
-      System.err.println(
-          "most students in "
-              + path
-              + " have no submission this time, so their earlier grades stay in the tables: "
-              + names);
+      System.err.printf(
+          "most students in %s have no submission this time, so their earlier grades stay in the tables: %s%n",
+          path, names);
       return;
     }
     Files.createDirectories(dropped);
@@ -226,11 +219,10 @@ record ResultsFolder(Path path) {
     StringBuilder lines = new StringBuilder();
     for (String id : ids()) {
       try {
-        lines
-            .append(JsonFile.readAsOneLine(submissionFolder(id).resolve(IntakeFile.NAME)))
-            .append('\n');
+        Path intake = submissionFolder(id).resolve(IntakeFile.NAME);
+        lines.append(JsonFile.readAsOneLine(intake)).append('\n');
       } catch (BrokenFileException _) {
-        // Regrading the submission rewrites it.
+        // Leave it out. Regrading the submission rewrites its intake file.
       }
     }
     JsonFile.writeText(path.resolve(MANIFEST), lines.toString());

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import labkit.grader.marks.Plan;
+import labkit.grader.reports.ClassReport;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Command;
@@ -74,32 +75,31 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     MakeVariables.ignoredVariableNotes().forEach(System.err::println);
-    ResultsFolder existing = new ResultsFolder(out);
-    List<String> allIds = submissions.ids(existing);
+    ResultsFolder results = new ResultsFolder(out);
+    List<String> allIds = submissions.ids(results);
     List<String> ids = selectedIds(allIds);
     // Check the format of only these submissions' run journals, because many cluster jobs may run
     // this at once.
-    existing.requireSupportedFormats(_ -> false);
+    results.requireSupportedFormats(/* includingJournals= */ false);
     for (String id : ids) {
-      existing.requireSupportedRuns(id);
+      results.requireSupportedRuns(id);
     }
     GradingSettings settings = initialize(ids);
     List<Submission> chosen = submissions.read(ids, settings);
-    int jobs = options.parallelRuns(settings.plan());
+    int jobs = options.chooseParallelRuns(settings.plan());
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
-    settings.resultsFolder().writeReports();
+    results.writeReports();
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
     int status = summary.get().exitStatus();
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
-      settings.resultsFolder().writeReports();
+      results.writeReports();
     }
-    settings.resultsFolder().unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
+    results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
     System.out.println(summary.get().totalsLine());
-    System.out.println(
-        "report: " + settings.resultsFolder().reportFile().toAbsolutePath().normalize());
+    System.out.println("report: " + out.resolve(ClassReport.NAME).toAbsolutePath().normalize());
     return status;
   }
 

@@ -56,9 +56,7 @@ final class RunOptions {
     return keyFile == null ? planFile.resolveSibling(planFile.getFileName() + ".key") : keyFile;
   }
 
-  /**
-   * The command line's isolation level, or else the plan's. Throws if it is weaker than the plan's.
-   */
+  /** The plan's isolation level, or a stricter one from the command line. A weaker one throws. */
   Isolation isolation(Plan plan) {
     if (isolation != null && !isolation.isAtLeast(plan.isolation())) {
       throw new UsageException(
@@ -72,7 +70,7 @@ final class RunOptions {
    * The number of parallel runs. Tells the user if the machine's (or container's) CPUs or memory
    * force fewer runs or a smaller heap than requested.
    */
-  int parallelRuns(Plan plan) {
+  int chooseParallelRuns(Plan plan) {
     MemoryBudget memory = MemoryBudget.of(plan.limits());
     int heapMb = memory.effectiveLimits().heapMb();
     int processors = Runtime.getRuntime().availableProcessors();
@@ -94,10 +92,8 @@ final class RunOptions {
     return Math.min(jobs, maxJobs);
   }
 
-  /**
-   * Reads the plan, first creating it for Labs 3 and 4 if it is the default file and is missing.
-   */
-  Plan readPlan(TestList testList) throws IOException {
+  /** Reads the plan. If the default plan file is missing, first creates it for Labs 3 and 4. */
+  Plan readOrCreatePlan(TestList testList) throws IOException {
     if (Files.notExists(planFile)
         && planFile.equals(MakeVariables.resolvePath(DefaultFiles.PLAN))) {
       DefaultFiles.hideFromGit(planFile);
@@ -113,7 +109,7 @@ final class RunOptions {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
     TestList testList = TestList.read();
-    Plan plan = readPlan(testList);
+    Plan plan = readOrCreatePlan(testList);
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open();

@@ -21,8 +21,8 @@ final class Signals {
   }
 
   /**
-   * Runs the work on the calling thread. If a signal arrives, a shutdown hook calls {@code stop}
-   * and waits for this thread, and this method returns false.
+   * Runs the work on the calling thread, and returns true unless a signal arrived. On a signal, a
+   * shutdown hook calls {@code stop} and waits for this thread.
    */
   static boolean runInterruptibly(Runnable stop, Work work)
       throws IOException, InterruptedException {

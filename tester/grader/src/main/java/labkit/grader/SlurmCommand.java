@@ -1,10 +1,12 @@
 package labkit.grader;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,9 +76,9 @@ final class SlurmCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     ResultsFolder results = new ResultsFolder(out);
     List<String> ids = submissions.ids(results);
-    results.requireSupportedFormats(_ -> true);
+    results.requireSupportedFormats(/* includingJournals= */ true);
     TestList testList = TestList.read();
-    Plan plan = options.readPlan(testList);
+    Plan plan = options.readOrCreatePlan(testList);
     Isolation isolation = options.isolation(plan);
     SeedKey key = SeedKey.readOrCreate(options.keyFile()); // created once, before the jobs need it
     if (cpus < 1) {
@@ -114,24 +116,19 @@ final class SlurmCommand implements Callable<Integer> {
     Path folder = Files.createDirectories(out.toAbsolutePath().resolve(".slurm"));
     for (String script : SCRIPTS) {
       try (InputStream from = SlurmCommand.class.getResourceAsStream(script)) {
-        Files.copy(
-            Objects.requireNonNull(from, script),
-            folder.resolve(script),
-            StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(Objects.requireNonNull(from, script), folder.resolve(script), REPLACE_EXISTING);
       }
     }
     Files.write(folder.resolve("ids"), ids);
     SortedMap<String, Object> all = new TreeMap<>(settings);
     all.put("OUT", out.toAbsolutePath());
-    Files.write(
-        folder.resolve("job.env"),
-        all.entrySet().stream()
-            .map(each -> each.getKey() + "=" + quoted(each.getValue()))
-            .toList());
+    List<String> assignments = new ArrayList<>();
+    all.forEach((name, value) -> assignments.add(name + "=" + shellQuote(value)));
+    Files.write(folder.resolve("job.env"), assignments);
     return folder.resolve("submit.sh");
   }
 
-  private static String quoted(Object value) {
+  private static String shellQuote(Object value) {
     return "'" + value.toString().replace("'", "'\\''") + "'";
   }
 }

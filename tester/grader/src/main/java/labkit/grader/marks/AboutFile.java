@@ -43,9 +43,4 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
     List<String> all = Stream.concat(allowedCode().stream(), tests.stream()).toList();
     return new AboutFile(id, name, all, notes);
   }
-
-  /** The student's name, followed by the id if it differs. */
-  public String label() {
-    return name.equals(id) ? id : name + " (" + id + ")";
-  }
 }

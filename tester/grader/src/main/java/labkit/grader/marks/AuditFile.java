@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code OUT/ID/audit.json}: the outcomes of tests rerun with each server and clerk in a separate
- * process. Failure reasons vary from run to run, so they are kept here and not in the result.
+ * {@code OUT/ID/audit.json}: the outcome of the audit, which detects shared memory by rerunning
+ * tests with each server and clerk (client) in a separate process. Failure reasons vary from run to
+ * run, so they are kept here and not in the result.
  *
  * @param submission the hash of the audited files
  * @param kit the hash of the kit that ran the audit

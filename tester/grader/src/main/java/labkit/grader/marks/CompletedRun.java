@@ -7,10 +7,8 @@ import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.runner.execution.Failure;
 
 /**
- * One finished run of one test with one seed: a line of the journal.
+ * One finished run of one test with one seed, stored as a line of the {@link RunJournal}.
  *
- * @param identity the inputs that the run depends on
- * @param key which of the submission's runs this is
  * @param kind the kind of failure; empty if the run passed
  * @param reason the failure message, in one line
  * @param firstWrong the first invariant violation; empty if unknown
@@ -108,7 +106,7 @@ public record CompletedRun(
     return groupingKey(kind, firstWrong, reason);
   }
 
-  public static String groupingKey(String kind, String firstWrong, String reason) {
+  static String groupingKey(String kind, String firstWrong, String reason) {
     return kind.toLowerCase(Locale.ROOT)
         + " "
         + Failure.groupingKey(firstWrong.isEmpty() ? reason : firstWrong);

@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.grader.marks.Plan.AuditMode;
@@ -11,10 +12,11 @@ import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.TestList.Part;
 
 /**
- * Creates default grading plans. For the course's labs, a plan has MIT's original tests plus the
- * kit's scenario tests, which each set up one particular situation: all script and contract tests,
- * and those torture tests that catch mutants (copies of the reference solution with one planted
- * bug). For a custom lab it has every test, with equal points.
+ * Creates default grading plans. For the course's labs, a plan has MIT's original tests, the kit's
+ * script and contract tests, and those of its torture tests that catch a mutant (a copy of the
+ * reference solution with one planted bug). Script, contract and torture tests are called scenario
+ * tests, because each sets up one particular situation. For a custom lab, a plan has every test,
+ * with equal points.
  *
  * <p>No part is a prerequisite of another, because a bug in one part should not cost the next.
  * {@code make marks-of-mistakes} prints the grade that each mutant earns.
@@ -66,19 +68,13 @@ public final class DefaultPlan {
 
   /** A plan with this many seeds for each of the course's tests. */
   public static Plan of(TestList testList, List<String> labs, int seeds) {
-    List<LabPart> parts =
-        testList.parts().stream()
-            .filter(part ->
-                labs.stream()
-                    .anyMatch(
-                        requested -> part.matches(requested) && !isExtension(part, requested)))
-            .map(part ->
-                new LabPart(
-                    part.name(),
-                    List.of(),
-                    FAILURE_MULTIPLIER,
-                    plannedTests(testList, part, seeds)))
-            .toList();
+    List<LabPart> parts = new ArrayList<>();
+    for (Part part : testList.parts()) {
+      if (labs.stream().anyMatch(lab -> part.matches(lab) && !isUnrequestedExtension(part, lab))) {
+        List<PlannedTest> tests = plannedTests(testList, part, seeds);
+        parts.add(new LabPart(part.name(), List.of(), FAILURE_MULTIPLIER, tests));
+      }
+    }
     String name = String.join("and", labs);
     return withDefaults(name.matches("\\d.*") ? "lab" + name : name, parts);
   }
@@ -87,7 +83,7 @@ public final class DefaultPlan {
    * Whether this is a custom part added to one of the course's labs, such as 5D, that the user did
    * not request by name.
    */
-  private static boolean isExtension(Part part, String requested) {
+  private static boolean isUnrequestedExtension(Part part, String requested) {
     return !part.name().equalsIgnoreCase(requested)
         && CoursePart.named(part.name()).isEmpty()
         && CoursePart.ALL.stream().anyMatch(known -> known.name().startsWith(part.lab()));
@@ -104,21 +100,17 @@ public final class DefaultPlan {
             TestMetadata.testsAssignedTo(part.name()).stream().filter(all::contains))
         .flatMap(tests -> tests)
         .distinct()
-        .map(test ->
-            plannedTest(
-                test,
-                TestList.isScenario(test) ? SCENARIO_POINTS : COURSE_TEST_POINTS,
-                scaledSeeds(test, seeds)))
+        .map(test -> plannedTest(test, points(test), scaledSeeds(test, seeds)))
         .toList();
   }
 
+  private static double points(String test) {
+    return TestList.isScenario(test) ? SCENARIO_POINTS : COURSE_TEST_POINTS;
+  }
+
   private static PlannedTest plannedTest(String name, double points, int seeds) {
-    return new PlannedTest(
-        name,
-        points,
-        seeds,
-        TestMetadata.floor(name),
-        TestMetadata.prerequisitePart(name).orElse(null));
+    String after = TestMetadata.prerequisitePart(name).orElse(null);
+    return new PlannedTest(name, points, seeds, TestMetadata.floor(name), after);
   }
 
   /** A test's number of seeds when the course's tests get {@code seeds}. */

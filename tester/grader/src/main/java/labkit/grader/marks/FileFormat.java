@@ -67,23 +67,19 @@ public final class FileFormat {
 
   static void requireSupported(String location, JsonElement json) throws UnknownFormatException {
     JsonElement number = json instanceof JsonObject object ? object.get(FORMAT_FIELD) : null;
-    if (number == null) {
+    if (number == null || JsonShape.isIntegerInRange(number, ORIGINAL, LATEST)) {
       return;
     }
-    if (!JsonShape.isIntegerInRange(number, ORIGINAL, Long.MAX_VALUE)) {
-      throw new UnknownFormatException(
-          "%s: format must be a positive integer, but it is %s"
-              .formatted(location, PlainText.sanitizeLine(number.toString(), 40)));
-    }
-    if (!JsonShape.isIntegerInRange(number, ORIGINAL, LATEST)) {
-      throw new UnknownFormatException(
-          "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
-              .formatted(location, PlainText.sanitizeLine(number.toString(), 40), LATEST));
-    }
+    String shown = JsonShape.excerpt(number.toString());
+    throw new UnknownFormatException(
+        JsonShape.isIntegerInRange(number, ORIGINAL, Long.MAX_VALUE)
+            ? "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
+                .formatted(location, shown, LATEST)
+            : "%s: format must be a positive integer, but it is %s".formatted(location, shown));
   }
 
   /** Checks that the format is supported, then removes its number. */
-  static JsonElement withoutFormatNumber(String location, JsonElement json)
+  static JsonElement removeFormatNumber(String location, JsonElement json)
       throws UnknownFormatException {
     requireSupported(location, json);
     if (json instanceof JsonObject object) {
@@ -92,8 +88,8 @@ public final class FileFormat {
     return json;
   }
 
-  /** Adds the fields that an earlier format did not have. */
-  static JsonElement upgraded(JsonElement json, Class<? extends Record> type) {
+  /** Adds the fields that an earlier format did not have, and returns the modified argument. */
+  static JsonElement upgrade(JsonElement json, Class<? extends Record> type) {
     if (type == SubmissionResult.class && json instanceof JsonObject result) {
       if (!result.has(SKIPPED_FIELD)) {
         result.add(SKIPPED_FIELD, new JsonArray());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import labkit.AtomicFile;
+import labkit.FileTree;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 
 /**
@@ -44,7 +45,7 @@ public final class JsonFile {
   /** Some editors add this to the start of a file. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** The grader never writes a file this large. */
+  /** A larger file counts as corrupt, because the grader never writes one. */
   private static final long MAX_BYTES = 64L << 20;
 
   private JsonFile() {}
@@ -80,19 +81,21 @@ public final class JsonFile {
   // ---- Writing
 
   static void write(Path file, Record content) throws IOException {
-    writeText(file, GSON.toJson(FileFormat.withFormatNumber(GSON.toJsonTree(content))) + "\n");
+    writeText(file, toJson(GSON, content));
   }
 
+  /** Like {@link #write}, but puts everything on one line. */
   public static void writeCompact(Path file, Record content) throws IOException {
-    writeText(
-        file,
-        COMPACT_GSON.toJson(FileFormat.withFormatNumber(COMPACT_GSON.toJsonTree(content))) + "\n");
+    writeText(file, toJson(COMPACT_GSON, content));
+  }
+
+  private static String toJson(Gson gson, Record content) {
+    return gson.toJson(FileFormat.withFormatNumber(gson.toJsonTree(content))) + "\n";
   }
 
   /** Replaces a file atomically and durably. */
   public static void writeText(Path file, String text) throws IOException {
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    AtomicFile.writeDurably(file, text);
+    AtomicFile.writeDurably(FileTree.withParents(file), text);
   }
 
   // ---- Reading
@@ -104,8 +107,8 @@ public final class JsonFile {
    * @throws UnknownFormatException if it has an unknown format, field or value
    */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    JsonElement json = FileFormat.withoutFormatNumber(file.toString(), readJson(file));
-    return convert(file.toString(), FileFormat.upgraded(json, type), type);
+    JsonElement json = FileFormat.removeFormatNumber(file.toString(), readJson(file));
+    return convert(file.toString(), FileFormat.upgrade(json, type), type);
   }
 
   /** Converts JSON that has exactly the record's fields. The location is for messages. */

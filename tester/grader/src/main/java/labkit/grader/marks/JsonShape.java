@@ -29,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 final class JsonShape {
 
   private static final Gson GSON = new Gson();
+  private static final int MAX_EXCERPT_LENGTH = 40;
+  private static final int MAX_MAP_KEY_LENGTH = 80;
 
   /** Cached, because every journal line is checked. */
   private static final ClassValue<List<RecordComponent>> COMPONENTS =
@@ -85,10 +87,13 @@ final class JsonShape {
 
   private void expect(boolean condition, String path, String expected, JsonElement found) {
     if (!condition) {
-      problems.add(
-          "%s must be %s, not %s"
-              .formatted(path, expected, PlainText.sanitizeLine(found.toString(), 40)));
+      problems.add("%s must be %s, not %s".formatted(path, expected, excerpt(found.toString())));
     }
+  }
+
+  /** Shortens text from a file, and makes it safe to quote in a message. */
+  static String excerpt(String text) {
+    return PlainText.sanitizeLine(text, MAX_EXCERPT_LENGTH);
   }
 
   private void checkFields(JsonObject object, List<RecordComponent> components, String path) {
@@ -103,17 +108,16 @@ final class JsonShape {
         problems.add(prefix + name + " is missing");
       }
     }
-    unknown.forEach(
-        name -> problems.add("unknown field " + prefix + PlainText.sanitizeLine(name, 40)));
+    unknown.forEach(name -> problems.add("unknown field " + prefix + excerpt(name)));
   }
 
   private void checkMap(JsonElement json, Type valueType, String path) {
     expect(json.isJsonObject(), path, "an object", json);
     if (json instanceof JsonObject object) {
-      object
-          .asMap()
-          .forEach((name, each) ->
-              check(each, valueType, path + "." + PlainText.sanitizeLine(name, 80)));
+      for (String key : object.keySet()) {
+        String shownKey = PlainText.sanitizeLine(key, MAX_MAP_KEY_LENGTH);
+        check(object.get(key), valueType, path + "." + shownKey);
+      }
     }
   }
 
@@ -127,7 +131,7 @@ final class JsonShape {
       JsonElement nameField = array.get(i) instanceof JsonObject object ? object.get("name") : null;
       String name =
           nameField != null && isString(nameField)
-              ? PlainText.sanitizeLine(nameField.getAsString(), 40)
+              ? excerpt(nameField.getAsString())
               : String.valueOf(i);
       check(array.get(i), elementType, path + "[" + name + "]");
     }

@@ -3,12 +3,15 @@ package labkit.grader.marks;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.apache.commons.lang3.StringUtils;
 
 /** Turns Gson's syntax errors into plain messages that name the line and the likely cause. */
 final class JsonSyntaxError {
 
   /** Gson reports the column just after the character that it rejects. */
   private static final Pattern LOCATION = Pattern.compile("at line (\\d+) column (\\d+)");
+
+  private static final int MAX_EXCERPT_LENGTH = 40;
 
   private JsonSyntaxError() {}
 
@@ -35,6 +38,7 @@ final class JsonSyntaxError {
 
   /** Guesses the cause from the text before the error and the rest of its line. */
   private static String reason(String before, String rest) {
+    String excerpt = StringUtils.left(rest, MAX_EXCERPT_LENGTH);
     if (before.endsWith(",") && (rest.startsWith("]") || rest.startsWith("}"))) {
       return "trailing comma before '" + rest.charAt(0) + "'";
     }
@@ -42,17 +46,13 @@ final class JsonSyntaxError {
       return "JSON does not allow comments; remove this one";
     }
     if (rest.startsWith("'") || rest.startsWith("\u201C") || rest.startsWith("\u201D")) {
-      return "strings must use \"straight double quotes\": " + excerpt(rest);
+      return "strings must use \"straight double quotes\": " + excerpt;
     }
     if ((rest.startsWith("\"") || rest.startsWith("{")) && before.matches("(?s).*[\"}\\]\\w]")) {
-      return "missing comma before " + excerpt(rest);
+      return "missing comma before " + excerpt;
     }
     return rest.isEmpty()
         ? "something is missing at the end of the line"
-        : "invalid JSON starting at: " + excerpt(rest);
-  }
-
-  private static String excerpt(String rest) {
-    return rest.substring(0, Math.min(rest.length(), 40));
+        : "invalid JSON starting at: " + excerpt;
   }
 }

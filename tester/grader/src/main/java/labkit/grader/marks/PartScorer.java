@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.events.Plurals;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -26,8 +27,8 @@ final class PartScorer {
 
   /**
    * For each part, its suspects: the tests that failed, and those that were excluded because of a
-   * failure in an earlier part. A suspect can excuse the tests of later parts that depend on this
-   * one.
+   * failure in an earlier part. A later test that depends on a part with a suspect may be excluded
+   * from the score, so that one bug is not penalized twice.
    */
   private final Map<String, List<PlannedTest>> suspectsByPart = new HashMap<>();
 
@@ -52,22 +53,19 @@ final class PartScorer {
         eligible.stream().filter(test -> !hasEarlierSuspect(test)).toList();
     // Exclude the tests that an earlier part's bug may affect, but only if the rest can still show
     // that the part works.
-    List<PlannedTest> counted = pointsAboveFloor(part, unaffected) > 0 ? unaffected : eligible;
-    boolean hasPassed = counted.stream().allMatch(test -> result(test).hasPassed());
+    boolean canVerifyPart = possiblePoints(unaffected) > floor(part, unaffected);
+    List<PlannedTest> counted = canVerifyPart ? unaffected : eligible;
     suspectsByPart.put(
         part.name(),
         eligible.stream()
             .filter(test -> !counted.contains(test) || !result(test).hasPassed())
             .toList());
     List<String> unmetPrerequisites =
-        part.needs().stream()
-            .filter(prerequisite ->
-                !hasHalfItsPoints(Objects.requireNonNull(results.get(prerequisite))))
-            .toList();
+        part.needs().stream().filter(name -> !hasHalfItsPoints(name)).toList();
     results.put(
         part.name(),
         unmetPrerequisites.isEmpty()
-            ? partResult(part, eligible, counted, hasPassed)
+            ? partResult(part, eligible, counted)
             : withUnmetPrerequisite(part, unmetPrerequisites));
   }
 
@@ -119,39 +117,39 @@ final class PartScorer {
 
   // ---- Prerequisites
 
-  private static boolean hasHalfItsPoints(PartResult prerequisite) {
+  private boolean hasHalfItsPoints(String earlierPart) {
+    PartResult prerequisite = Objects.requireNonNull(results.get(earlierPart));
     return prerequisite.points() * 2 >= prerequisite.maxPoints();
   }
 
   private PartResult withUnmetPrerequisite(LabPart part, List<String> unmetPrerequisites) {
+    String points = PlainText.formatNumber(points(part.tests()), 4);
     String why =
-        "Your %3$s points in %1$s do not count until you earn at least half of the points in %2$s."
-            .formatted(
-                part.name(),
-                String.join(" and ", unmetPrerequisites),
-                PlainText.formatNumber(points(part.tests()), 4));
+        "Your %s points in %s do not count until you earn at least half of the points in %s."
+            .formatted(points, part.name(), String.join(" and ", unmetPrerequisites));
     return new PartResult(part.name(), 0, Scorer.rounded(part.maxPoints()), why);
   }
 
   // ---- Points and explanations
 
   private PartResult partResult(
-      LabPart part, List<PlannedTest> eligible, List<PlannedTest> counted, boolean hasPassed) {
+      LabPart part, List<PlannedTest> eligible, List<PlannedTest> counted) {
     double maxPoints = Scorer.rounded(part.maxPoints());
     List<String> why = whyTestsDoNotCount(part);
     if (eligible.isEmpty()) {
       return scoreWithoutTests(part, why);
     }
-    List<PlannedTest> excused = eligible.stream().filter(test -> !counted.contains(test)).toList();
-    List<PlannedTest> possiblyInherited =
+    List<PlannedTest> excluded = eligible.stream().filter(test -> !counted.contains(test)).toList();
+    List<PlannedTest> possiblyCausedEarlier =
         failed(eligible).stream().filter(this::hasEarlierSuspect).toList();
-    if (!excused.isEmpty() && points(eligible) > 0 && !failed(eligible).isEmpty()) {
-      why.add(whyExcused(excused));
-    } else if (excused.isEmpty() && !possiblyInherited.isEmpty()) {
+    if (!excluded.isEmpty() && points(eligible) > 0 && !failed(eligible).isEmpty()) {
+      why.add(whyExcluded(excluded));
+    } else if (excluded.isEmpty() && !possiblyCausedEarlier.isEmpty()) {
       why.add(
           "A bug in %s may have caused failures in this part too. Those tests still count, because no others can verify this part."
-              .formatted(namesOfFailedParts(possiblyInherited)));
+              .formatted(namesOfFailedParts(possiblyCausedEarlier)));
     }
+    boolean hasPassed = failed(counted).isEmpty();
     double multiplier = hasPassed ? 1 : part.failureMultiplier();
     PartCalculation calculation =
         new PartCalculation(
@@ -168,7 +166,8 @@ final class PartScorer {
   /**
    * Scores a part in which no test counts. It earns its points only if the instructor waived every
    * test, because a solution that never reaches the state that the tests check has shown nothing.
-   * Runs skipped under file format 1 count as waived, so that stored grades do not change.
+   * Runs skipped in version 1 of the {@link FileFormat} count as waived, so that stored grades do
+   * not change.
    */
   private PartResult scoreWithoutTests(LabPart part, List<String> why) {
     double maxPoints = Scorer.rounded(part.maxPoints());
@@ -191,18 +190,15 @@ final class PartScorer {
         .collect(Collectors.joining(" or "));
   }
 
-  private String whyExcused(List<PlannedTest> excused) {
-    boolean isOne = excused.size() == 1;
-    List<String> failed = failed(excused).stream().map(PlannedTest::name).toList();
-    return "%d %s excluded from this part's score, because a bug in %s could also make %s fail.%s"
-        .formatted(
-            excused.size(),
-            isOne ? "test is" : "tests are",
-            namesOfFailedParts(excused),
-            isOne ? "it" : "them",
-            failed.isEmpty()
-                ? ""
-                : " You lose no points for failing " + String.join(", ", failed) + ".");
+  private String whyExcluded(List<PlannedTest> excluded) {
+    List<String> failed = failed(excluded).stream().map(PlannedTest::name).toList();
+    String count = Plurals.of(excluded.size(), "test is", "tests are");
+    String why =
+        "%s excluded from this part's score, because a bug in %s could also make %s fail."
+            .formatted(count, namesOfFailedParts(excluded), excluded.size() == 1 ? "it" : "them");
+    return failed.isEmpty()
+        ? why
+        : why + " You lose no points for failing " + String.join(", ", failed) + ".";
   }
 
   private List<String> whyTestsDoNotCount(LabPart part) {
@@ -226,16 +222,12 @@ final class PartScorer {
 
   /**
    * The points that these tests earn even if the part is unimplemented. Returns 0 for a part
-   * without a failure multiplier ({@link LabPart#withFailures}), where each test's points already
-   * exclude them.
+   * without a failure multiplier ({@link LabPart#withFailures}), where each test's own floor has
+   * already been deducted.
    */
   private static double floor(LabPart part, List<PlannedTest> counted) {
     return part.withFailures() == null
         ? 0
         : counted.stream().mapToDouble(test -> test.points() * test.floor()).sum();
-  }
-
-  private static double pointsAboveFloor(LabPart part, List<PlannedTest> counted) {
-    return possiblePoints(counted) - floor(part, counted);
   }
 }

@@ -19,11 +19,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A grading plan: which tests run, and what they are worth.
  *
- * @param name also determines the secret seeds that grading uses, so renaming the plan changes them
- * @param raft whether Lab 4's tests run on the student's Raft, the kit's or both
+ * @param name the hidden seeds are derived from this name, so renaming the plan changes them
  * @param isolation the weakest isolation that is acceptable
- * @param audit whether to check that the servers share no memory
- * @param stops when to stop running a failing test early
  * @param allowed exceptions for individual submissions, by id; see {@link #allowancesFor(String)}
  * @param given packages that students received precompiled; a submission that lacks one is graded
  *     with the kit's
@@ -75,11 +72,6 @@ public record Plan(
     public LabPart {
       needs = List.copyOf(needs);
       tests = List.copyOf(tests);
-    }
-
-    /** A part with no extra penalty for failed runs. */
-    public LabPart(String name, List<String> needs, List<PlannedTest> tests) {
-      this(name, needs, null, tests);
     }
 
     LabPart mapTests(UnaryOperator<PlannedTest> change) {
@@ -170,6 +162,8 @@ public record Plan(
     public static final RunLimits DEFAULT = new RunLimits(20, 1024, 500);
 
     private static final long MIN_SILENCE_SECONDS = 60;
+    private static final long TIMEOUTS_PER_SILENCE = 3;
+    private static final long TIMEOUTS_PER_RUN = 180;
 
     public Duration timeout() {
       return Duration.ofSeconds(timeoutSeconds);
@@ -177,7 +171,7 @@ public record Plan(
 
     /** The limit on a whole run: an hour by default, far more than any terminating run needs. */
     public Duration maxRunTime() {
-      return Duration.ofSeconds(180L * timeoutSeconds);
+      return Duration.ofSeconds(TIMEOUTS_PER_RUN * timeoutSeconds);
     }
 
     /**
@@ -185,7 +179,8 @@ public record Plan(
      * worker to start, and for its own watchdog to report a {@link #timeout} first.
      */
     public Duration maxSilence() {
-      return Duration.ofSeconds(Math.max(MIN_SILENCE_SECONDS, 3L * timeoutSeconds));
+      return Duration.ofSeconds(
+          Math.max(MIN_SILENCE_SECONDS, TIMEOUTS_PER_SILENCE * timeoutSeconds));
     }
   }
 
@@ -205,14 +200,11 @@ public record Plan(
   /** The settings that affect a run's outcome. Points and the number of seeds do not. */
   private record RunSettings(String name, RunLimits limits) {}
 
-  /**
-   * Hashes everything that affects grades, except the per-student exceptions in {@code allowed}.
-   */
+  /** Hashes everything that affects grades, except the per-student exceptions ({@code allowed}). */
   public String hash() {
-    return ShortHash.of(
-        GSON.toJson(
-            new Plan(name, raft, isolation, audit, limits, stops, parts, Map.of(), given)
-                .toJson()));
+    JsonObject json = toJson();
+    json.remove("allowed");
+    return ShortHash.of(GSON.toJson(json));
   }
 
   /** Omits {@code allowed} and {@code given} if they are empty, as earlier kits did. */
@@ -317,9 +309,10 @@ public record Plan(
   }
 
   /**
-   * A copy with these floors; tests not in the map keep theirs. The floors are measured on the
-   * skeleton, which passes fewer seeds than a solution that lacks only one part. So in a part that
-   * sets {@code withFailures}, as the default plan's parts do, a floor is never lowered.
+   * A copy with these floors; tests not in the map keep theirs. In a part that sets {@code
+   * withFailures}, as the default plan's parts do, a floor is never lowered. That is because these
+   * floors are measured on the starter code, which passes fewer seeds than a solution that lacks
+   * only one part.
    */
   public Plan withFloors(Map<String, Double> floors) {
     return mapParts(part ->

@@ -51,8 +51,7 @@ public final class PlanFile {
 
   /** Reads a plan, or throws a {@link UsageException} that lists every error, one per line. */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
-    if (!(FileFormat.withoutFormatNumber(file.toString(), parse(file))
-        instanceof JsonObject json)) {
+    if (!(FileFormat.removeFormatNumber(file.toString(), parse(file)) instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it
@@ -120,7 +119,7 @@ public final class PlanFile {
   }
 
   /** The objects in an array field; empty if the field is not an array. */
-  private static List<JsonObject> objectsIn(JsonObject json, String name) {
+  static List<JsonObject> objectsIn(JsonObject json, String name) {
     return json.get(name) instanceof JsonArray array
         ? array.asList().stream()
             .filter(JsonElement::isJsonObject)
@@ -146,10 +145,8 @@ public final class PlanFile {
       }
     }
     for (String name : plan.given()) {
-      require(
-          testList.packages().contains(name),
-          "'%s', listed under 'given', is not a lab package",
-          name);
+      boolean isLabPackage = testList.packages().contains(name);
+      require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
@@ -158,10 +155,20 @@ public final class PlanFile {
     return problems;
   }
 
+  /** Records a problem unless the condition holds. Validation continues either way. */
   private void require(boolean condition, String problem, @Nullable Object... values) {
     if (!condition) {
       problems.add(problem.formatted(values));
     }
+  }
+
+  private void requireFraction(String owner, String field, double value) {
+    require(
+        value >= 0 && value <= 1,
+        "%s: '%s' is %s; it must be between 0 and 1",
+        owner,
+        field,
+        value);
   }
 
   /** A part may depend only on earlier parts, which rules out cycles. */
@@ -177,11 +184,7 @@ public final class PlanFile {
             needed);
       }
       require(partsSoFar.add(part.name()), "two parts are named %s", part.name());
-      require(
-          part.failureMultiplier() >= 0 && part.failureMultiplier() <= 1,
-          "part %s: 'withFailures' is %s; it must be between 0 and 1",
-          part.name(),
-          part.failureMultiplier());
+      requireFraction("part " + part.name(), "withFailures", part.failureMultiplier());
       part.tests().forEach(test -> checkAfter(test, partsSoFar));
     }
   }
@@ -192,19 +195,11 @@ public final class PlanFile {
    */
   private void checkAfter(PlannedTest test, Set<String> partsSoFar) {
     String after = test.after();
-    boolean isLater =
+    boolean isValid =
         plan.parts().stream()
-            .map(LabPart::name)
-            .filter(name -> name.equals(after))
-            .anyMatch(name -> !partsSoFar.contains(name));
-    boolean isOwnPart =
-        plan.parts().stream()
-            .anyMatch(part -> part.name().equals(after) && part.tests().contains(test));
-    require(
-        !isLater && !isOwnPart,
-        "%s: 'after' is %s, but it must name an earlier part",
-        test.name(),
-        after);
+            .filter(part -> part.name().equals(after))
+            .allMatch(part -> partsSoFar.contains(part.name()) && !part.tests().contains(test));
+    require(isValid, "%s: 'after' is %s, but it must name an earlier part", test.name(), after);
   }
 
   private void checkTest(PlannedTest test, TestList testList) {
@@ -218,10 +213,6 @@ public final class PlanFile {
         name,
         test.seeds(),
         MAX_SEEDS);
-    require(
-        test.floor() >= 0 && test.floor() <= 1,
-        "%s: 'floor' is %s; it must be between 0 and 1",
-        name,
-        test.floor());
+    requireFraction(name, "floor", test.floor());
   }
 }

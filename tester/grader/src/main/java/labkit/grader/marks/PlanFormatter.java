@@ -9,7 +9,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Formats a plan for editing by hand: one line per test, with default values left out. The most
@@ -23,20 +22,20 @@ final class PlanFormatter {
 
   /** Formats a plan that has all of its fields. Removes the default values from the argument. */
   static String format(JsonObject plan) {
+    List<JsonObject> parts = PlanFile.objectsIn(plan, "parts");
     List<JsonObject> tests =
-        objectsIn(plan, "parts").flatMap(part -> objectsIn(part, "tests")).toList();
+        parts.stream().flatMap(part -> PlanFile.objectsIn(part, "tests").stream()).toList();
     JsonObject compactPlan = new JsonObject();
-    plan.entrySet()
-        .forEach(field -> {
-          compactPlan.add(field.getKey(), field.getValue());
-          if (field.getKey().equals("name") && !tests.isEmpty()) {
-            JsonElement seeds = mostCommon(tests.stream().map(test -> test.get("seeds")).toList());
-            compactPlan.add("seeds", seeds);
-            tests.forEach(test -> removeIfEqual(test, "seeds", seeds));
-          }
-        });
+    for (String field : plan.keySet()) {
+      compactPlan.add(field, plan.get(field));
+      if (field.equals("name") && !tests.isEmpty()) { // "seeds" goes right after "name"
+        JsonElement seeds = mostCommon(tests.stream().map(test -> test.get("seeds")).toList());
+        compactPlan.add("seeds", seeds);
+        tests.forEach(test -> removeIfEqual(test, "seeds", seeds));
+      }
+    }
     tests.forEach(test -> removeIfEqual(test, "floor", new JsonPrimitive(0.0)));
-    objectsIn(plan, "parts").forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
+    parts.forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
     return prettyPrint(compactPlan, "");
   }
 
@@ -47,10 +46,6 @@ final class PlanFormatter {
             Comparator.<JsonElement>comparingInt(each -> Collections.frequency(numbers, each))
                 .thenComparingInt(JsonElement::getAsInt))
         .orElseThrow();
-  }
-
-  private static Stream<JsonObject> objectsIn(JsonObject json, String name) {
-    return json.getAsJsonArray(name).asList().stream().map(JsonElement::getAsJsonObject);
   }
 
   private static void removeIfEqual(JsonObject json, String name, JsonElement value) {

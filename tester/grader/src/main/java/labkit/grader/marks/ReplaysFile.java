@@ -62,9 +62,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
     JsonFile.write(folder.resolve(NAME), this);
   }
 
-  /**
-   * Returns {@link #NONE} if the file is missing or belongs to another version of the submission.
-   */
+  /** Returns {@link #NONE} if the file is missing or is for another version of the submission. */
   public static ReplaysFile read(Path folder, SubmissionResult result) throws IOException {
     Path file = folder.resolve(NAME);
     if (Files.notExists(file)) {

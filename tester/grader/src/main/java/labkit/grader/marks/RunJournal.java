@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.events.Plurals;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
@@ -22,8 +23,9 @@ import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.StopRules;
 
 /**
- * All of a submission's completed runs, merged from the journal files of every process that graded
- * it. The order of files and lines does not matter.
+ * All of a submission's completed runs. Each process that grades the submission appends its runs to
+ * a journal file of its own, and this class merges those files. The order of files and lines does
+ * not matter.
  */
 public final class RunJournal {
 
@@ -100,8 +102,8 @@ public final class RunJournal {
     }
     ignoredByReason.forEach((reason, count) ->
         ignoredRunNotes.add(
-            "%s: ignoring %d %s that used %s"
-                .formatted(file.getFileName(), count, count == 1 ? "run" : "runs", reason)));
+            "%s: ignoring %s that used %s"
+                .formatted(file.getFileName(), Plurals.of(count, "run", "runs"), reason)));
   }
 
   public void add(CompletedRun run) {

@@ -1,14 +1,16 @@
 package labkit.grader.marks;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.events.Plurals;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -71,28 +73,17 @@ public record Scorer(
         bestResult(part, test, journal).ifPresentOrElse(tests::add, () -> missing.add(test.name()));
       }
     }
-    return missing.isEmpty()
-        ? result(
-            intake,
-            journal,
-            Status.GRADED,
-            List.of(),
-            PartScorer.score(plan, testList, intake.id(), tests),
-            tests)
-        : result(
-            intake,
-            journal,
-            Status.INCOMPLETE,
-            List.of(incompleteMessage(missing)),
-            List.of(),
-            List.of());
+    if (!missing.isEmpty()) {
+      List<String> why = List.of(incompleteMessage(missing));
+      return result(intake, journal, Status.INCOMPLETE, why, List.of(), List.of());
+    }
+    List<PartResult> parts = PartScorer.score(plan, testList, intake.id(), tests);
+    return result(intake, journal, Status.GRADED, List.of(), parts, tests);
   }
 
   private static String incompleteMessage(List<String> tests) {
-    String others =
-        tests.size() == 1
-            ? ""
-            : " and %d other test%s".formatted(tests.size() - 1, tests.size() == 2 ? "" : "s");
+    int more = tests.size() - 1;
+    String others = more == 0 ? "" : " and " + Plurals.of(more, "other test", "other tests");
     return "grading has not finished for %s%s; rerun the grader to resume it"
         .formatted(tests.getFirst(), others);
   }
@@ -125,7 +116,7 @@ public record Scorer(
         tests.stream().flatMap(test -> test.skipped().stream()).toList(),
         Audit.NOT_RUN,
         new Cost(journal.size(), journal.cpuSeconds()),
-        null);
+        /* outdated= */ null);
   }
 
   // ---- Tests
@@ -159,8 +150,8 @@ public record Scorer(
   }
 
   /**
-   * Prefers more credit, but replaces a result in which nothing ran, so that it cannot hide real
-   * failures.
+   * Whether {@code next} earns more credit. It also wins if {@code best} has only runs that were
+   * skipped or could not start, because such a result would hide real failures.
    */
   private static boolean isBetter(TestResult next, TestResult best) {
     return next.credit() > best.credit() || best.seeds() == 0 || best.failedForMissingClasses();
@@ -169,7 +160,7 @@ public record Scorer(
   private static TestResult testResult(LabPart part, PlannedTest test, CountedRuns counted) {
     int passed = counted.passed();
     int seeds = test.seeds() - counted.skipped();
-    if (seeds == 0) {
+    if (seeds == 0) { // every run was skipped, so the pass rate could be anything from 0 to 1
       return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
     }
     Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ALPHA);
@@ -210,13 +201,11 @@ public record Scorer(
   /** Groups the matching runs by cause, in order of first occurrence. */
   private static Stream<List<CompletedRun>> groupByCause(
       CountedRuns counted, Predicate<CompletedRun> filter) {
-    Map<String, List<CompletedRun>> similar =
-        counted.runs().stream()
-            .filter(filter)
-            .collect(
-                Collectors.groupingBy(
-                    CompletedRun::groupingKey, LinkedHashMap::new, Collectors.toList()));
-    return similar.values().stream();
+    return counted.runs().stream()
+        .filter(filter)
+        .collect(groupingBy(CompletedRun::groupingKey, LinkedHashMap::new, toList()))
+        .values()
+        .stream();
   }
 
   private static List<SkippedRuns> skipped(LabPart part, CountedRuns counted) {
@@ -231,12 +220,8 @@ public record Scorer(
 
   private static FailureGroup toFailureGroup(List<CompletedRun> runs) {
     CompletedRun first = runs.getFirst();
+    int seedNumber = first.key().k();
     return new FailureGroup(
-        first.kind(),
-        first.reason(),
-        first.firstWrong(),
-        runs.size(),
-        first.key().k(),
-        first.hash());
+        first.kind(), first.reason(), first.firstWrong(), runs.size(), seedNumber, first.hash());
   }
 }

@@ -85,48 +85,29 @@ public record SubmissionResult(
 
   /** Zeroes the cost, so that results from two grading runs can be compared. */
   public SubmissionResult withoutCost() {
-    return copyWith(status, why, points, audit, new Cost(0, 0));
+    return copyWith(status, why, points, audit, new Cost(0, 0), outdated);
   }
 
   public SubmissionResult withAudit(Audit newAudit) {
-    return copyWith(status, why, points, newAudit, cost);
+    return copyWith(status, why, points, newAudit, cost, outdated);
   }
 
   /** Adds a sentence to {@link #why}. */
   public SubmissionResult withNote(String sentence) {
     List<String> sentences = new ArrayList<>(why);
     sentences.add(sentence);
-    return copyWith(status, sentences, points, audit, cost);
+    return copyWith(status, sentences, points, audit, cost, outdated);
   }
 
   /** Withholds the grade because the audit is unfinished or has failed. */
   public SubmissionResult withoutGrade(Status newStatus, String sentence, Audit newAudit) {
-    return copyWith(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost);
+    return copyWith(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost, outdated);
   }
 
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
   public SubmissionResult asOutdated() {
-    if (isOutdated()) {
-      return this;
-    }
-    return new SubmissionResult(
-        id,
-        submission,
-        kit,
-        kitVersion,
-        plan,
-        keyHash,
-        isolation,
-        status,
-        withNote(OUTDATED_NOTE).why,
-        points,
-        maxPoints,
-        parts,
-        tests,
-        skipped,
-        audit,
-        cost,
-        true);
+    List<String> newWhy = withNote(OUTDATED_NOTE).why;
+    return isOutdated() ? this : copyWith(status, newWhy, points, audit, cost, true);
   }
 
   /** Whether this grade was computed with an earlier plan. */
@@ -139,7 +120,8 @@ public record SubmissionResult(
       List<String> newWhy,
       OptionalDouble newPoints,
       Audit newAudit,
-      Cost newCost) {
+      Cost newCost,
+      @Nullable Boolean newOutdated) {
     return new SubmissionResult(
         id,
         submission,
@@ -157,7 +139,7 @@ public record SubmissionResult(
         skipped,
         newAudit,
         newCost,
-        outdated);
+        newOutdated);
   }
 
   public record PlanId(String name, String hash) {
@@ -207,7 +189,7 @@ public record SubmissionResult(
       tests = List.copyOf(tests);
     }
 
-    /** Whether the audit's outcome agrees with the simulated runs. */
+    /** Whether the audit's runs agree with the simulated runs that the grade is based on. */
     public enum Verdict {
       AGREES,
       DIFFERS,

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestList {
 
-  private static @Nullable TestList cached;
+  private static @Nullable TestList cached; // guarded by TestList.class
 
   private final List<Lab> labs;
   private final List<Entry> all = new ArrayList<>();
@@ -74,12 +74,10 @@ public final class TestList {
 
   /** Reads the kit's tests once, and caches them for the life of the process. */
   public static synchronized TestList read() throws IOException {
-    TestList parsed = cached;
-    if (parsed == null) {
-      parsed = new TestList(Lab.all());
-      cached = parsed;
+    if (cached == null) {
+      cached = new TestList(Lab.all());
     }
-    return parsed;
+    return cached;
   }
 
   // ---- Single tests
@@ -99,9 +97,9 @@ public final class TestList {
 
   /** The packages that a handout for these labs provides precompiled. */
   public Set<String> precompiledPackagesFor(Collection<Lab> chosen) {
-    Set<String> parts = chosen.stream().map(Lab::part).collect(Collectors.toSet());
+    Set<String> labNumbers = chosen.stream().map(Lab::part).collect(Collectors.toSet());
     return Lab.precompiledPackages(
-        labs.stream().filter(lab -> parts.contains(lab.part())).toList());
+        labs.stream().filter(lab -> labNumbers.contains(lab.part())).toList());
   }
 
   /** The part of a test, which must exist. */
@@ -118,8 +116,8 @@ public final class TestList {
   }
 
   /**
-   * Sorts tests by lab, with each lab's scripted tests first because they are quick and catch many
-   * bugs.
+   * A key that sorts tests by lab, with each lab's script tests first because they are quick and
+   * catch many bugs.
    */
   public int sortIndex(String test) {
     return 2 * labs.indexOf(lab(test)) + (isScript(test) ? 0 : 1);

@@ -23,7 +23,6 @@ import java.util.stream.Stream;
 record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
 
   private static final String FILE = "tests.txt";
-  private static final String PART_KEY = "in";
   private static final Pattern LINE =
       Pattern.compile("[\\w*]+(?= )(?: in \\w+)?(?: floor [0-9.]+)?(?: after \\w+)?");
 
@@ -57,7 +56,7 @@ record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
   /** The tests that the file assigns to this part, whatever their names end in. */
   static List<String> testsAssignedTo(String part) {
     return ALL.stream()
-        .filter(test -> part.equals(test.attributes.get(PART_KEY)))
+        .filter(test -> part.equals(test.attributes.get("in")))
         .map(test -> test.namePattern.pattern())
         .toList();
   }

@@ -81,6 +81,11 @@ public record TestResult(
     public FailureGroup {
       Validate.isTrue(count > 0 && run >= 0, "count is %s, run is %s", count, run);
     }
+
+    /** The {@link CompletedRun#groupingKey()} of these runs. */
+    public String groupingKey() {
+      return CompletedRun.groupingKey(kind, firstWrong, reason);
+    }
   }
 
   /** Whether every seed ran and passed. */
@@ -88,14 +93,15 @@ public record TestResult(
     return seeds > 0 && passed == seeds;
   }
 
-  /** Whether the test counts, because at least one of its runs could set up its scenario. */
+  /** Whether the test counts, which it does unless all of its runs were skipped. */
   boolean applies() {
     return seeds > 0 && format1SkipReason().isEmpty();
   }
 
   /**
-   * File format 1 stored skipped runs as failures, and excluded a test that had no other failures.
-   * Returns the reason for skipping in that case, and otherwise empty.
+   * Why the runs were skipped, if the test's only failures are skipped runs; otherwise empty.
+   * Version 1 of the {@link FileFormat} stored skipped runs as failures, and did not count such a
+   * test.
    */
   Optional<String> format1SkipReason() {
     return failures.stream().allMatch(group -> group.kind().equals(CompletedRun.DOES_NOT_APPLY))

@@ -1,12 +1,13 @@
 package labkit.grader.reports;
 
+import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
@@ -44,6 +45,7 @@ public final class AutograderPackager {
       Set.of("Dockerfile", "grade.sh", QUESTION_FILE, INFO_FILE, KIT_FOLDER, PLAN_FILE, KEY_FILE);
 
   private static final int MODE_EXECUTABLE = 0755;
+  private static final int MODE_READABLE = 0644;
   private static final int MODE_PRIVATE = 0600;
 
   private AutograderPackager() {}
@@ -88,27 +90,23 @@ public final class AutograderPackager {
     requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
     Files.createDirectories(to);
     for (String file : host.files) {
-      if (isReexport && file.equals(QUESTION_FILE) && Files.exists(to.resolve(file))) {
+      Path target = to.resolve(file);
+      if (isReexport && file.equals(QUESTION_FILE) && Files.exists(target)) {
         continue;
       }
       try (InputStream from = AutograderPackager.class.getResourceAsStream(host + "/" + file)) {
-        Files.copy(
-            Objects.requireNonNull(from, file),
-            to.resolve(file),
-            StandardCopyOption.REPLACE_EXISTING);
+        Files.copy(Objects.requireNonNull(from, file), target, REPLACE_EXISTING);
       }
       if (file.equals(QUESTION_FILE)) {
-        fillInPackages(packages, to.resolve(file));
+        fillInPackages(packages, target);
       } else if (!file.equals("Dockerfile")) {
-        Files.setPosixFilePermissions(
-            to.resolve(file), PosixFilePermissions.fromString("rwxr-xr-x"));
+        Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
     }
     writeKit(libraries, to.resolve(KIT_FOLDER));
-    Files.copy(plan, to.resolve(PLAN_FILE), StandardCopyOption.REPLACE_EXISTING);
-    Files.copy(key, to.resolve(KEY_FILE), StandardCopyOption.REPLACE_EXISTING);
-    Files.setPosixFilePermissions(
-        to.resolve(KEY_FILE), PosixFilePermissions.fromString("rw-------"));
+    Files.copy(plan, to.resolve(PLAN_FILE), REPLACE_EXISTING);
+    Path keyCopy = Files.copy(key, to.resolve(KEY_FILE), REPLACE_EXISTING);
+    Files.setPosixFilePermissions(keyCopy, PosixFilePermissions.fromString("rw-------"));
     if (host == Host.PRAIRIELEARN && !isReexport) {
       Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));
     }
@@ -154,8 +152,7 @@ public final class AutograderPackager {
       for (Path file :
           files.filter(each -> !Files.isDirectory(each, LinkOption.NOFOLLOW_LINKS)).toList()) {
         Path copy = to.resolve(from.relativize(file).toString());
-        Files.createDirectories(copy.toAbsolutePath().getParent());
-        Files.copy(file, copy, LinkOption.NOFOLLOW_LINKS);
+        Files.copy(file, FileTree.withParents(copy), LinkOption.NOFOLLOW_LINKS);
       }
     }
   }
@@ -191,7 +188,8 @@ public final class AutograderPackager {
         ZipArchiveEntry entry =
             new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
         boolean isKey = file.getFileName().toString().endsWith(".key");
-        entry.setUnixMode(isKey ? MODE_PRIVATE : Files.isExecutable(file) ? MODE_EXECUTABLE : 0644);
+        int publicMode = Files.isExecutable(file) ? MODE_EXECUTABLE : MODE_READABLE;
+        entry.setUnixMode(isKey ? MODE_PRIVATE : publicMode);
         out.putArchiveEntry(entry);
         Files.copy(file, out);
         out.closeArchiveEntry();

@@ -12,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
+import labkit.FileTree;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
@@ -66,7 +67,6 @@ public final class ClassReport {
     } catch (TemplateException e) {
       throw new IllegalStateException("the template " + template + " does not match its data", e);
     }
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    Files.writeString(file, page.toString());
+    Files.writeString(FileTree.withParents(file), page.toString());
   }
 }

@@ -83,14 +83,13 @@ public final class ClassView {
     List<SubmissionResult> graded =
         results.stream().filter(result -> result.status() == Status.GRADED).toList();
     double[] scores = graded.stream().mapToDouble(ClassView::pointsOrMinusOne).sorted().toArray();
+    long fullCredit =
+        graded.stream().filter(result -> pointsOrMinusOne(result) >= result.maxPoints()).count();
     return new Summary(
         results.size() + all.missing().size(),
         (int) results.stream().filter(result -> !result.tests().isEmpty()).count(),
         graded.size(),
-        (int)
-            graded.stream()
-                .filter(result -> pointsOrMinusOne(result) >= result.maxPoints())
-                .count(),
+        (int) fullCredit,
         scores.length == 0 ? 0 : (scores[(scores.length - 1) / 2] + scores[scores.length / 2]) / 2,
         results.stream().mapToDouble(SubmissionResult::maxPoints).max().orElse(0));
   }

@@ -15,6 +15,7 @@ import labkit.grader.marks.StudentsFile.Student;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.TestResult;
+import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 
@@ -30,22 +31,25 @@ final class CsvTables {
    */
   private static final String FORMULA_PREFIXES = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
 
+  /** A cell with a higher length limit than a plain string. */
+  private record Notes(String text) {}
+
   private CsvTables() {}
 
   /** One row per submission, including those without a result. */
   static String grades(ClassResults all) throws IOException {
     List<String> parts = all.partNames();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
-    parts.forEach(part -> header.add(cell(part)));
+    header.addAll(parts);
     // The last four columns are hashes that identify what was graded, and how.
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
     List<List<Object>> rows = new ArrayList<>();
     all.results().forEach(result -> rows.add(gradeRow(result, parts)));
     for (ClassResults.Missing missing : all.missing()) {
       List<Object> row = new ArrayList<>(Collections.nCopies(header.size(), ""));
-      row.set(0, cell(missing.id()));
+      row.set(0, missing.id());
       row.set(1, "NO_RESULT");
-      row.set(header.lastIndexOf("why"), cell(missing.reason()));
+      row.set(header.lastIndexOf("why"), missing.reason());
       rows.add(row);
     }
     return table(header, rows);
@@ -53,18 +57,12 @@ final class CsvTables {
 
   private static List<Object> gradeRow(SubmissionResult result, List<String> parts) {
     List<Object> row = new ArrayList<>();
-    row.addAll(
-        List.of(cell(result.id()), result.status(), totalPoints(result), result.maxPoints()));
+    Collections.addAll(row, result.id(), result.status(), totalPoints(result), result.maxPoints());
     parts.forEach(part -> row.add(partPoints(result, part)));
-    row.addAll(
-        List.of(
-            result.audit().verdict(),
-            result.isolation().name(),
-            cell(String.join(" ", result.why())),
-            cell(result.submission()),
-            cell(result.kit()),
-            cell(result.plan().label()),
-            cell(result.keyHash())));
+    String why = String.join(" ", result.why());
+    Collections.addAll(row, result.audit().verdict(), result.isolation().name(), why);
+    Collections.addAll(
+        row, result.submission(), result.kit(), result.plan().label(), result.keyHash());
     return row;
   }
 
@@ -92,9 +90,9 @@ final class CsvTables {
       hasDetails |= stored.isPresent();
       AboutFile about =
           stored.orElse(new AboutFile(result.id(), result.id(), List.of(), List.of()));
-      String allowed = cell(String.join(" ", about.allowed()));
-      String notes = cell(String.join("; ", about.notes()), MAX_NOTES_LENGTH);
-      rows.add(List.of(cell(result.id()), cell(about.name()), result.status(), allowed, notes));
+      String allowed = String.join(" ", about.allowed());
+      Notes notes = new Notes(String.join("; ", about.notes()));
+      rows.add(List.of(result.id(), about.name(), result.status(), allowed, notes));
     }
     return hasDetails ? table(List.of("id", "name", "status", "allowed", "notes"), rows) : "";
   }
@@ -110,10 +108,10 @@ final class CsvTables {
       for (Student student : StudentsFile.read(all.folder(result)).students()) {
         rows.add(
             List.of(
-                cell(result.id()),
-                cell(student.name()),
-                cell(student.number()),
-                cell(student.email()),
+                result.id(),
+                student.name(),
+                student.number(),
+                student.email(),
                 result.status(),
                 totalPoints(result),
                 result.maxPoints()));
@@ -134,10 +132,11 @@ final class CsvTables {
   }
 
   private static List<Object> testRow(SubmissionResult result, TestResult test) {
+    Optional<FailureGroup> mostFrequent = test.failures().stream().findFirst();
     return List.of(
-        cell(result.id()),
-        cell(test.name()),
-        cell(test.part()),
+        result.id(),
+        test.name(),
+        test.part(),
         test.passed(),
         test.seeds(),
         test.rate(),
@@ -146,13 +145,11 @@ final class CsvTables {
         test.credit(),
         test.points(),
         test.maxPoints(),
-        cell(
-            test.failures().stream()
-                .map(group -> group.count() + " " + group.kind())
-                .collect(Collectors.joining("; "))),
-        // The first invariant violation and the message of the most frequent failure.
-        cell(test.failures().isEmpty() ? "" : test.failures().getFirst().firstWrong()),
-        cell(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
+        test.failures().stream()
+            .map(group -> group.count() + " " + group.kind())
+            .collect(Collectors.joining("; ")),
+        mostFrequent.map(FailureGroup::firstWrong).orElse(""), // the first invariant violation
+        mostFrequent.map(FailureGroup::reason).orElse(""));
   }
 
   /** One row per submission, test and reason for skipping runs. Empty if no run was skipped. */
@@ -162,34 +159,35 @@ final class CsvTables {
       for (SkippedRuns runs : result.skipped()) {
         rows.add(
             List.of(
-                cell(result.id()),
-                cell(runs.test()),
-                cell(runs.part()),
-                runs.count(),
-                runs.run(),
-                cell(runs.reason())));
+                result.id(), runs.test(), runs.part(), runs.count(), runs.run(), runs.reason()));
       }
     }
-    return rows.isEmpty()
-        ? ""
-        : table(List.of("id", "test", "part", "runs", "run", "reason"), rows);
+    List<String> header = List.of("id", "test", "part", "runs", "run", "reason");
+    return rows.isEmpty() ? "" : table(header, rows);
   }
 
+  /** Formats a table, sanitizing every string in it. */
   private static String table(List<String> header, List<List<Object>> rows) throws IOException {
     StringBuilder table = new StringBuilder();
     try (CSVPrinter out = new CSVPrinter(table, CSVFormat.RFC4180)) {
-      out.printRecord(header);
-      out.printRecords(rows);
+      out.printRecord(header.stream().map(CsvTables::toCell).toList());
+      for (List<Object> row : rows) {
+        out.printRecord(row.stream().map(CsvTables::toCell).toList());
+      }
     }
     return table.toString();
   }
 
-  private static String cell(String text) {
-    return cell(text, MAX_CELL_LENGTH);
+  private static Object toCell(Object value) {
+    return switch (value) {
+      case String text -> sanitize(text, MAX_CELL_LENGTH);
+      case Notes(String text) -> sanitize(text, MAX_NOTES_LENGTH);
+      default -> value; // a number or an enum constant
+    };
   }
 
   /** Makes a string safe for a spreadsheet: a single line that cannot be read as a formula. */
-  private static String cell(String text, int maxLength) {
+  private static String sanitize(String text, int maxLength) {
     String safe = PlainText.sanitizeLine(text, maxLength);
     return !safe.isEmpty() && FORMULA_PREFIXES.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
   }

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.TestResult;
 
 /** Exports results in the formats that other programs read. */
 public final class Exports {
@@ -124,13 +125,9 @@ public final class Exports {
       return Optional.empty();
     }
     StringBuilder text = new StringBuilder(FeedbackText.describeStatus(result)).append('\n');
-    result
-        .tests()
-        .forEach(test ->
-            text.append(test.name())
-                .append(": ")
-                .append(FeedbackText.describeOutcome(test))
-                .append('\n'));
+    for (TestResult test : result.tests()) {
+      text.append(test.name()).append(": ").append(FeedbackText.describeOutcome(test)).append('\n');
+    }
     Map<String, Double> scores = new LinkedHashMap<>();
     result.parts().forEach(part -> scores.merge(part.name(), part.points(), Double::sum));
     // The scores must be a single line.

@@ -1,12 +1,14 @@
 package labkit.grader.reports;
 
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
@@ -46,9 +48,7 @@ record FailureCause(List<Occurrence> occurrences) {
   static Stream<FailureCause> groupBy(
       Stream<Occurrence> failures, Function<FailureGroup, String> key) {
     return failures
-        .collect(
-            Collectors.groupingBy(
-                each -> key.apply(each.failure), LinkedHashMap::new, Collectors.toList()))
+        .collect(groupingBy(each -> key.apply(each.failure), LinkedHashMap::new, toList()))
         .values()
         .stream()
         .map(FailureCause::new);

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
+import labkit.events.Plurals;
 import labkit.events.Violation.Certainty;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
@@ -19,6 +20,8 @@ import org.apache.commons.lang3.Strings;
 /** Describes results in words, for the pages and for the text fields of exports. */
 final class FeedbackText {
 
+  static final int MAX_MESSAGE_LENGTH = 2000;
+  static final int MAX_SKIP_REASON_LENGTH = 400;
   private static final int MAX_FAILURES_PER_TEST = 10;
   private static final int MAX_NAME_LENGTH = 80;
 
@@ -38,7 +41,7 @@ final class FeedbackText {
           case REVIEW -> "No grade yet: the course staff must review this submission.";
           case INCOMPLETE -> "No grade yet: grading has not finished.";
         });
-    result.why().forEach(why -> lines.add(PlainText.sanitizeLine(why, 2000)));
+    result.why().forEach(why -> lines.add(PlainText.sanitizeLine(why, MAX_MESSAGE_LENGTH)));
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
         .forEach(part -> lines.add(part.name() + ": " + explanation(part)));
@@ -50,12 +53,10 @@ final class FeedbackText {
   }
 
   private static String describeSkipped(SkippedRuns runs) {
-    return "%s: %d %s not apply, which costs no points: %s"
-        .formatted(
-            sanitizeName(runs.test()),
-            runs.count(),
-            runs.count() == 1 ? "run did" : "runs did",
-            PlainText.sanitizeLine(runs.reason(), 400));
+    String count = pluralize(runs.count(), "run");
+    String reason = PlainText.sanitizeLine(runs.reason(), MAX_SKIP_REASON_LENGTH);
+    return "%s: %s did not apply, which costs no points: %s"
+        .formatted(sanitizeName(runs.test()), count, reason);
   }
 
   /** The reasons for a submission's status, for a page that states the status itself. */
@@ -86,7 +87,7 @@ final class FeedbackText {
 
   /** Such as {@code 1 run} or {@code 2 runs}. */
   static String pluralize(int count, String noun) {
-    return count + " " + noun + (count == 1 ? "" : "s");
+    return Plurals.of(count, noun, noun + "s");
   }
 
   /** Makes the name of a student, part or test safe to display. */
@@ -141,11 +142,8 @@ final class FeedbackText {
         failure.firstWrong().isBlank()
             ? failure.kind()
             : Certainty.SURE.prefix + firstViolation(failure, maxLength);
-    return "%s: %s\n  %s"
-        .formatted(
-            pluralize(failure.count(), "run"),
-            headline,
-            PlainText.sanitizeLine(failure.reason(), maxLength));
+    String reason = PlainText.sanitizeLine(failure.reason(), maxLength);
+    return "%s: %s\n  %s".formatted(pluralize(failure.count(), "run"), headline, reason);
   }
 
   /**

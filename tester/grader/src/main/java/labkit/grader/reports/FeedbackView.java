@@ -1,5 +1,9 @@
 package labkit.grader.reports;
 
+import static labkit.grader.reports.FeedbackText.MAX_MESSAGE_LENGTH;
+import static labkit.grader.reports.FeedbackText.pluralize;
+import static labkit.grader.reports.FeedbackText.sanitizeName;
+
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -21,12 +25,9 @@ import org.apache.commons.lang3.Strings;
  */
 public final class FeedbackView {
 
-  private static final int MAX_MESSAGE_LENGTH = 2000;
-  private static final int MAX_SKIP_REASON_LENGTH = 400;
-
   /**
-   * A phrase in the score explanations that earlier kits stored. It is reworded for display,
-   * because it claims that a test failed even if the test passed.
+   * A phrase in the score explanations that earlier kits stored. The page rewords the phrase, which
+   * claims that a test failed even if the test passed.
    */
   private static final Pattern LEGACY_WORDING =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
@@ -107,10 +108,7 @@ public final class FeedbackView {
     String outcome;
     if (failed.isEmpty()) {
       tone = hasFullCredit && !tests.isEmpty() ? "passed" : "warning";
-      outcome =
-          tests.isEmpty()
-              ? "No test counted"
-              : FeedbackText.pluralize(tests.size(), "test") + " passed";
+      outcome = tests.isEmpty() ? "No test counted" : pluralize(tests.size(), "test") + " passed";
     } else if (failed.stream().allMatch(test -> missingParts.needsMissingPart(result, test))) {
       tone = "warning";
       outcome =
@@ -122,10 +120,10 @@ public final class FeedbackView {
       outcome =
           hasFullCredit
               ? "%d failed, no points lost".formatted(failed.size())
-              : FeedbackText.pluralize(failed.size(), "test") + " failed";
+              : pluralize(failed.size(), "test") + " failed";
     }
     return new PartScore(
-        FeedbackText.sanitizeName(part.name()),
+        sanitizeName(part.name()),
         FeedbackText.formatPoints(part.points()),
         FeedbackText.formatPoints(part.maxPoints()),
         tone,
@@ -190,7 +188,7 @@ public final class FeedbackView {
     FailureGroup failure = example.failure();
     String violation = FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH);
     return new Bug(
-        FeedbackText.sanitizeName(earliestPart(cause)),
+        sanitizeName(earliestPart(cause)),
         Strings.CS.removeStart(violation, Certainty.SUSPECTED.prefix),
         violation.startsWith(Certainty.SUSPECTED.prefix),
         FeedbackText.describeKind(failure.kind()),
@@ -218,8 +216,8 @@ public final class FeedbackView {
         .filter(test -> !test.hasPassed() && !missingParts.needsMissingPart(result, test))
         .map(test ->
             new FailedTest(
-                FeedbackText.sanitizeName(test.name()),
-                FeedbackText.sanitizeName(test.part()),
+                sanitizeName(test.name()),
+                sanitizeName(test.part()),
                 test.passed(),
                 test.seeds(),
                 test.notRun(),
@@ -230,7 +228,7 @@ public final class FeedbackView {
   public List<String> passedTests() {
     return result.tests().stream()
         .filter(TestResult::hasPassed)
-        .map(test -> FeedbackText.sanitizeName(test.name()))
+        .map(test -> sanitizeName(test.name()))
         .toList();
   }
 
@@ -244,9 +242,9 @@ public final class FeedbackView {
     return result.skipped().stream()
         .map(runs ->
             new Skip(
-                FeedbackText.sanitizeName(runs.test()),
+                sanitizeName(runs.test()),
                 runs.count(),
-                PlainText.sanitizeLine(runs.reason(), MAX_SKIP_REASON_LENGTH)))
+                PlainText.sanitizeLine(runs.reason(), FeedbackText.MAX_SKIP_REASON_LENGTH)))
         .toList();
   }
 }

@@ -12,8 +12,6 @@ import labkit.grader.marks.TestResult;
 /** Formats a result as {@code /autograder/results/results.json} for Gradescope. */
 final class GradescopeOutput {
 
-  private static final int MAX_MESSAGE_LENGTH = 2000;
-
   private GradescopeOutput() {}
 
   private record Results(
@@ -62,7 +60,7 @@ final class GradescopeOutput {
               test.points(),
               test.maxPoints(),
               test.hasPassed() ? "passed" : "failed",
-              FeedbackText.describeDetails(test, MAX_MESSAGE_LENGTH),
+              FeedbackText.describeDetails(test, FeedbackText.MAX_MESSAGE_LENGTH),
               "text",
               "visible"));
     }

@@ -1,5 +1,7 @@
 package labkit.grader.reports;
 
+import static labkit.grader.reports.FeedbackText.MAX_MESSAGE_LENGTH;
+
 import java.io.StringWriter;
 import java.util.Locale;
 import javax.xml.stream.XMLOutputFactory;
@@ -7,6 +9,7 @@ import javax.xml.stream.XMLStreamException;
 import javax.xml.stream.XMLStreamWriter;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 
 /**
@@ -14,8 +17,6 @@ import labkit.grader.marks.TestResult;
  * one test.
  */
 final class JUnitXml {
-
-  private static final int MAX_MESSAGE_LENGTH = 2000;
 
   private final XMLStreamWriter out;
 
@@ -38,8 +39,9 @@ final class JUnitXml {
   private void write(SubmissionResult result) throws XMLStreamException {
     // An extra test case reports the status, since a submission can pass every test yet have no
     // grade.
-    boolean hasStatusCase =
-        result.tests().isEmpty() || result.status() != SubmissionResult.Status.GRADED;
+    boolean isGraded = result.status() == Status.GRADED;
+    boolean hasStatusCase = result.tests().isEmpty() || !isGraded;
+    boolean hasNothingToGrade = isGraded && result.maxPoints() == 0;
     long passed = result.tests().stream().filter(TestResult::hasPassed).count();
     long failed = result.tests().stream().filter(test -> test.failed() > 0).count();
     // Tests with no failed run, but with seeds that have not run.
@@ -50,26 +52,24 @@ final class JUnitXml {
     writeAttribute("name", result.id());
     writeAttribute("tests", result.tests().size() + (hasStatusCase ? 1 : 0));
     writeAttribute("failures", failed);
-    writeAttribute("errors", undecided + (hasStatusCase && !hasNothingToGrade(result) ? 1 : 0));
+    writeAttribute("errors", undecided + (hasStatusCase && !hasNothingToGrade ? 1 : 0));
     writeAttribute("skipped", 0);
     writeAttribute("time", seconds(result.cost().cpuSeconds()));
     for (TestResult test : result.tests()) {
       boolean hasFailed = test.failed() > 0;
-      String outcome =
-          FeedbackText.describeOutcome(test); // mentions any runs that are still missing
       startTestCase(test.part(), test.name());
       if (!test.hasPassed()) {
         writeProblem(
             hasFailed ? "failure" : "error",
             hasFailed ? test.failures().getFirst().kind() : "undecided",
-            outcome,
+            FeedbackText.describeOutcome(test), // mentions any runs that are still missing
             FeedbackText.describeDetails(test, MAX_MESSAGE_LENGTH));
       }
       out.writeEndElement();
     }
     if (hasStatusCase) {
       startTestCase("submission", result.status().name());
-      if (!hasNothingToGrade(result)) {
+      if (!hasNothingToGrade) {
         String status = FeedbackText.describeStatus(result);
         writeProblem(
             "error", result.status().name(), status.lines().findFirst().orElse(""), status);
@@ -86,10 +86,6 @@ final class JUnitXml {
     writeAttribute("classname", group);
     writeAttribute("name", name);
     writeAttribute("time", seconds(0));
-  }
-
-  private static boolean hasNothingToGrade(SubmissionResult result) {
-    return result.status() == SubmissionResult.Status.GRADED && result.maxPoints() == 0;
   }
 
   private void writeProblem(String element, String type, String message, String text)

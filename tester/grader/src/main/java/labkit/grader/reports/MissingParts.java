@@ -3,6 +3,7 @@ package labkit.grader.reports;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import labkit.events.Plurals;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftImplementation;
@@ -24,8 +26,8 @@ import labkit.grader.marks.TestResult;
 import labkit.runner.UsageException;
 
 /**
- * Records which parts each submission in a class has not implemented. A test that fails because its
- * own part or a prerequisite is missing is no evidence of a bug.
+ * Records which lab parts, such as 3C, each student has not implemented. A test that fails because
+ * its own part or a prerequisite is missing is no evidence of a bug.
  */
 public final class MissingParts {
 
@@ -45,9 +47,9 @@ public final class MissingParts {
       testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
 
   /** Each submission's unimplemented parts, including those that were not submitted at all. */
-  private final Map<String, SortedSet<String>> unimplementedById = new HashMap<>();
+  private final Map<String, Set<String>> unimplementedById = new HashMap<>();
 
-  private final Map<String, SortedSet<String>> notSubmittedById = new HashMap<>();
+  private final Map<String, Set<String>> notSubmittedById = new HashMap<>();
 
   /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
@@ -101,8 +103,7 @@ public final class MissingParts {
 
   /** The unimplemented parts, limited to those that the plan tests. */
   private SortedSet<String> unimplemented(SubmissionResult result) {
-    SortedSet<String> parts =
-        new TreeSet<>(unimplementedById.getOrDefault(result.id(), new TreeSet<>()));
+    SortedSet<String> parts = new TreeSet<>(unimplementedById.getOrDefault(result.id(), Set.of()));
     parts.retainAll(result.tests().stream().map(this::labPart).toList());
     return parts;
   }
@@ -114,22 +115,25 @@ public final class MissingParts {
 
   /** Whether the test needs a part that the submission has not implemented. */
   public boolean needsMissingPart(SubmissionResult result, TestResult test) {
-    Set<String> parts = unimplementedById.getOrDefault(result.id(), new TreeSet<>());
+    String part = labPart(test);
     Set<String> needed = partsNeededBy(test);
-    if (Set.of("4A", "4B").contains(labPart(test))) {
+    if (Set.of("4A", "4B").contains(part)) {
       needed.remove("3D"); // snapshots are not needed before 4C
       if (!TestList.dependsOnPart(test.name(), "3C")) {
         needed.remove("3C"); // only tests that restart servers need persistence
       }
     }
-    if (TestList.passesWithoutItsPart(test.name())
-        && !notSubmittedById.getOrDefault(result.id(), new TreeSet<>()).contains(labPart(test))) {
-      needed.remove(labPart(test));
+    if (TestList.passesWithoutItsPart(test.name()) && wasSubmitted(result, part)) {
+      needed.remove(part);
     }
     if (ranOnKitRaft(test)) {
-      needed.removeIf(part -> part.startsWith("3"));
+      needed.removeIf(name -> name.startsWith("3"));
     }
-    return parts.stream().anyMatch(needed::contains);
+    return !Collections.disjoint(needed, unimplementedById.getOrDefault(result.id(), Set.of()));
+  }
+
+  private boolean wasSubmitted(SubmissionResult result, String part) {
+    return !notSubmittedById.getOrDefault(result.id(), Set.of()).contains(part);
   }
 
   /** The test's own part and all the parts that it builds on. */
@@ -153,15 +157,12 @@ public final class MissingParts {
   String unimplementedRanges(SubmissionResult result) {
     SortedSet<String> parts = unimplemented(result);
     List<String> ranges = new ArrayList<>();
-    int first = 0;
+    int first = 0; // where the current range starts
     for (int i = 0; i < standardParts.size(); i++) {
       if (!parts.contains(standardParts.get(i))) {
         first = i + 1;
       } else if (i + 1 == standardParts.size() || !parts.contains(standardParts.get(i + 1))) {
-        ranges.add(
-            first == i
-                ? standardParts.get(i)
-                : standardParts.get(first) + " to " + standardParts.get(i));
+        ranges.add(standardParts.get(first) + (first == i ? "" : " to " + standardParts.get(i)));
       }
     }
     parts.stream().filter(part -> !standardParts.contains(part)).forEach(ranges::add);
@@ -175,19 +176,17 @@ public final class MissingParts {
         .filter(test -> !test.hasPassed() && needsMissingPart(result, test))
         .forEach(test -> failing.merge(labPart(test), 1, Integer::sum));
     SortedSet<String> parts = unimplemented(result);
-    Set<String> missing = notSubmittedById.getOrDefault(result.id(), new TreeSet<>());
     List<String> sentences = new ArrayList<>();
-    failing.forEach((part, tests) ->
-        sentences.add(
-            "%s %s, so %s."
-                .formatted(
-                    part,
-                    missing.contains(part)
-                        ? "was not submitted"
-                        : parts.contains(part)
-                            ? "is not implemented yet"
-                            : "depends on an earlier part that is not implemented yet",
-                    tests == 1 ? "1 test fails" : tests + " tests fail")));
+    failing.forEach((part, count) -> {
+      String cause =
+          parts.contains(part)
+              ? "is not implemented yet"
+              : "depends on an earlier part that is not implemented yet";
+      String effect = Plurals.of(count, "test fails", "tests fail");
+      sentences.add(
+          "%s %s, so %s."
+              .formatted(part, wasSubmitted(result, part) ? cause : "was not submitted", effect));
+    });
     return sentences;
   }
 }

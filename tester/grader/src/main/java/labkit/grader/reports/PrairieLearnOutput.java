@@ -36,7 +36,7 @@ final class PrairieLearnOutput {
   static String format(SubmissionResult result) {
     String status = FeedbackText.describeStatus(result);
     // Shorten the messages until the file fits. The score is always kept.
-    return IntStream.of(2000, 500, 100, 0)
+    return IntStream.of(FeedbackText.MAX_MESSAGE_LENGTH, 500, 100, 0)
         .mapToObj(maxLength -> toJson(result, status, tests(result, maxLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
@@ -61,16 +61,11 @@ final class PrairieLearnOutput {
   }
 
   private static String toJson(SubmissionResult result, String status, List<Test> tests) {
-    boolean hasGrade = result.points().isPresent();
     double score = result.maxPoints() == 0 ? 0 : result.points().orElse(0) / result.maxPoints();
-    return Exports.PRETTY_JSON.toJson(
-            new Results(
-                hasGrade,
-                score,
-                status,
-                status,
-                hasGrade ? List.of() : List.of(status),
-                hasGrade ? tests : List.of()))
-        + "\n";
+    Results results =
+        result.points().isPresent()
+            ? new Results(true, score, status, status, List.of(), tests)
+            : new Results(false, score, status, status, List.of(status), List.of());
+    return Exports.PRETTY_JSON.toJson(results) + "\n";
   }
 }

@@ -53,8 +53,8 @@ final class ReplayCommands {
   }
 
   /**
-   * Runs the student's replay command on the stored submission. If there is no such command, the
-   * result is a grader command that needs the secret seed key.
+   * The student's replay command, changed to use the stored copy of the submission. If the student
+   * has no such command, returns a grader command that needs the secret seed key.
    */
   String forInstructor(Occurrence occurrence) {
     if (occurrence.replayCommand().isEmpty()) {
@@ -69,9 +69,8 @@ final class ReplayCommands {
     String solution =
         shellQuote(sources.toString())
             + (lacksRaft(sources, occurrence.test()) ? USE_KIT_RAFT : "");
-    return occurrence
-        .replayCommand()
-        .replaceFirst("^make ", Matcher.quoteReplacement("make SOLUTION=" + solution + " "));
+    String prefix = Matcher.quoteReplacement("make SOLUTION=" + solution + " ");
+    return occurrence.replayCommand().replaceFirst("^make ", prefix);
   }
 
   /** Whether the test needs a Raft and the student did not submit one. */

@@ -72,13 +72,12 @@ public final class Triage {
   }
 
   private List<Entry> withoutResult() {
-    return all.missing().stream()
-        .map(missing ->
-            new Entry(
-                SubmissionLink.withoutPage(missing.id()),
-                "",
-                List.of(PlainText.sanitizeLine(missing.reason(), MAX_REASON_LENGTH))))
-        .toList();
+    List<Entry> entries = new ArrayList<>();
+    for (ClassResults.Missing missing : all.missing()) {
+      String reason = PlainText.sanitizeLine(missing.reason(), MAX_REASON_LENGTH);
+      entries.add(new Entry(SubmissionLink.withoutPage(missing.id()), "", List.of(reason)));
+    }
+    return entries;
   }
 
   /** Lowest score first. */

@@ -38,7 +38,7 @@ final class UnimplementedParts {
    */
   private static final Pattern YOUR_CODE = Pattern.compile("Your code here \\((\\d[A-Z])");
 
-  /** Any code that persists Raft's state makes this call, even outside the skeleton's method. */
+  /** This call shows that persistence is implemented, even if the skeleton's method is unused. */
   private static final String SAVE_CALL = ".save(";
 
   private static final String PERSISTENCE_PART = "3C";
@@ -82,6 +82,7 @@ final class UnimplementedParts {
     SortedSet<String> parts = new TreeSet<>();
     skeleton.forEach((name, method) -> {
       Matcher placeholder = YOUR_CODE.matcher(method.source());
+      // A method's key starts with the path of its file.
       Path packageFolder = sources.resolve(name.replaceFirst("/.*", ""));
       if (placeholder.find() && Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
         parts.add(placeholder.group(1));
@@ -131,7 +132,7 @@ final class UnimplementedParts {
           public Void visitMethod(MethodTree method, Void argument) {
             int start = (int) positions.getStartPosition(unit, method);
             int end = (int) positions.getEndPosition(unit, method);
-            boolean isConstructor = method.getReturnType() == null; // every part edits these
+            boolean isConstructor = method.getReturnType() == null; // shared by all parts
             if (method.getBody() != null && !isConstructor && 0 <= start && start < end) {
               methods.put(
                   "%s %s %d".formatted(file, method.getName(), method.getParameters().size()),

@@ -74,7 +74,7 @@ final class ArchiveReader {
       if (isZip(name)) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
           for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-            add(content, prefix + name(entry), zip, entry);
+            addZipEntry(content, prefix + name(entry), zip, entry);
           }
         }
       } else {
@@ -92,7 +92,8 @@ final class ArchiveReader {
 
   // ---- Zip
 
-  static void add(SubmissionContent content, String path, ZipFile zip, ZipArchiveEntry entry)
+  static void addZipEntry(
+      SubmissionContent content, String path, ZipFile zip, ZipArchiveEntry entry)
       throws IOException {
     content.add(path, kind(entry), entry.getTime(), () -> open(zip, entry));
   }
@@ -170,7 +171,7 @@ final class ArchiveReader {
     return isOther ? Kind.OTHER : Kind.FILE;
   }
 
-  /** Guards against decompression bombs, counting even the entries that are skipped. */
+  /** Stops decompression bombs. The limit also counts the entries that are skipped. */
   private static InputStream withSizeLimit(InputStream bytes) throws IOException {
     return BoundedInputStream.builder()
         .setInputStream(bytes)

@@ -28,13 +28,12 @@ import java.util.stream.Stream;
 final class BrightspaceDate {
 
   /** Brightspace's languages. Month names do not conflict between them. */
+  private static final String LANGUAGE_TAGS =
+      "ar ca cy da de en en-GB en-CA es es-MX fil fr fr-CA ga haw hi ja ko mi nl pl pt ru"
+          + " sv th tr ur vi zh zh-TW";
+
   private static final List<Locale> LANGUAGES =
-      Stream.of(
-              ("ar ca cy da de en en-GB en-CA es es-MX fil fr fr-CA ga haw hi ja ko mi nl pl pt ru"
-                      + " sv th tr ur vi zh zh-TW")
-                  .split(" "))
-          .map(Locale::forLanguageTag)
-          .toList();
+      Stream.of(LANGUAGE_TAGS.split(" ")).map(Locale::forLanguageTag).toList();
 
   private static final Map<String, Month> MONTHS = new HashMap<>();
 
@@ -114,15 +113,15 @@ final class BrightspaceDate {
     }
   }
 
-  /** Converts a time such as 612 (6:12) to minutes since midnight. */
+  /** Converts a time such as 612 (6:12), applying any AM or PM marker in {@code text}. */
   private static int minutesSinceMidnight(String time, String text) {
     int number = Integer.parseInt(time);
-    boolean isAfternoon = PM_MARKER.matcher(text).find();
     int hour = number / 100;
-    return number % 100
-        + 60
-            * (isAfternoon || AM_MARKER.matcher(text).find()
-                ? hour % 12 + (isAfternoon ? 12 : 0)
-                : hour);
+    if (PM_MARKER.matcher(text).find()) {
+      hour = hour % 12 + 12;
+    } else if (AM_MARKER.matcher(text).find()) {
+      hour %= 12;
+    }
+    return 60 * hour + number % 100;
   }
 }

@@ -16,9 +16,9 @@ import labkit.grader.marks.Isolation;
  * A bubblewrap sandbox, with no network, no other processes, and only the files that the process
  * needs. The sandbox ends when its process or this JVM does.
  *
- * <p>If this JVM runs as root, there is no user namespace and the process runs as an otherwise
- * unused user, because root is exempt from the process limit. Files that this user cannot read are
- * copied for it.
+ * <p>Root is exempt from the limit on the number of processes. So if this JVM runs as root, the
+ * process runs as a {@link SandboxUser} instead of in a user namespace. Files that this user cannot
+ * read are copied for it.
  */
 final class BubblewrapSandbox extends Sandbox {
 
@@ -60,7 +60,7 @@ final class BubblewrapSandbox extends Sandbox {
   public List<String> wrapCommand(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
-    Mounts mounts = new Mounts(supportedOptions, limits, this::readable);
+    Mounts mounts = new Mounts(supportedOptions, limits, this::copyIfUnreadable);
     mounts.addSystem();
     writable.forEach(mounts::addWritable);
     mounts.addReadOnly(readOnly);
@@ -83,8 +83,8 @@ final class BubblewrapSandbox extends Sandbox {
     return List.copyOf(wrapped);
   }
 
-  /** The path itself, or a copy if the sandbox's user cannot read it. */
-  private Path readable(Path path) throws IOException {
+  /** Returns the path itself if the sandbox's user can read it, and otherwise a readable copy. */
+  private Path copyIfUnreadable(Path path) throws IOException {
     if (user.isEmpty() || ReadableFiles.isReadable(path)) {
       return path;
     }

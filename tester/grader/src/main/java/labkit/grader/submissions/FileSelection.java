@@ -38,7 +38,7 @@ final class FileSelection {
 
   /** Throws if there are no files to grade, or if it is ambiguous which ones count. */
   Submission toSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
-    SortedMap<String, SourceFile> files = new SourceRoots(content, notes).files();
+    SortedMap<String, SourceFile> files = new SourceRoots(content, notes).selectFiles();
     notes.addAll(content.problems());
     removeKitCopies(files);
     Set<String> needed = neededPackages(files);
@@ -64,10 +64,7 @@ final class FileSelection {
             .map(Path::of)
             .toList();
     Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(candidates, file -> text(files, file)));
-    candidates.stream()
-        .filter(this::isInGradedPackage)
-        .filter(KitFiles::isKitFile)
-        .forEach(copies::add);
+    copies.addAll(candidates.stream().filter(this::isKitFileInGradedPackage).toList());
     for (Path copy : copies) {
       // A contract is an interface or message type that the kit provides.
       if (KitFiles.isEditedContract(copy, text(files, copy))) {
@@ -80,8 +77,8 @@ final class FileSelection {
   }
 
   /** Outside the graded labs, a file that has a kit file's path may be the student's own. */
-  private boolean isInGradedPackage(Path file) {
-    return content.labPackages().contains(file.getName(0).toString());
+  private boolean isKitFileInGradedPackage(Path file) {
+    return content.labPackages().contains(file.getName(0).toString()) && KitFiles.isKitFile(file);
   }
 
   private static String text(SortedMap<String, SourceFile> files, Path file) {
@@ -107,6 +104,7 @@ final class FileSelection {
     return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
   }
 
+  /** Adds the file to those that are graded, or records why it is refused. */
   private void select(String path, SourceFile source) {
     if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
       refuse(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));

@@ -27,6 +27,10 @@ final class GradescopeStudents {
    */
   private static final Pattern SUBMISSION_FIELD = Pattern.compile("  :?[a-z_]+:.*");
 
+  /** A character's code in four or two hexadecimal digits, or any other escaped character. */
+  private static final Pattern ESCAPE =
+      Pattern.compile("\\\\(?:u([0-9A-Fa-f]{4})|x([0-9A-Fa-f]{2})|(.))");
+
   private GradescopeStudents() {}
 
   static Map<String, List<Student>> parse(byte[] file) {
@@ -73,7 +77,7 @@ final class GradescopeStudents {
     if (!value.startsWith("\"") || !value.endsWith("\"") || value.length() < 2) {
       return value;
     }
-    return Pattern.compile("\\\\(?:u([0-9A-Fa-f]{4})|x([0-9A-Fa-f]{2})|(.))")
+    return ESCAPE
         .matcher(value.substring(1, value.length() - 1))
         .replaceAll(matcher -> {
           String code = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);

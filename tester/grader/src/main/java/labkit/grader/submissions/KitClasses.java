@@ -45,10 +45,10 @@ public final class KitClasses {
 
   /** Opens the kit in the working directory, compiling the tests if necessary. */
   public static KitClasses open() throws IOException {
+    // Validate the list of classes that submissions may use, or every submission would be blamed.
     try {
-      // Validates the list of classes that submissions may use.
       AllowList.ofKit();
-    } catch (IllegalArgumentException e) { // fail now, or every submission would be blamed
+    } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     Submission reference = readKitSources(Lab.MAIN);
@@ -79,14 +79,12 @@ public final class KitClasses {
     reference.writeTo(folder.resolve("src"));
     Path referenceClasses = Files.createDirectories(folder.resolve("solution"));
     compile(FileTree.files(folder.resolve("src")), List.of(), referenceClasses);
-    compile(
-        KitFiles.tests(),
-        List.of(referenceClasses),
-        Files.createDirectories(folder.resolve("tests")));
+    Path testClasses = Files.createDirectories(folder.resolve("tests"));
+    compile(KitFiles.tests(), List.of(referenceClasses), testClasses);
     for (Path test : KitFiles.tests()) {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
-    // As for a submission, make exceptions in executor tasks reach the tester.
+    // Instrument the reference like a submission, so that the tests see exceptions in its tasks.
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
   }
 
@@ -113,10 +111,11 @@ public final class KitClasses {
    * A worker's class path for each Raft implementation (the student's or the kit's); empty if the
    * submission is not compiled.
    */
-  public Map<RaftImplementation, String> classPaths(Path folder, Set<RaftImplementation> rafts) {
+  public Map<RaftImplementation, String> classPaths(
+      Path submissionFolder, Set<RaftImplementation> rafts) {
     Map<RaftImplementation, String> classPaths = new EnumMap<>(RaftImplementation.class);
     for (RaftImplementation raft : rafts) {
-      Path classes = classesFolder(folder, raft);
+      Path classes = classesFolder(submissionFolder, raft);
       if (!Files.isDirectory(classes)) {
         return Map.of();
       }
@@ -125,8 +124,8 @@ public final class KitClasses {
     return classPaths;
   }
 
-  static Path classesFolder(Path folder, RaftImplementation raft) {
-    return folder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
+  static Path classesFolder(Path submissionFolder, RaftImplementation raft) {
+    return submissionFolder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
   }
 
   /** A worker's class path for the reference solution, which is known to start. */
@@ -148,6 +147,7 @@ public final class KitClasses {
     return submission.isRefused() ? submission : withReferencePackages(submission, missing);
   }
 
+  /** A copy of the submission with these packages replaced by the reference solution's. */
   Submission withReferencePackages(Submission submission, List<String> packages) {
     SortedMap<String, byte[]> all = new TreeMap<>(submission.files());
     for (String name : packages) {

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import labkit.KitJar;
 import labkit.Lab;
@@ -33,10 +34,8 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
 
   static KitHash ofThisKit() throws IOException {
     List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
-    files.addAll(
-        List.of(
-            ProjectLayout.CURRENT.buildFile("sim.args"),
-            ProjectLayout.CURRENT.buildFile("jvm.args")));
+    files.add(ProjectLayout.CURRENT.buildFile("sim.args"));
+    files.add(ProjectLayout.CURRENT.buildFile("jvm.args"));
     List<Path> libraries =
         KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
@@ -67,11 +66,8 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
 
   private void addJar(ShortHash hash) throws IOException {
     try (JarFile file = new JarFile(jar.toFile())) {
-      for (JarEntry entry :
-          file.stream()
-              .filter(KitHash::affectsRuns)
-              .sorted(Comparator.comparing(JarEntry::getName))
-              .toList()) {
+      Stream<JarEntry> entries = file.stream().filter(KitHash::affectsRuns);
+      for (JarEntry entry : entries.sorted(Comparator.comparing(JarEntry::getName)).toList()) {
         hash.add(entry.getName()).add(file.getInputStream(entry).readAllBytes());
       }
     }

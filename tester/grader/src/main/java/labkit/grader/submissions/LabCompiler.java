@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.grader.submissions.SandboxedProgram.Result;
@@ -47,6 +48,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     for (Lab lab : fewestPackagesFirst()) {
       Set<String> stillExcluded = new TreeSet<>(excluded);
       stillExcluded.removeAll(lab.packages());
+      // With nothing excluded, this would repeat the compilation that just failed.
       boolean isWorthTrying = excluded.contains(lab.testPackage()) && !stillExcluded.isEmpty();
       if (isWorthTrying && compiler.compile(sources, classes, stillExcluded).isEmpty()) {
         excluded = stillExcluded;
@@ -81,7 +83,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();
     List<String> testClasses = submitted.stream().map(Lab::testClass).toList();
-    Map<String, String> problems = problems(testClasses, tests, classes);
+    Map<String, String> problems = findCompileErrors(testClasses, tests, classes);
     List<String> messages = LabTestCheck.describeProblems(problems, submitted);
     if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
       return messages;
@@ -91,7 +93,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   }
 
   /** Maps each test class that does not compile to the reason. */
-  private Map<String, String> problems(List<String> testClasses, Path tests, Path classes)
+  private Map<String, String> findCompileErrors(List<String> testClasses, Path tests, Path classes)
       throws IOException {
     List<String> arguments = new ArrayList<>(List.of(LabTestCheck.class.getName()));
     arguments.add(tests.toAbsolutePath().toString());
@@ -100,10 +102,8 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     Result result = SandboxedProgram.runKitClass(sandbox, arguments, tests, classes);
     Map<String, String> problems = new LinkedHashMap<>();
     if (result.status() == 0) {
-      PROBLEM
-          .matcher(result.output())
-          .results()
-          .forEach(match -> problems.put(match.group(1), match.group(2)));
+      Matcher matcher = PROBLEM.matcher(result.output());
+      matcher.results().forEach(match -> problems.put(match.group(1), match.group(2)));
     } else {
       testClasses.forEach(test ->
           problems.put(test, "the compiler exited with status %d".formatted(result.status())));

@@ -3,8 +3,9 @@ package labkit.grader.submissions;
 import java.text.Normalizer;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Collectors;
+import org.apache.commons.lang3.StringUtils;
 
 /** Transliterates names to ASCII, where a customary spelling exists. */
 final class LatinLetters {
@@ -30,12 +31,11 @@ final class LatinLetters {
 
   /** Strips accents, and drops letters that have no customary equivalent. */
   static String transliterate(String name) {
-    StringBuilder latin = new StringBuilder();
-    Normalizer.normalize(name, Normalizer.Form.NFD)
+    return Normalizer.normalize(name, Normalizer.Form.NFD)
         .codePoints()
         .filter(c -> Character.getType(c) != Character.NON_SPACING_MARK)
-        .forEach(c -> latin.append(letter(c)));
-    return latin.toString();
+        .mapToObj(LatinLetters::letter)
+        .collect(Collectors.joining());
   }
 
   private static String letter(int c) {
@@ -43,8 +43,6 @@ final class LatinLetters {
       return Character.toString(c);
     }
     String latin = LATIN_BY_CODE_POINT.getOrDefault(Character.toLowerCase(c), "");
-    return Character.isUpperCase(c) && !latin.isEmpty()
-        ? latin.substring(0, 1).toUpperCase(Locale.ROOT) + latin.substring(1)
-        : latin;
+    return Character.isUpperCase(c) ? StringUtils.capitalize(latin) : latin;
   }
 }

@@ -8,8 +8,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A parsed file or folder name from an LMS export. The end of such a name is the student's own file
- * name, which could imitate the LMS's pattern, so the patterns take the earliest match.
+ * A parsed file or folder name from the export of a learning management system (LMS). The end of
+ * such a name is the student's own file name, which could imitate the LMS's pattern, so the
+ * patterns take the earliest match.
  *
  * @param studentKey identifies the student within the class
  * @param name the student's name as the LMS spells it
@@ -64,19 +65,19 @@ record LmsFileName(
               + "(?<date>(?:20\\d\\d-\\d\\d?-\\d\\d?|[^-]*20\\d\\d)[^-]*\\d[^-]*?)(?: ?- ?(?<file>.+))?",
           Pattern.DOTALL);
 
-  /** Normalizes the student's name, because macOS stores ü as two code points. */
-  LmsFileName normalized(Normalizer.Form form) {
-    return new LmsFileName(
-        Normalizer.normalize(studentKey, form),
-        Normalizer.normalize(name, form),
-        number,
-        attempt,
-        file,
-        isReceipt,
-        isLate);
+  /** A name that no LMS pattern was applied to, so it has no original file name. */
+  static LmsFileName of(String studentKey, String name, String number, String attempt) {
+    return new LmsFileName(studentKey, name, number, attempt, "", false, false);
   }
 
-  /** Returns empty if the name follows no known LMS's pattern. */
+  /** Normalizes the student's name, because macOS stores ü as two code points. */
+  LmsFileName normalized(Normalizer.Form form) {
+    String newKey = Normalizer.normalize(studentKey, form);
+    String newName = Normalizer.normalize(name, form);
+    return new LmsFileName(newKey, newName, number, attempt, file, isReceipt, isLate);
+  }
+
+  /** Returns empty if the name follows no LMS's pattern. See also {@link #isCanvasExport}. */
   static Optional<LmsFileName> parse(String name, boolean isCanvas) {
     Matcher match = MOODLE.matcher(name);
     if (match.matches()) {
@@ -106,14 +107,10 @@ record LmsFileName(
 
   private static LmsFileName fromMatch(
       Matcher match, String studentKey, String attempt, boolean isReceipt) {
+    String number = groupOrEmpty(match, "number");
+    String file = groupOrEmpty(match, "file");
     return new LmsFileName(
-        studentKey,
-        match.group("name"),
-        groupOrEmpty(match, "number"),
-        attempt,
-        groupOrEmpty(match, "file"),
-        isReceipt,
-        false);
+        studentKey, match.group("name"), number, attempt, file, isReceipt, false);
   }
 
   private static LmsFileName fromCanvasMatch(Matcher match) {

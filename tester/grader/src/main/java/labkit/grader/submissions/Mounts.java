@@ -15,7 +15,7 @@ final class Mounts {
   private static final Path ROOT = Path.of("/");
   private static final Path TMP = Path.of("/tmp");
 
-  /** On most systems these are links into /usr. */
+  /** On most systems these are links into /usr, which the sandbox recreates as links. */
   private static final List<String> TOP_LEVEL_FOLDERS =
       List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32");
 

@@ -134,7 +134,7 @@ public abstract sealed class Sandbox implements AutoCloseable
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException;
 
-  /** Starts a {@link #wrapCommand} with piped streams. */
+  /** Starts a command in the sandbox, with piped streams. See {@link #wrapCommand}. */
   public final Process start(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
@@ -194,12 +194,8 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   private void probe() throws MachineException, IOException {
-    Process process =
-        start(
-            List.of("/usr/bin/env", "true"),
-            List.of(newFolder()),
-            List.of(),
-            ProcessLimits.forCompiler());
+    List<String> command = List.of("/usr/bin/env", "true");
+    Process process = start(command, List.of(newFolder()), List.of(), ProcessLimits.forCompiler());
     try {
       if (!process.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         String error = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);

@@ -126,7 +126,7 @@ final class SandboxUser implements AutoCloseable {
     }
   }
 
-  boolean hasProcesses() throws IOException {
+  private boolean hasProcesses() throws IOException {
     try (Stream<Path> entries = Files.list(PROC)) {
       for (Path entry : entries.toList()) {
         if (entry.getFileName().toString().matches("[0-9]+") && isLiveProcessOfUser(entry)) {

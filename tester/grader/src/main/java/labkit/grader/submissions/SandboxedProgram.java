@@ -78,14 +78,13 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
     command.addAll(arguments);
-    Result result = runOnce(command, readOnly, strippedPath);
-    // Retry if something else killed the process, since that says nothing about the submission.
-    for (int attempts = 1;
-        result.status() == SIGKILL_STATUS && attempts < MAX_ATTEMPTS;
-        attempts++) {
-      result = runOnce(command, readOnly, strippedPath);
+    for (int attempt = 1; ; attempt++) {
+      Result result = runOnce(command, readOnly, strippedPath);
+      // Retry if something else killed the process, since that says nothing about the submission.
+      if (result.status() != SIGKILL_STATUS || attempt == MAX_ATTEMPTS) {
+        return result;
+      }
     }
-    return result;
   }
 
   private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
@@ -128,7 +127,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     }
   }
 
-  /** Returns which limit the program exceeded, or an empty string if it exited by itself. */
+  /** Waits for the program, and returns which limit it exceeded; empty if it exited by itself. */
   private String awaitExit(Process process) throws InterruptedException {
     long deadlineNanos = System.nanoTime() + WALL_TIME_FACTOR * cpuLimit.toNanos();
     while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {

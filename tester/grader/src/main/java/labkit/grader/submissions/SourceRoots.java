@@ -1,5 +1,7 @@
 package labkit.grader.submissions;
 
+import static labkit.grader.submissions.SubmissionNames.quoted;
+
 import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -19,8 +21,10 @@ import org.apache.commons.lang3.StringUtils;
 /**
  * Finds a submission's source roots: the folders that contain lab packages. If several archives
  * contain the same package, the most recent one counts.
+ *
+ * @param notes receives an explanation of each choice between several candidates
  */
-final class SourceRoots {
+record SourceRoots(SubmissionContent content, List<String> notes) {
 
   private static final String MAVEN_ROOT = "src/main/java/";
   private static final Pattern NUMBER = Pattern.compile("\\d+");
@@ -28,15 +32,6 @@ final class SourceRoots {
 
   /** What browsers and LMSs append to a duplicate file name. */
   private static final Pattern DUPLICATE_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
-
-  private final SubmissionContent content;
-  private final List<String> notes;
-
-  /** Each choice between several candidates is explained in a message added to {@code notes}. */
-  SourceRoots(SubmissionContent content, List<String> notes) {
-    this.content = content;
-    this.notes = notes;
-  }
 
   /** A source root, its files by relative path, and the lab packages that it contains. */
   private record Root(String path, SortedMap<String, SourceFile> files, List<String> labs) {
@@ -59,7 +54,7 @@ final class SourceRoots {
   }
 
   /** The files to grade, by their paths relative to the source root. */
-  SortedMap<String, SourceFile> files() throws SubmissionRejectedException {
+  SortedMap<String, SourceFile> selectFiles() throws SubmissionRejectedException {
     List<Root> roots = content.sourceRoots().stream().map(this::root).toList();
     if (roots.isEmpty()) {
       return placeByPackage();
@@ -76,7 +71,7 @@ final class SourceRoots {
               roots.stream().map(Root::path).filter(it -> !it.equals(root.path));
           notes.add(
               "ignored these folders, because an enclosing folder has the same lab packages: "
-                  + SubmissionNames.quoted(others));
+                  + quoted(others));
         }
         return root.files();
       }
@@ -132,14 +127,12 @@ final class SourceRoots {
         < candidates.size()) {
       throw new SubmissionRejectedException(
           "has lab packages in several folders (%s); submit only one of them"
-              .formatted(SubmissionNames.quoted(candidates.stream().map(Root::path).sorted())));
+              .formatted(quoted(candidates.stream().map(Root::path).sorted())));
     }
+    String latest = quoted(candidates.getLast().path());
     notes.add(
         "found %d versions of package %s; grading the latest, in %s"
-            .formatted(
-                candidates.size(),
-                labPackage,
-                SubmissionNames.quoted(candidates.getLast().path())));
+            .formatted(candidates.size(), labPackage, latest));
   }
 
   /** Sorts {@code lab4} before {@code lab4-9}, and that before {@code lab4-10}. */
@@ -163,19 +156,14 @@ final class SourceRoots {
       Matcher declared = PACKAGE.matcher(SourceText.of(file.getValue().bytes()).text());
       if (declared.find()) {
         String name = file.getKey().substring(file.getKey().lastIndexOf('/') + 1);
-        String path =
-            declared.group(1).replace('.', '/')
-                + "/"
-                + DUPLICATE_SUFFIX.matcher(name).replaceFirst(".java");
+        String folder = declared.group(1).replace('.', '/');
+        String path = folder + "/" + DUPLICATE_SUFFIX.matcher(name).replaceFirst(".java");
         placed.put(path, file.getValue());
         String other = origins.put(path, file.getKey());
         if (other != null) {
           throw new SubmissionRejectedException(
               "has two copies of %s: %s and %s; submit only one"
-                  .formatted(
-                      SubmissionNames.quoted(path),
-                      SubmissionNames.quoted(other),
-                      SubmissionNames.quoted(file.getKey())));
+                  .formatted(quoted(path), quoted(other), quoted(file.getKey())));
         }
       }
     }

@@ -48,11 +48,11 @@ public record Submission(
   public Submission(
       String id,
       String name,
-      Path source,
+      Path origin,
       SortedMap<String, byte[]> files,
       List<String> refusals,
       List<String> notes) {
-    this(id, name, source, files, refusals, notes, List.of());
+    this(id, name, origin, files, refusals, notes, List.of());
   }
 
   // ---- Reading

@@ -1,5 +1,7 @@
 package labkit.grader.submissions;
 
+import static labkit.grader.submissions.SubmissionNames.quoted;
+
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -132,7 +134,7 @@ final class SubmissionContent {
           kind == Kind.LINK
               ? "contains a link, %s; submit the file itself"
               : "contains a special file, %s; submit only regular files";
-      throw new SubmissionRejectedException(why.formatted(SubmissionNames.quoted(path)));
+      throw new SubmissionRejectedException(why.formatted(quoted(path)));
     }
     if (isSource) {
       addSource(normalized, time, opener);
@@ -141,7 +143,7 @@ final class SubmissionContent {
     }
   }
 
-  /** Catches a symbolic link that stands in for a whole lab package. */
+  /** Whether the entry is named like a lab package, so that a link in its place gets refused. */
   private boolean isLabPackage(String path) {
     return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
@@ -152,7 +154,7 @@ final class SubmissionContent {
       throw tooManyEntries(MAX_SOURCES);
     }
     if (sources.containsKey(path)) {
-      throw new SubmissionRejectedException("contains " + SubmissionNames.quoted(path) + " twice");
+      throw new SubmissionRejectedException("contains " + quoted(path) + " twice");
     }
     byte[] read = read(opener, MAX_FILE_BYTES + 1);
     sourceBytes += read.length;
@@ -228,10 +230,7 @@ final class SubmissionContent {
         .collect(Collectors.toSet());
   }
 
-  /**
-   * The paths of the folders that contain lab packages. Each is an empty string or ends with a
-   * slash.
-   */
+  /** The folders that contain lab packages. Each path is empty or ends with a slash. */
   List<String> sourceRoots() {
     return sources.keySet().stream()
         .map(FILE_IN_PACKAGE::matcher)
@@ -258,17 +257,13 @@ final class SubmissionContent {
     List<String> problems = new ArrayList<>();
     if (!javaTxtFiles.isEmpty()) {
       int more = javaTxtFiles.size() - 1;
-      problems.add(
-          "%s%s ignored; remove the .txt extension"
-              .formatted(
-                  SubmissionNames.quoted(javaTxtFiles.first()),
-                  more == 0 ? " was" : " and %d more like it were".formatted(more)));
+      String verb = more == 0 ? " was" : " and %d more like it were".formatted(more);
+      problems.add(quoted(javaTxtFiles.first()) + verb + " ignored; remove the .txt extension");
     }
-    archiveProblems.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
+    archiveProblems.forEach((path, why) -> problems.add(quoted(path) + " " + why));
     if (!unopenedArchives.isEmpty()) {
-      problems.add(
-          SubmissionNames.quoted(unopenedArchives.firstKey())
-              + " was not opened, because the lab packages were found outside it");
+      String archive = quoted(unopenedArchives.firstKey());
+      problems.add(archive + " was not opened, because the lab packages were found outside it");
     }
     return problems;
   }

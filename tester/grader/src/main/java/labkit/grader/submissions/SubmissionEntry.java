@@ -15,7 +15,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * @param name as the instructor or the LMS wrote it
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
  * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
- *     a zip. It orders a student's attempts if their names do not.
+ *     a zip. It orders a student's attempts if the file names contain no time.
  */
 record SubmissionEntry(
     String name, boolean isFolder, Path origin, String sortableTime, Reader reader) {
@@ -61,15 +61,14 @@ record SubmissionEntry(
           for (Map.Entry<String, ZipArchiveEntry> file : files.entrySet()) {
             String relative = file.getKey().replaceFirst("(?s)^[^/]*/?", "");
             String target = isFolder ? (path.isEmpty() ? relative : path + "/" + relative) : path;
-            ArchiveReader.add(
+            ArchiveReader.addZipEntry(
                 content, target.isEmpty() ? file.getKey() : target, zip, file.getValue());
           }
         };
     return new SubmissionEntry(name, isFolder, source, "", reader);
   }
 
-  /** The name without an archive's extension. */
-  String nameWithoutExtension() {
+  String nameWithoutArchiveExtension() {
     return isFolder ? name : ArchiveReader.withoutSuffix(name);
   }
 

@@ -7,6 +7,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Sha256;
+import org.apache.commons.lang3.StringUtils;
 
 /** Derives safe submission ids, and validates the paths inside a submission. */
 final class SubmissionNames {
@@ -55,13 +56,9 @@ final class SubmissionNames {
    * locales, where Java garbled each non-ASCII byte.
    */
   static List<String> legacyIds(String name) {
-    StringBuilder garbled = new StringBuilder();
-    name.codePoints()
-        .forEach(c -> {
-          int bytes = Character.toString(c).getBytes(StandardCharsets.UTF_8).length;
-          garbled.append(bytes == 1 ? Character.toString(c) : "\uFFFD".repeat(bytes));
-        });
-    return Stream.of(name, garbled.toString()).map(SubmissionNames::legacyId).distinct().toList();
+    // Decoding as ASCII turns each non-ASCII byte into U+FFFD.
+    String garbled = new String(name.getBytes(StandardCharsets.UTF_8), StandardCharsets.US_ASCII);
+    return Stream.of(name, garbled).map(SubmissionNames::legacyId).distinct().toList();
   }
 
   private static String legacyId(String name) {
@@ -76,12 +73,12 @@ final class SubmissionNames {
 
   private static String asciiId(String name) {
     String latin = UNSAFE_CHARACTERS.matcher(LatinLetters.transliterate(name)).replaceAll("_");
-    String id = truncate(latin.replaceAll("^_+|_+$", ""));
+    String id = truncate(StringUtils.strip(latin, "_"));
     return id.isEmpty() ? "student" : id;
   }
 
   private static String truncate(String id) {
-    return id.substring(0, Math.min(id.length(), MAX_ID_LENGTH));
+    return StringUtils.left(id, MAX_ID_LENGTH);
   }
 
   private static String hash(String name) {

@@ -82,9 +82,7 @@ public final class SubmissionPreparation {
     return intake(job.submission, Status.GRADED, List.of()); // here, GRADED means runnable
   }
 
-  /**
-   * Whether the folder's classes were compiled for these labs and verified by the current rules.
-   */
+  /** Whether the folder's classes were compiled for these labs and meet the current rules. */
   public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
     Path file = folder.resolve(STAMP);
     return Files.exists(file) && Files.readString(file).equals(stamp(labs));
@@ -99,7 +97,7 @@ public final class SubmissionPreparation {
 
   /**
    * Prepares the classes to run on the student's own Raft or on the kit's (the given one). Returns
-   * a refusal if they cannot be run.
+   * empty on success, and otherwise the refusal.
    */
   private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
       throws IOException {
@@ -115,8 +113,8 @@ public final class SubmissionPreparation {
         && rafts.contains(RaftImplementation.GIVEN)) {
       job.notes.add(
           "the submission has no raft package, so only its results on the kit's Raft count");
-      if (!compilesWithoutRaft(job.labs, sources, classes)) {
-        Files.createDirectories(classes);
+      if (!compileWithoutRaft(job.labs, sources, classes)) {
+        Files.createDirectories(classes); // left empty, so every run on the missing Raft fails
         return Optional.empty();
       }
     } else {
@@ -148,8 +146,8 @@ public final class SubmissionPreparation {
                 .formatted(name, String.join(", ", labs))));
   }
 
-  /** Compiles the labs that don't use Raft, if any. The other labs will run on the kit's Raft. */
-  private boolean compilesWithoutRaft(List<Lab> labs, Path sources, Path classes)
+  /** Compiles the labs that don't use Raft. Returns false if there are none or none compiles. */
+  private boolean compileWithoutRaft(List<Lab> labs, Path sources, Path classes)
       throws IOException {
     return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
         && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();

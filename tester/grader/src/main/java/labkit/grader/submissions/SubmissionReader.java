@@ -72,11 +72,10 @@ final class SubmissionReader {
       String student = upload.name().studentKey().toLowerCase(Locale.ROOT);
       byStudent.computeIfAbsent(student, _ -> new ArrayList<>()).add(upload);
     }
-    // A receipt proves that a student exists, whereas a stray file such as a roster does not.
-    byStudent
-        .values()
-        .removeIf(
-            all -> all.stream().noneMatch(it -> it.isStudentFile() || it.rawName.isReceipt()));
+    // Drop stray files such as a roster. An LMS receipt stays, since it proves a student exists.
+    Predicate<Upload> provesStudent =
+        upload -> upload.isStudentFile() || upload.rawName.isReceipt();
+    byStudent.values().removeIf(uploads -> uploads.stream().noneMatch(provesStudent));
   }
 
   /** Reads the submissions for labs with these packages, sorted by id. */
@@ -111,15 +110,12 @@ final class SubmissionReader {
     Matcher folder = GRADESCOPE_FOLDER.matcher(entry.name());
     if (group != null && folder.matches()) {
       String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
-      LmsFileName name =
-          new LmsFileName(entry.name(), names, folder.group(1), "", "", false, false);
-      return new Upload(entry, name, group);
+      return new Upload(entry, LmsFileName.of(entry.name(), names, folder.group(1), ""), group);
     }
-    String baseName = entry.nameWithoutExtension();
+    String baseName = entry.nameWithoutArchiveExtension();
     LmsFileName name =
         LmsFileName.parse(entry.name(), isCanvas)
-            .orElse(
-                new LmsFileName(baseName, baseName, "", entry.sortableTime(), "", false, false));
+            .orElse(LmsFileName.of(baseName, baseName, "", entry.sortableTime()));
     Student student = new Student(name.normalized(Normalizer.Form.NFC).name(), name.number(), "");
     return new Upload(entry, name, List.of(student));
   }
@@ -161,8 +157,8 @@ final class SubmissionReader {
   private static Stream<String> legacyIds(List<Upload> uploads) {
     Stream<String> fromEntryNames =
         uploads.reversed().stream()
-            .flatMap(
-                each -> SubmissionNames.legacyIds(each.entry().nameWithoutExtension()).stream());
+            .map(each -> each.entry().nameWithoutArchiveExtension())
+            .flatMap(name -> SubmissionNames.legacyIds(name).stream());
     // Legacy ids depended on the name's Unicode normalization form.
     Stream<String> fromOtherUnicodeForms =
         uploads.stream()

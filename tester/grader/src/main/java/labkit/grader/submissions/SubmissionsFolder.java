@@ -35,7 +35,7 @@ record SubmissionsFolder(
     List<SubmissionEntry> entries, Map<String, List<Student>> submitters, Optional<ZipFile> zip)
     implements Closeable {
 
-  /** What hosted autograders call the single submission that they grade. */
+  /** What our Gradescope and PrairieLearn scripts call the single submission that they grade. */
   private static final Set<String> HOSTED_SUBMISSION_NAMES = Set.of("submission", "submission.zip");
 
   private static final Set<String> PROJECT_FILES =

@@ -247,7 +247,7 @@ class ScorerTest {
   }
 
   private static LabPart part(String name, PlannedTest... tests) {
-    return new LabPart(name, List.of(), List.of(tests));
+    return new LabPart(name, List.of(), null, List.of(tests));
   }
 
   /** A part that loses 10% if any run fails. */
@@ -256,7 +256,7 @@ class ScorerTest {
   }
 
   private static Plan twoParts(RaftSetting rafts) {
-    LabPart second = new LabPart("4A", List.of("3A"), List.of(test(RSM_TEST, 4)));
+    LabPart second = new LabPart("4A", List.of("3A"), null, List.of(test(RSM_TEST, 4)));
     return plan(rafts, new StopRules(0, 0), PART_3A, second);
   }
 
