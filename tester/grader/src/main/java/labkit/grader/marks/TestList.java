@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
@@ -31,16 +32,24 @@ public final class TestList {
 
   TestList(List<Lab> labs) {
     this.labs = labs;
+    Map<Lab, List<Found<Path>>> testsByLab = TestFinder.inSources(labs);
+    Set<Found<Path>> found =
+        testsByLab.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     Set<Found<Path>> seen = new HashSet<>();
-    TestFinder.inSources(labs)
-        .forEach((lab, tests) ->
-            tests.stream()
-                .filter(seen::add)
-                .forEach(test -> all.add(new Entry(test.name(), test.declaredIn(), lab))));
+    // Each test belongs to the first lab that runs its class, or else to the first that inherits
+    // it.
+    testsByLab.forEach((lab, tests) -> {
+      for (Found<Path> test : tests) {
+        Found<Path> original = new Found<>(test.declaredIn(), test.declaredIn(), test.name());
+        if ((test.equals(original) || !found.contains(original)) && seen.add(original)) {
+          all.add(new Entry(test.name(), test.declaredIn(), lab));
+        }
+      }
+    });
     all.forEach(test -> byName.putIfAbsent(test.name(), test));
   }
 
-  /** A test, its source file, and the first lab that includes the test. */
+  /** A test, its source file, and the lab that it belongs to. */
   private record Entry(String name, Path file, Lab lab) {
 
     Part part() {

@@ -60,6 +60,31 @@ class TestListTest {
   }
 
   @Test
+  void anInheritedTestBelongsToTheLabThatDeclaresItOrElseInheritsIt() throws IOException {
+    lab("base", "", "p.Base", "package p; abstract class Base { @Test void TestBase() {} }");
+    Lab parent =
+        lab(
+            "parent",
+            "parent",
+            "p.Parent",
+            "package p; class Parent { @Test void TestParent() {} }");
+    Lab child =
+        lab(
+            "child",
+            "child",
+            "p.Child",
+            "package p; class Child extends Parent { @Test void TestChild() {} }");
+    Lab heir = lab("heir", "heir", "p.Heir", "package p; class Heir extends Base {}");
+
+    TestList tests = new TestList(List.of(child, parent, heir));
+
+    assertThat(List.of("TestChild", "TestParent", "TestBase"))
+        .allSatisfy(test -> assertThat(tests.problemWithName(test)).isEmpty())
+        .map(tests::lab)
+        .containsExactly(child, parent, heir);
+  }
+
+  @Test
   void derivesPartsFromTestNames() throws IOException {
     Lab shards =
         lab(

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import labkit.FileTree;
 import labkit.Lab;
@@ -49,5 +50,30 @@ class TestFinderTest {
     assertThat(TestFinder.inSources(List.of(lab)).get(lab))
         .extracting(TestFinder.Found::name)
         .containsExactly("TestA", "TestB", "TestD", "TestC");
+  }
+
+  @Test
+  void findsInheritedTestsInSources(@TempDir Path root) throws IOException {
+    ProjectLayout project = new ProjectLayout(root);
+    Map<String, String> sources =
+        Map.of(
+            "A",
+            "class A extends Base<String> implements Mixin, Runnable { @Test void TestOwn() {} void TestDisabled() {} class Helper extends Other { void TestKept() {} } }",
+            "Base",
+            "abstract class Base<T> { @Test void TestKept() {} @Test void TestDisabled() {} @Test private void TestPrivate() {} }",
+            "Mixin",
+            "interface Mixin { @Test default void TestDefault() {} }",
+            "Other",
+            "class Other { @Test void TestOther() {} }");
+    for (Map.Entry<String, String> source : sources.entrySet()) {
+      Files.writeString(
+          FileTree.withParents(project.testSource("p." + source.getKey())),
+          "package p; " + source.getValue());
+    }
+    Lab lab = new Lab(project, "p", "p", "p.A", Set.of("p"), Set.of(), "");
+
+    assertThat(TestFinder.inSources(List.of(lab)).get(lab))
+        .extracting(TestFinder.Found::name)
+        .containsExactly("TestKept", "TestDefault", "TestOwn");
   }
 }
