@@ -4,6 +4,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.NotSerializableException;
 import java.io.ObjectOutputStream;
+import java.lang.constant.Constable;
 import java.lang.invoke.SerializedLambda;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerProcesses;
@@ -39,8 +40,7 @@ public final class ServerNodes implements ServerProcesses {
       Class<?> type = used.getClass();
       if (type == SerializedLambda.class
           || type == Object[].class // a lambda's captured arguments
-          || type.getPackageName().equals("java.lang")
-          || used instanceof Enum) {
+          || used instanceof Constable) { // immutable, so a copy behaves like the original
         return used;
       }
       throw new NotSerializableException(type.getName());

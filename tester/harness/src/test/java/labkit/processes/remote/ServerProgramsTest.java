@@ -95,4 +95,13 @@ class ServerProgramsTest {
     assertThat(answers).extracting(Started::process).containsOnly(ProcessHandle.current().pid());
     assertThat(printed).containsOnlyOnce("note: server-0-0 ").contains("ServerFactory");
   }
+
+  @Test
+  void factoryThatCapturesAnArrayStaysInProcess() {
+    int[] starts = {0};
+
+    crash((_, _, disk) -> Replica.of(new Server(disk, "start " + ++starts[0])));
+
+    assertThat(starts).containsExactly(2);
+  }
 }
