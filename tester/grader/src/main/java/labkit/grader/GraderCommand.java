@@ -3,6 +3,7 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
 import labkit.KitVersion;
 import labkit.events.Plurals;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
@@ -82,6 +83,7 @@ public final class GraderCommand {
   private GraderCommand() {}
 
   public static void main(String[] arguments) {
+    Locale.setDefault(Locale.US); // other locales' digits would break commands and stored files
     int status = run(arguments);
     if (Signals.isShuttingDown()) {
       return; // the shutdown hook is waiting for this thread, so System.exit would block

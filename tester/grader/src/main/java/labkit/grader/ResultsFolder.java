@@ -182,7 +182,7 @@ record ResultsFolder(Path path) {
     Set<String> known = new TreeSet<>(classIds);
     known.addAll(ids());
     List<String> notes = new ArrayList<>();
-    for (String listed : new TreeSet<>(plan.allowed().keySet())) {
+    for (String listed : plan.allowed().keySet()) {
       if (!known.contains(listed)) {
         String similar = String.join(" or ", similarIds(listed, known));
         notes.add(

@@ -5,11 +5,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -41,7 +43,7 @@ public record Plan(
 
   public Plan {
     parts = List.copyOf(parts);
-    allowed = Map.copyOf(allowed);
+    allowed = Collections.unmodifiableMap(new TreeMap<>(allowed)); // a stable order in the file
     given = List.copyOf(given);
   }
 

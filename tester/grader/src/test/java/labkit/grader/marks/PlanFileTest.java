@@ -69,6 +69,20 @@ class PlanFileTest {
   }
 
   @Test
+  void writesAllowancesInAlphabeticalOrder() throws Exception {
+    String allowed =
+        """
+        "allowed": {"eve": [], "bob": [], "fay": [], "ada": [], "dan": [], "cy": []},
+        """;
+    Path copy = folder.resolve("copy.json");
+
+    PlanFile.write(copy, read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7")));
+
+    assertThat(Files.readString(copy))
+        .containsSubsequence("\"ada", "\"bob", "\"cy", "\"dan", "\"eve", "\"fay");
+  }
+
+  @Test
   void readsPerSubmissionAllowances() throws Exception {
     Plan plan = read(PLAN);
     String allowed = "\"allowed\": {\"ada\": [\"java.io.File\"]}, ";
