@@ -36,7 +36,13 @@ class LabCommandTest {
     StringBuilder errors = new StringBuilder();
     for (String arguments :
         List.of(
-            "why", "play raft1 rsm1", "play raft2", "FOLDER=docs raft1", "SCRIPT=x mr", "check")) {
+            "why",
+            "play raft1 rsm1",
+            "play raft2",
+            "raft1 -watch -sim=false",
+            "FOLDER=docs raft1",
+            "SCRIPT=x mr",
+            "check")) {
       ShellCommand.Result printed = ShellCommand.run("./lab " + arguments);
       assertThat(printed.status()).as(arguments).isEqualTo(2);
       // A line about building the kit may come first.

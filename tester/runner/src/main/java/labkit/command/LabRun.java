@@ -110,8 +110,13 @@ record LabRun(
     Map<String, String> values = new HashMap<>(variables.values());
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
     values.put("SIM", "1");
-    return parseFlags(
-        values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
+    Flags parsed =
+        parseFlags(
+            values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
+    if (!parsed.isSimulated()) {
+      throw new UsageException("watch mode and the playground always simulate; remove -sim=false");
+    }
+    return parsed;
   }
 
   /** Sets up the solution's build, without compiling anything yet. */

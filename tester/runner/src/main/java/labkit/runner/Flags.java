@@ -313,6 +313,10 @@ public final class Flags {
     return testClass.substring(0, Math.max(0, testClass.lastIndexOf('.')));
   }
 
+  public boolean isSimulated() {
+    return sim;
+  }
+
   boolean isSweep() {
     return seeds != null;
   }
