@@ -24,6 +24,18 @@ public final class WorkerCommand {
   /** Turns off the optimizing JIT compiler, which would compete with other processes for cores. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
+  /**
+   * Most sweeps are short, so their code should leave the interpreter early, and their heap should
+   * cause few page faults. Only Linux has the last option; build/jvm.args makes others ignore it.
+   */
+  private static final List<String> FAST_WARM_UP =
+      List.of(
+          "-XX:Tier3InvocationThreshold=50",
+          "-XX:Tier3MinInvocationThreshold=20",
+          "-XX:Tier3CompileThreshold=500",
+          "-XX:Tier3BackEdgeThreshold=5000",
+          "-XX:+UseTransparentHugePages");
+
   private WorkerCommand() {}
 
   /** For the only worker of an interactive command. */
@@ -64,13 +76,15 @@ public final class WorkerCommand {
     List<String> flags = simulationFlags(races);
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
+    flags.addAll(FAST_WARM_UP);
     return command(flags, classPath);
   }
 
   /** For a real-time worker whose servers run as separate processes. */
   public static List<String> forProcessMode(String classPath, String serverLaunchOption) {
-    return command(
-        List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption), classPath);
+    List<String> flags = new ArrayList<>(Jvm.Cache.RUN.options());
+    flags.addAll(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption));
+    return command(flags, classPath);
   }
 
   /** Adds JIT options to a simulating worker's command. */
