@@ -185,8 +185,8 @@ final class ReproScriptWriter {
   private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
     List<Integer> firstSide = new ArrayList<>(timeline.serversIn(partition.group()));
     partition.sides().stream().skip(1).forEach(firstSide::removeAll);
-    List<List<Integer>> all = new ArrayList<>(partition.sides());
-    all.set(0, firstSide);
+    List<List<Integer>> all = new ArrayList<>(List.of(firstSide));
+    partition.sides().stream().skip(1).forEach(all::add);
     String now =
         all.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
             ? ""

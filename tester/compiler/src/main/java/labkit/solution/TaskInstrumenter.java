@@ -1,5 +1,6 @@
 package labkit.solution;
 
+import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassHierarchyResolver;
@@ -60,7 +61,7 @@ public final class TaskInstrumenter {
   }
 
   private static boolean isSolutionClass(Path folder, Path file) {
-    String name = folder.relativize(file).toString().replace('/', '.');
+    String name = folder.relativize(file).toString().replace(File.separatorChar, '.');
     return name.endsWith(".class")
         && !KitFiles.hasClass(name.replaceFirst("([$].*)?\\.class$", ""));
   }

@@ -60,7 +60,8 @@ public record RaceReport(
     lines.add("  " + diagnosis.fix);
     race.first().stack().ifPresent(first -> lines.add(timingLine(race, first.nanos())));
 
-    String variable = race.variable().isEmpty() ? "an " + race.containerType() : race.variable();
+    String variable =
+        race.variable().isEmpty() ? ObjectNames.withArticle(race.containerType()) : race.variable();
     DataRace.Key key = race.key();
     String places =
         key.firstPlace()
