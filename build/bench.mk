@@ -12,14 +12,14 @@ bench-classes: target/kit.jar
 BENCH := MORE_CLASSES=$$(cat target/bench.classpath) $(JAVA)
 # Runs a benchmark with the class path that ./lab compiles for these arguments: $(call IN_LAB,raft1)
 IN_LAB = classes=$$(sh lab class-path $(1)) && MORE_CLASSES=$$classes:$$(cat target/bench.classpath) $(JAVA)
-# The labs of the course, without their torture tests.
+# The course's labs, without their torture tests.
 COURSE := $(filter-out torture%,$(LABS))
 TEST_OF = $(shell awk '$$1 == "$(1)" { print $$3 }' build/labs)
-# Runs benchmark $(1) with JVM flags $(2), in a simulating process for each lab.
+# Runs benchmark $(1) with JVM flags $(2), in a separate simulator process for each lab.
 IN_EACH_LAB = $(foreach lab,$(filter-out extension%,$(COURSE)),$(call IN_LAB,$(lab)) @build/sim.args $(2) \
   bench.$(1) $(lab) $(call TEST_OF,$(lab)) $(if $(filter raft1,$(lab)),head) &&) true
 
-# How long students wait for the first line. HANDOUTS: the zips to compare, such as those of earlier releases.
+# How long students wait for the first line of output. HANDOUTS lists the zips to compare, such as earlier releases.
 HANDOUTS ?= target/handout/raft-labs.zip
 start-bench: handout
 	@$(BENCH) bench.StartBenchmark $(HANDOUTS)
@@ -27,7 +27,7 @@ start-bench: handout
 kit-bench:
 	@$(BENCH) --sun-misc-unsafe-memory-access=allow bench.Main
 
-# The simulator, as in a short sweep and as in a long one.
+# Simulator speed, with the JIT settings of a short sweep and of a long one.
 sim-bench:
 	@jit=$$($(BENCH) bench.JitOptions LIGHT) && $(call IN_EACH_LAB,SimulationBenchmark,$$jit)
 	@jit=$$($(BENCH) bench.JitOptions FULL) && $(call IN_EACH_LAB,SimulationBenchmark,$$jit -Dbench.long=true)
@@ -39,7 +39,7 @@ races-bench:
 	@$(foreach lab,$(RACES_IN),$(foreach races,false true,$(call IN_LAB,$(lab)) @build/sim.args \
 	  -Dsimulator.races=$(races) bench.RacesBenchmark $(lab) $(call TEST_OF,$(lab)) target/$@/$(lab) &&)) true
 
-# The cost of recording the events that a timeline is made of.
+# The cost of recording the events for a timeline.
 events-bench:
 	@$(call IN_EACH_LAB,EventsBenchmark,-Xmn300m)
 
@@ -47,12 +47,12 @@ events-bench:
 page-bench:
 	@$(BENCH) labkit.report.PageBenchmark
 
-# A click in the playground: in the process that simulates, and in a browser.
+# A click in the playground: in the simulator process and in a browser.
 play-bench:
 	@$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn300m bench.PlayBenchmark | grep "^|"
 	@$(BENCH) labkit.report.ClickBenchmark
 
-# Servers as processes: a restart, 20,000 Puts, and the tests IN_TURN with and without processes. PART picks among these.
+# Servers as processes: a restart, 20,000 Puts, and the IN_TURN tests with and without processes. PART selects which.
 PART ?= restarts puts tests
 IN_TURN ?= ^(TestBasic4B|TestSpeed4B|TestOnePartition4B|TestPersistOneClient4B)
 process-bench:
@@ -74,7 +74,7 @@ parallel-bench:
 checker-bench:
 	@$(BENCH) -Xmx8g labkit.checker.CheckerBench 1000 10000 100000 1000000
 
-# The words in MB megabytes of text: counted by one thread, by the solution's workers, and by sort.
+# Word count on MB megabytes of text: with one thread, with the solution's workers, and with sort.
 MB ?= 1000
 words-bench:
 	@$(BENCH) mr.WordsBenchmark target/$@/texts $(MB)

@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- For editors. The libraries are in lib/, and nothing has to be downloaded; `make` and ./lab do not need this file. -->
+<!-- For IDEs. The libraries are in lib/, so they need no download; `make` and ./lab do not need this file. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0"
     xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
     xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">

@@ -8,7 +8,7 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-harness</artifactId>
-  <description>What the labs' tests are written with: clusters of servers, in one JVM or as processes.</description>
+  <description>The harness for the labs' tests: clusters of servers, in one JVM or as processes.</description>
 
   <dependencies>
     <dependency>

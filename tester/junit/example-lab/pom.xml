@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- A lab in a project of its own; see docs/own-lab.md. -->
+<!-- A lab as a standalone project; see docs/own-lab.md. -->
 <project xmlns="http://maven.apache.org/POM/4.0.0">
   <modelVersion>4.0.0</modelVersion>
   <groupId>example</groupId>
@@ -29,7 +29,7 @@
     </dependency>
   </dependencies>
 
-  <!-- Nothing here is for the simulator. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
+  <!-- The simulator needs none of this. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
   <build>
     <plugins>
       <plugin>

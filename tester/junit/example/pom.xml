@@ -21,7 +21,7 @@
     </dependency>
   </dependencies>
 
-  <!-- Nothing here is for the simulator. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
+  <!-- The simulator needs none of this. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
   <build>
     <plugins>
       <plugin>

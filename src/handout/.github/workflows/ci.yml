@@ -1,5 +1,5 @@
-# After each push: what a grader would reject, and every test of every lab, simulated with some seeds. It is red until
-# the labs are done.
+# On every push, checks the submission rules and simulates every lab's tests with several seeds. This workflow fails
+# until you have finished the labs.
 name: labs
 on: [push]
 permissions:

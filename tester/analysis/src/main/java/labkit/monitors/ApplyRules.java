@@ -90,9 +90,8 @@ final class ApplyRules {
           server.leadership().term > announced.term()
               ? diagnoseEarlyCommit(server, index, fallback)
               : fallback.because(
-                  "it has accepted entries through index %d from the leader of term %d, whose"
-                      + " leaderCommit was %d",
-                  announced.lastIndex(), announced.term(), announced.leaderCommit()));
+                  "the leader of term %d has sent it entries through index %d, and no leaderCommit above %d",
+                  announced.term(), announced.lastIndex(), announced.leaderCommit()));
     }
 
     private boolean canCheck() {

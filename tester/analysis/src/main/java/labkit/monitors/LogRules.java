@@ -239,8 +239,8 @@ final class LogRules {
             && rpc.term > facts.committed.commitTermAt(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "the new leader's entry at that index is from term %d, but an entry from term %d was committed there in term %d",
-                  term, committedTerm, facts.committed.commitTermAt(i));
+                  "the leader of term %d committed an entry from term %d at that index, but the new leader's entry is from term %d",
+                  facts.committed.commitTermAt(i), committedTerm, term);
           break;
         }
       }

@@ -112,7 +112,7 @@ final class ReplicationSuspicions {
         if (meanDelayMs > 0) {
           reportSuspicion(from, ViolationKind.SLOW_REPLICATION, meanDelayMs)
               .because(
-                  "this affects at least a third of %d operations; check whether the leader waits for the next heartbeat",
+                  "this delay affects at least a third of the last %d operations; check whether the leader waits for the next heartbeat",
                   SAMPLE_SIZE)
               .harms(Harm.TIME);
         }
@@ -146,7 +146,7 @@ final class ReplicationSuspicions {
       if (meanDelayMs > 0) {
         reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
-                "this affects at least a third of %d operations; check that advancing"
+                "this delay affects at least a third of the last %d operations; check that advancing"
                     + " commitIndex wakes the applier",
                 SAMPLE_SIZE)
             .harms(Harm.TIME);
@@ -197,7 +197,7 @@ final class ReplicationSuspicions {
       if (streak.count() > MAX_LAGGING_REPLIES
           && facts.nowNanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
         reportSuspicion(diagnose(rpc, follower).involving(sender.id))
-            .because("S%d has committed entry %d", sender.id, rpc.leaderCommit)
+            .because("the leader, S%d, has already committed entry %d", sender.id, rpc.leaderCommit)
             .since(streak.sinceNanos());
         laggingReplies.end(rpc.link());
       }

@@ -74,12 +74,11 @@ final class VoteRules {
       if (!rpc.isFromLeader() || !checkedLeaders.add(new ServerTerm(from.id, rpc.term))) {
         return;
       }
-      Set<Integer> votes = from.voters(rpc.term);
-      if (facts.canReadVoteGranted() && votes.size() < facts.majority()) {
+      if (facts.canReadVoteGranted() && from.voters(rpc.term).size() < facts.majority()) {
         reportViolation(diagnose(from, rpc.term))
             .because(
                 "in term %d it has only %s, but it needs %d votes",
-                rpc.term, describeVotes(votes), facts.majority());
+                rpc.term, describeVotes(from, rpc.term), facts.majority());
       }
     }
 
@@ -97,7 +96,11 @@ final class VoteRules {
           .orElseGet(() -> evidenceNaming(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
-    static String describeVotes(Set<Integer> votes) {
+    static String describeVotes(ServerFacts candidate, int term) {
+      Set<Integer> votes = candidate.voters(term);
+      if (votes.equals(Set.of(candidate.id))) {
+        return "its own vote";
+      }
       return (votes.size() == 1 ? "the vote of " : "the votes of ")
           + votes.stream().map(server -> "S" + server).collect(Collectors.joining(" and "));
     }
@@ -142,9 +145,8 @@ final class VoteRules {
       }
       reportViolation(server, ViolationKind.CLAIMED_LEADERSHIP, claim.term)
           .because(
-              "getState() returns isLeader = true, but in this term it received only %s and"
-                  + " has sent no AppendEntries",
-              LeadersVotes.describeVotes(server.voters(claim.term)))
+              "getState() returns isLeader = true, but in this term it has only %s and has sent no AppendEntries",
+              LeadersVotes.describeVotes(server, claim.term))
           .since(claim.sinceNanos)
           .lastsWhile(
               () -> claims.containsKey(server.id) && isUnfounded(server, claims.get(server.id)));
@@ -181,7 +183,7 @@ final class VoteRules {
     }
 
     private static String describeLeader(ServerFacts server, int term) {
-      return "S%d (%s)".formatted(server.id, LeadersVotes.describeVotes(server.voters(term)));
+      return "S%d (%s)".formatted(server.id, LeadersVotes.describeVotes(server, term));
     }
   }
 

@@ -20,7 +20,7 @@ public final class PreVoteDetector {
   private String preVoteFlags = "";
 
   /** Whether a request is certainly a real RequestVote. Call this for each request, in order. */
-  public boolean isRealVote(int server, RaftMessage request) {
+  public boolean recordAndCheckIfRealVote(int server, RaftMessage request) {
     if (!request.isRequestVote() || request.unrecognizedFlags.isEmpty()) {
       return request.isRequestVote();
     }

@@ -67,7 +67,7 @@ public record Operation<I, O>(
 
   private static void requireValidTime(long stamp, double seconds) {
     if (stamp == NEVER || stamp == Long.MIN_VALUE) {
-      throw new IllegalArgumentException("stamp " + stamp + " is out of range");
+      throw new IllegalArgumentException("sequence number " + stamp + " is out of range");
     }
     if (!Double.isFinite(seconds)) {
       throw new IllegalArgumentException("a time must be finite, not " + seconds);

@@ -52,7 +52,8 @@ public record Finding(String file, int line, Rule rule, Kind kind, String source
 
   /** The message to use when the finding is only a warning. */
   String note() {
-    return "%s: %s: %s; %s".formatted(location(), description(), rule.reason, rule.advice);
+    return "%s: %s may be a problem: %s; %s"
+        .formatted(location(), description(), rule.reason, rule.advice);
   }
 
   String location() {

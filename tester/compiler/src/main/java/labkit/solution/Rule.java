@@ -120,12 +120,11 @@ public enum Rule {
   NATIVE("native code cannot be verified", "write it in Java"),
   FINALIZER("garbage collection timing varies from run to run", "release resources in kill()"),
   SHARED_BY_SERVERS(
-      "all servers and clerks in a test would share it, which is impossible on"
-          + " separate machines",
-      "give each server or clerk its own instance; only constants may be shared"),
+      "all servers and clerks in a test would share it, but real machines share no memory",
+      "unless it is a constant, give each server or clerk its own instance"),
   KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
   UNRESOLVED("it does not exist in the JDK or the kit", "compile against this version of the kit"),
-  NOT_ALLOWLISTED("it is not on the allowlist for submissions", "see build/allowed");
+  NOT_ALLOWLISTED("submissions may use only approved APIs", "build/allowed lists them");
 
   final String reason;
   final String advice;

@@ -68,9 +68,9 @@ public final class VerifierCommand {
       return Optional.empty();
     }
     Finding first = rejected.getFirst();
-    String more = rejected.size() > 1 ? " and %d more".formatted(rejected.size() - 1) : "";
+    String more = rejected.size() > 1 ? ", among other things" : "";
     return Optional.of(
-        "%s%s: the grader may reject %s%s; run make check-submission to see why"
+        "%s%s: the grader may reject your code for using %s%s; run make check-submission for details"
             .formatted(NOTE_PREFIX, first.location(), first.sourceName(), more));
   }
 

@@ -129,7 +129,7 @@ public enum ViolationKind {
   FOLLOWER_LEFT_BEHIND(
       "S%d never sends S%d the entries after index %d", server(1), server(2), index(3)),
   STALLED_AFTER_TRUNCATION(
-      "%s is stuck at entry %d, as if an old AppendEntries had made it delete the later entries",
+      "%s applies nothing after entry %d, perhaps because an old AppendEntries truncated its log",
       index(2)),
   COMMITTED_NOT_APPLIED(
       "%s does not apply entry %d, although it knows the entry is committed", index(2)),
@@ -149,7 +149,7 @@ public enum ViolationKind {
   SKIPPED_FIRST_ENTRIES(
       "%s skips ahead to entry %d without applying the entries before it", index(2)),
   APPLIED_OUT_OF_ORDER(
-      "%s applies entry %d out of order, since it has just applied entry %d", index(2), index(3)),
+      "%s applies entry %d out of order, right after entry %d", index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
       "a stale snapshot rolls S%d's service back from index %d to index %d",
       server(1), index(2), index(3)),

@@ -62,8 +62,7 @@ public record Grammar(String lab, List<Syntax> all) {
   Action parse(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
       if (word.startsWith("\"")) { // quotes are reserved for a future script format
-        throw new ScriptException(
-            "arguments cannot be quoted or contain spaces, but found the word " + word);
+        throw new ScriptException("remove the quotation marks; an argument must be a single word");
       }
     }
     for (Syntax syntax : all) {

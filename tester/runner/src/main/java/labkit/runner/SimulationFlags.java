@@ -54,12 +54,13 @@ final class SimulationFlags {
 
   void check(boolean isSimulated) {
     boolean isRealTime = !isSimulated;
-    rejectIf(isRealTime && twice, "-twice requires simulation: add -sim or -seeds");
-    rejectIf(isRealTime && race, "-race requires simulation: add -sim or -seeds");
-    rejectIf(isRealTime && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
-    rejectIf(stale && !race, "-stale requires race detection: add -race");
-    rejectIf(isRealTime && why, "-why requires simulation: add -sim");
-    rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add -sim");
+    rejectIf(isRealTime && twice, "-twice requires simulation: add SIM=1 or SEEDS=1-20");
+    rejectIf(isRealTime && race, "-race requires simulation: add SIM=1 or SEEDS=1-20");
+    rejectIf(
+        isRealTime && !faults.isEmpty(), "-faults requires simulation: add SIM=1 or SEEDS=1-20");
+    rejectIf(stale && !race, "-stale requires race detection: add RACE=1");
+    rejectIf(isRealTime && why, "-why requires simulation: add SIM=1");
+    rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add SIM=1");
   }
 
   /** The variables of a replay command. SIM=1 is not needed for scripts, which imply it. */

@@ -228,9 +228,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             client.calledNanos,
             facts.nowNanos());
     Write before = lastWriteByKey.put(put.key(), write);
-    if (before != null && client.readNanos > before.executedNanos) {
-      client.writerSeen = before.client;
-    }
+    client.writerSeen =
+        before != null && client.readNanos > before.executedNanos ? before.client : NOBODY;
     boolean overwritesHolder =
         before != null
             && before.client != clientId

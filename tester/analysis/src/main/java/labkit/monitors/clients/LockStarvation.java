@@ -52,7 +52,7 @@ final class LockStarvation {
     if (put == null) {
       return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId)
           .because(
-              "client %d released it with %s, but the waiting client, %d, has not sent a Put",
+              "client %d released it with %s, and the waiting acquire() has not sent a Put",
               lastWrite.client(), lastWrite.putText(), clientId);
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version

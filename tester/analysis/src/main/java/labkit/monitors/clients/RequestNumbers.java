@@ -116,7 +116,8 @@ public final class RequestNumbers extends Monitor
       Evidence evidence =
           reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, before)
               .because(
-                  "client %d retried the request that contains {%s}", request.client, awaited.ids)
+                  "client %d sent the request with the fields {%s} more than once",
+                  request.client, awaited.ids)
               .harms(Harm.DATA);
       changedReplies.put(request.client, evidence);
     }

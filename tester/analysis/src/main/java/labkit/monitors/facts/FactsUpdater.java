@@ -102,7 +102,8 @@ public final class FactsUpdater {
       return null;
     }
     RaftExchange rpc = new RaftExchange(sent, kind);
-    if (rpc.hasTerm() && (!rpc.isRequestVote() || preVoteDetector.isRealVote(rpc.from, rpc))) {
+    if (rpc.hasTerm()
+        && (!rpc.isRequestVote() || preVoteDetector.recordAndCheckIfRealVote(rpc.from, rpc))) {
       return rpc;
     }
     facts.hasRpcsBeyondPaper = true;

@@ -34,7 +34,7 @@ record PartCalculation(
           "Even a solution that skips %s would earn %s".formatted(part, format(floor));
       sentences.add(
           earned <= floor
-              ? floorSentence + ", and only points beyond that count, so your score is 0."
+              ? floorSentence + ", and you need more than that to get credit, so your score is 0."
               : "%s, so you get credit for %s of the other %s."
                   .formatted(floorSentence, format(earned - floor), format(possible - floor)));
     }

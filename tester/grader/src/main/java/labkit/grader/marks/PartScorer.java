@@ -146,7 +146,7 @@ final class PartScorer {
       why.add(whyExcluded(excluded));
     } else if (excluded.isEmpty() && !possiblyCausedEarlier.isEmpty()) {
       why.add(
-          "A bug in %s may have caused failures in this part too. Those tests still count, because no others can verify this part."
+          "A bug in %s may also have caused the failures in this part. The failed tests still count, because no other test can verify this part."
               .formatted(namesOfFailedParts(possiblyCausedEarlier)));
     }
     boolean hasPassed = failed(counted).isEmpty();
