@@ -11,8 +11,8 @@ LAB_TYPED := $(filter-out $(OWN),$(LAB_TYPED))
 
 help::
 	@echo
-	@echo '  handout           the folder and zip for students: PARTS="3 4"'
-	@echo '  grade             marks for a class, see docs/grading.md'
+	@echo '  handout           build the student folder and zip: PARTS="3 4"'
+	@echo '  grade             grade a class; see docs/grading.md'
 
 .PHONY: FORCE tools test test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke realtime lint \
   format handout grade freeze pictures golden scenarios checker-soak designs quick-designs show-designs
@@ -56,7 +56,7 @@ kit-tests long-kit-tests soak-kit-tests all-kit-tests:
 	@$(MAVEN) $(if $(TEST),-Dtest='$(TEST)',$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@))) \
 	  $(MODULE:%=-pl tester/% -am) --fail-at-end test
 	@count=$$(cat target/surefire-reports/*.xml 2>/dev/null | grep -c '<testcase ') && \
-	  echo "ok  	the kit's own tests: $$count" || { echo 'No test has this name: $(TEST)'; exit 1; }
+	  echo "ok  	the kit's own tests: $$count" || { echo 'No test is named $(TEST)'; exit 1; }
 	@! grep -qs 'so the pages are not tested' target/surefire-reports/*.xml || \
 	  echo 'note: Chromium is not installed, so the HTML pages were not tested'
 
@@ -160,7 +160,7 @@ designs:
 	@failed=; for lab in $(DESIGN_LABS); do \
 	  $(AGAIN) SOLUTION=$(DRAWN) SEEDS=$(DESIGN_SEEDS) SEED= RUN='-run $(DESIGN_TESTS)' $$lab || failed="$$failed $$lab"; \
 	done; \
-	[ -z "$$failed" ] || { echo "Drawn designs have failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
+	[ -z "$$failed" ] || { echo "Random designs failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
 
 # The sample for CI. Torture tests and Lab 5 cost the most, so they get one design.
 quick-designs:

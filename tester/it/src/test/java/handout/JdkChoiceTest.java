@@ -104,7 +104,7 @@ class JdkChoiceTest {
         .isEqualTo(
             "The JVM of %s is OpenJ9, and the kit needs HotSpot. No JDK 900 or newer was found:"
                     .formatted(openj9)
-                + " install one (say, from adoptium.net) or set JAVA_HOME to it");
+                + " install one (for example, from adoptium.net) or point JAVA_HOME at it");
   }
 
   // ---- Helpers

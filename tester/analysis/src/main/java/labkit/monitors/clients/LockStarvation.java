@@ -53,7 +53,7 @@ final class LockStarvation {
       return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId)
           .because(
               "client %d released it with %s, and the waiting acquire() has not sent a Put",
-              lastWrite.client(), lastWrite.putText(), clientId);
+              lastWrite.client(), lastWrite.putText());
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version
         ? Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId)
