@@ -230,7 +230,7 @@ class RsmTest {
     if (result instanceof SubmitResult.Done) {
       CheckFailedError.fatal(
           healed.get()
-              ? "Submit %d went to a leader in the minority, so it must not succeed, but it did once the partition healed"
+              ? "submit() call %d was made on a leader in the minority, but succeeded after the partition healed"
               : "Submit %d in minority completed",
           i);
     }

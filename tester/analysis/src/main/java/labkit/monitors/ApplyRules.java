@@ -90,8 +90,8 @@ final class ApplyRules {
           server.leadership().term > announced.term()
               ? diagnoseEarlyCommit(server, index, fallback)
               : fallback.because(
-                  "the leader of term %d has sent it entries through index %d, and no leaderCommit above %d",
-                  announced.term(), announced.lastIndex(), announced.leaderCommit()));
+                  "the highest leaderCommit it has received in term %d is %d, and the last entry it has accepted is %d",
+                  announced.term(), announced.leaderCommit(), announced.lastIndex()));
     }
 
     private boolean canCheck() {

@@ -154,8 +154,8 @@ final class LogRules {
               : diagnoseLoss(server, index);
       reportViolation(evidence)
           .because(
-              "it had acknowledged an entry from term %d to the leader of term %d; %s",
-              server.log.termAt(index), server.log.firstSeenInTerm(index), contradiction);
+              "it acknowledged entry %d (term %d) during term %d; %s",
+              index, server.log.termAt(index), server.log.firstSeenInTerm(index), contradiction);
     }
 
     private static Evidence diagnoseLoss(ServerFacts server, int index) {
@@ -239,7 +239,7 @@ final class LogRules {
             && rpc.term > facts.committed.commitTermAt(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "the leader of term %d committed an entry from term %d at that index, but the new leader's entry is from term %d",
+                  "during term %d, an entry from term %d was committed at that index, but the new leader's entry is from term %d",
                   facts.committed.commitTermAt(i), committedTerm, term);
           break;
         }

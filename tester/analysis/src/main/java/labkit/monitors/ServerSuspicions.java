@@ -257,7 +257,7 @@ final class ServerSuspicions {
                 Plurals.entries(before.maxLastIndex),
                 rpc.lastIndex)
             .because(
-                "no leader has sent it any since the restart, so check whether it restores entries that it had deleted")
+                "no leader has sent it entries since the restart, so check whether it restores entries that it had deleted")
             .harms(Harm.DATA_OVER_RESTART);
       }
       maxLogLength.put(from.id, rpc.lastIndex);

@@ -88,14 +88,17 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
 
   /** Looks for a Put that wrote the observed value at an earlier version. */
   private Optional<Suspicion> suspectDoubleExecution() {
-    String hint = "a Put with version %d wrote that value, so it may have been executed twice";
     return facts.operations().stream()
         .filter(put -> put.kind() == Kind.PUT_STORED || put.kind() == Kind.PUT_MAYBE)
         .filter(put -> version.seenBy != null && version.matchesValueOf(put))
         .filter(put -> put.version() < version.number - 1)
         .max(Comparator.comparingLong(KeyOperation::version))
         .map(put ->
-            new Suspicion(KeyViolationKind.EXECUTED_TWICE, hint.formatted(put.version()), put));
+            new Suspicion(
+                KeyViolationKind.EXECUTED_TWICE,
+                "a Put with version %d wrote that value, so it may have been executed twice"
+                    .formatted(put.version()),
+                put));
   }
 
   private Optional<Suspicion> suspectLaterPut(

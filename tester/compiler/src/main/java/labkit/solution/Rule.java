@@ -121,7 +121,7 @@ public enum Rule {
   FINALIZER("garbage collection timing varies from run to run", "release resources in kill()"),
   SHARED_BY_SERVERS(
       "all servers and clerks in a test would share it, but real machines share no memory",
-      "unless it is a constant, give each server or clerk its own instance"),
+      "give each server or clerk its own"),
   KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
   UNRESOLVED("it does not exist in the JDK or the kit", "compile against this version of the kit"),
   NOT_ALLOWLISTED("submissions may use only approved APIs", "build/allowed lists them");

@@ -39,8 +39,7 @@ public enum ViolationKind {
           + " truncated its log",
       server(2), index(4)),
   VOTED_WITH_DELETED_ENTRY(
-      "%s votes for S%d in term %d as if it still had its old entry %d, which a leader"
-          + " told it to delete",
+      "%s votes for S%d in term %d as if its own log still held entry %d, which a leader has since replaced",
       server(2), index(4)),
   VOTED_AGAINST_ACKNOWLEDGED_LOG(
       "%s votes for S%d in term %d, although S%2$d lacks entries that %1$s has acknowledged",
@@ -149,7 +148,8 @@ public enum ViolationKind {
   SKIPPED_FIRST_ENTRIES(
       "%s skips ahead to entry %d without applying the entries before it", index(2)),
   APPLIED_OUT_OF_ORDER(
-      "%s applies entry %d out of order, right after entry %d", index(2), index(3)),
+      "%s applies entry %d out of order; the last entry that it applied was %d",
+      index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
       "a stale snapshot rolls S%d's service back from index %d to index %d",
       server(1), index(2), index(3)),
@@ -209,7 +209,7 @@ public enum ViolationKind {
       index(2)),
   INSTALLED_SNAPSHOT_LOST(
       "%s crashes and loses the snapshot through index %d that S%d sent it", index(2), server(3)),
-  LOG_GREW_IN_RESTART("%s crashed with %s but restarted with %d"),
+  LOG_GREW_IN_RESTART("%s had %s when it crashed but has %d after restarting"),
   REAPPLIED_SNAPSHOTTED_ENTRY(
       "%s has a snapshot through index %d but applies entry %d again after a restart",
       index(2), index(3)),

@@ -56,7 +56,7 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
     Plan plan = resultsFolder.readPlan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
-          "ignoring %s, because a different plan was already used for %s; to change the plan for everyone, replace %s"
+          "ignoring the plan %s, because a different plan was already used to grade %s; to change the plan for everyone, replace %s"
               .formatted(file, describeOthers(), resultsFolder.planFile()));
     }
     // Per-student exceptions may change, because they affect nobody else's grade.

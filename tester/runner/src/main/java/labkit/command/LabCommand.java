@@ -133,7 +133,7 @@ public final class LabCommand {
     boolean minimizesThoroughly = targets.remove(WHY);
     if (minimizesThoroughly && targets.isEmpty()) {
       throw new UsageException(
-          "'why' needs the arguments of a replay line: why SIM=1 SEED=... RUN=\"...\" raft1");
+          "the 'why' command needs the arguments from a replay line, as in make why SIM=1 SEED=... RUN=\"...\" raft1");
     }
     boolean wantsPlayground = targets.remove(PLAY);
     if (wantsPlayground && targets.isEmpty()) {

@@ -159,7 +159,8 @@ record LabRun(
   }
 
   private static UsageException realTimeOnlyError() {
-    return new UsageException("FOLDER cannot be simulated: remove SIM, SEEDS, WATCH and 'why'");
+    return new UsageException(
+        "FOLDER works only in real time, so leave out SIM, SEEDS, WATCH and 'why'");
   }
 
   /** The debugger's port, or 0 if DEBUG is off. */

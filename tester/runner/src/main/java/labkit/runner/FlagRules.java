@@ -114,7 +114,7 @@ record FlagRules(Flags flags) {
     rejectIf(
         flags.launch.isRealTimeOnly()
             && (flags.sim || flags.simulation.race || !flags.simulation.faults.isEmpty()),
-        "FOLDER cannot be simulated: remove -sim, -seeds, RACE and FAULTS");
+        "FOLDER works only in real time, so leave out -sim, -seeds, RACE and FAULTS");
     rejectIf(
         flags.sim && flags.processes != Which.NONE,
         "-process cannot be used in simulation, which runs all servers in one process");

@@ -36,8 +36,8 @@ final class LockStarvation {
     if (!writer.isAcquiring || lastWrite.lockCalledNanos() < writer.calledNanos) {
       return Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client())
           .because(
-              "its release() %s; the last Put that took effect came from its acquire(): %s",
-              describeRelease(writer.releasePut), lastWrite.putText());
+              "its acquire() took the lock with %s, but its release() %s",
+              lastWrite.putText(), describeRelease(writer.releasePut));
     }
     return lastWrite.client() == clientId
         ? Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId)

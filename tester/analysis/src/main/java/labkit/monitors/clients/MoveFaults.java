@@ -96,7 +96,7 @@ final class MoveFaults {
           return refused
               .evidence(kind)
               .because(
-                  "it installed the shard for configuration %d but replies Moved for configuration %d",
+                  "it installed the shard for configuration %d but rejects a request for configuration %d with Moved",
                   last.step().configNum(), step.configNum());
         });
   }

@@ -67,7 +67,7 @@ public final class RequestNumbers extends Monitor
         fields
             .names()
             .filter(name -> !STANDARD_FIELDS.contains(name))
-            .map(name -> name + " " + fields.text(name).orElse(""))
+            .map(name -> name + "=" + fields.text(name).orElse("?"))
             .collect(Collectors.joining(", "));
     if (ids.isEmpty()) {
       return;
@@ -116,7 +116,7 @@ public final class RequestNumbers extends Monitor
       Evidence evidence =
           reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, before)
               .because(
-                  "client %d sent the request with the fields {%s} more than once",
+                  "client %d sent the same request {%s} more than once",
                   request.client, awaited.ids)
               .harms(Harm.DATA);
       changedReplies.put(request.client, evidence);

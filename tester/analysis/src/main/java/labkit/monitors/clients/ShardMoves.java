@@ -303,11 +303,12 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         new LostPut(shard, newest, request, now(request.server), value, version)
             .diagnose(restart, customRequests);
     cause.because(
-        "%s at group %d found version %d, but group %d had executed %s%s",
+        "%s at group %d found version %d, but group %d had already created version %d with %s%s",
         operation.describe(),
         group,
         version,
         newest.group(),
+        newest.put().version() + 1,
         newest.put().describe(),
         cause.details());
     report(shard, cause);

@@ -35,7 +35,7 @@ record PartCalculation(
       sentences.add(
           earned <= floor
               ? floorSentence + ", and you need more than that to get credit, so your score is 0."
-              : "%s, so you get credit for %s of the other %s."
+              : "%s, so those points are subtracted, leaving %s out of %s."
                   .formatted(floorSentence, format(earned - floor), format(possible - floor)));
     }
     if (earned <= floor) {

@@ -175,7 +175,8 @@ final class PartScorer {
         .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
     }
-    why.add("No other test can verify %s, so you get no points for it.".formatted(part.name()));
+    why.add(
+        "No other test can verify %s, so you get no points for that part.".formatted(part.name()));
     return new PartResult(part.name(), 0, maxPoints, String.join(" ", why));
   }
 
@@ -194,8 +195,8 @@ final class PartScorer {
     List<String> failed = failed(excluded).stream().map(PlannedTest::name).toList();
     String count = Plurals.of(excluded.size(), "test is", "tests are");
     String why =
-        "%s excluded from this part's score, because a bug in %s could also make %s fail."
-            .formatted(count, namesOfFailedParts(excluded), excluded.size() == 1 ? "it" : "them");
+        "You have a bug in %s that could also cause failures here, so %s excluded from this part's score."
+            .formatted(namesOfFailedParts(excluded), count);
     return failed.isEmpty()
         ? why
         : why + " You lose no points for failing " + String.join(", ", failed) + ".";
