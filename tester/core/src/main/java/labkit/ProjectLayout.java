@@ -2,9 +2,7 @@ package labkit;
 
 import java.nio.file.Path;
 
-/**
- * Where things are in a project: the kit's repository, a student handout or an exported autograder.
- */
+/** The paths in a project: the kit's repository, a student handout or an exported autograder. */
 public record ProjectLayout(Path root) {
 
   /** The project in the working directory. Its paths are relative, as messages show them. */

@@ -13,7 +13,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on which entries a log must contain and keep. */
+/** Monitors that check which entries a log must contain and keep, judging by a server's RPCs. */
 final class LogRules {
 
   private LogRules() {}
@@ -140,7 +140,7 @@ final class LogRules {
     /**
      * Reports that the server no longer has the acknowledged entry at {@code index}.
      *
-     * @param shownIndex the index of an entry that the server has now shown, or 0 if none
+     * @param shownIndex the index of an entry that the message shows the server to have, or 0
      * @param shownTerm that entry's term, or -1 if unknown
      * @param contradiction describes the message that revealed the loss
      */
@@ -169,6 +169,7 @@ final class LogRules {
       if (server.mayHaveLostInRestart(index)) {
         return evidenceNaming(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
+      // A short append is an AppendEntries that ends before the receiver's log does.
       return server.shortAppendLastIndex() < index
               && server.log.hadEntryBefore(index, server.shortAppendEventNumber())
           ? evidenceNaming(

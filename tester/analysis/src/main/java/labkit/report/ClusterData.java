@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param calledEvents for each of {@link PageData#operations}, the event of its call
  * @param returnedEvents likewise, the event of its return; -1 if it never returned
  * @param script null if the run is a test rather than a script
- * @param problem null if no moment of the run is known to be wrong
+ * @param problem null if nothing is known to have gone wrong at a specific moment
  * @param areLogsReadable false if the solution's RPCs do not reveal what is in its logs
  */
 public record ClusterData(

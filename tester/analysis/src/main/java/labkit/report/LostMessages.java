@@ -43,10 +43,10 @@ final class LostMessages {
         .filter(loss -> loss == Event.Loss.REQUEST_LOST || loss == Event.Loss.REPLY_LOST);
   }
 
-  List<String> dropLinesFor(Event.Called called, String client) {
+  List<String> dropLinesFor(Event.Called called, String clientName) {
     return lost.stream()
         .filter(rpc -> called.equals(calls.get(rpc)))
-        .flatMap(rpc -> dropLine(rpc, client).stream())
+        .flatMap(rpc -> dropLine(rpc, clientName).stream())
         .toList();
   }
 

@@ -24,7 +24,7 @@ final class PartitionEnds {
     for (RecordedEvent entry : timeline.entries()) {
       if (entry.event() instanceof Event.PartitionChanged partition) {
         List<List<Integer>> before = sidesByGroup.put(partition.group(), partition.sides());
-        // Healing joins sides; a crash leaves the last side as it was.
+        // Healing joins sides; after a crash, the remaining side is unchanged.
         if (before != null
             && partition.sides().size() == 1
             && before.containsAll(partition.sides())) {

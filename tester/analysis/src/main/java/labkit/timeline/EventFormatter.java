@@ -33,9 +33,9 @@ public final class EventFormatter {
   }
 
   /** Creates the text log's formatter, which counts repeated rejections and shows more JSON. */
-  public static EventFormatter verbose(Timeline timeline, MessageDetail messages) {
+  public static EventFormatter verbose(Timeline timeline, MessageDetail detail) {
     return new EventFormatter(
-        timeline, Optional.of(new RepeatedRejections(timeline)), messages.maxLength);
+        timeline, Optional.of(new RepeatedRejections(timeline)), detail.maxLength);
   }
 
   /** How much to show of messages that are not the paper's RPCs. */

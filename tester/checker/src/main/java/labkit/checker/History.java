@@ -17,8 +17,7 @@ public final class History<I, O> {
   private final LongSupplier nanoClock;
   private final long startNanos;
 
-  // Guarded by this.
-  private final List<Operation<I, O>> operations = new ArrayList<>();
+  private final List<Operation<I, O>> operations = new ArrayList<>(); // guarded by this
 
   /** The counter that orders calls and returns; see {@link Operation}. Guarded by this. */
   private long nextStamp;

@@ -181,7 +181,7 @@ public sealed interface Event {
    * @param isNewSnapshot whether the snapshot's bytes changed
    * @param snapshotIndex the snapshot's last index if this save happened inside {@code
    *     RaftPeer.snapshot}, or else {@link #NO_SNAPSHOT_INDEX}
-   * @param statePrefix the first bytes written; listeners see them, but the log does not keep them
+   * @param statePrefix the first bytes written; listeners see them, but the event log drops them
    */
   record Saved(
       int server,
@@ -296,7 +296,6 @@ public sealed interface Event {
     }
   }
 
-  /** A network mode is switched on or off. */
   record NetworkModeChanged(NetworkMode mode, boolean isOn) implements Event {}
 
   /** The ways in which the network can mistreat messages. */
@@ -380,7 +379,6 @@ public sealed interface Event {
     EXECUTOR_IN_DEMAND
   }
 
-  /** The test fails. */
   record Failed(String message) implements Event {}
 
   /**
@@ -418,7 +416,7 @@ public sealed interface Event {
    * are stuck, such as unanswered vote requests, do not.
    */
   default boolean isProgress() {
-    return !hasCodePosition();
+    return !hasCodePosition(); // stuck servers still send requests, persist and log
   }
 
   // EventLog calls the methods below millions of times; a switch on the type would be slower.
@@ -428,12 +426,12 @@ public sealed interface Event {
     return false;
   }
 
-  /** Which of the {@link EventLog}'s buffers keeps the event: a server ID or a negative ID. */
+  /** Which of the {@link EventLog}'s buffers keeps the event: its server's ID, or a negative ID. */
   default int bufferId() {
     return EventLog.TEST_BUFFER_ID;
   }
 
-  /** The event with long messages truncated, as the log keeps it. */
+  /** The event with long messages truncated, as the event log keeps it. */
   default Event truncated() {
     return this;
   }

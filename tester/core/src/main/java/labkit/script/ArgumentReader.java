@@ -44,11 +44,11 @@ final class ArgumentReader {
     return words.next();
   }
 
-  /** Reads a word that matches the pattern. The error message has a {@code %s} for the word. */
-  private String word(Pattern pattern, String error) throws ScriptException {
+  /** Reads a word that matches the pattern. The error format has a {@code %s} for the word. */
+  private String word(Pattern pattern, String errorFormat) throws ScriptException {
     String word = word();
     if (!pattern.matcher(word).matches()) {
-      throw new ScriptException(error.formatted(word));
+      throw new ScriptException(errorFormat.formatted(word));
     }
     return word;
   }
@@ -142,16 +142,15 @@ final class ArgumentReader {
     }
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
     requireDistinct(named);
-    // The IDs of the first named server's group run from first up to, but not including, end.
-    int first = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
-    int end = first + (first == 0 ? servers : SERVERS_PER_GROUP);
-    for (int server = first; server < end; server++) {
+    int groupStart = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
+    int groupEnd = groupStart + (groupStart == 0 ? servers : SERVERS_PER_GROUP);
+    for (int server = groupStart; server < groupEnd; server++) {
       if (!named.contains(server)) {
         throw new ScriptException(
             "S%d is missing from the partition; list every server".formatted(server));
       }
     }
-    if (named.size() > end - first) {
+    if (named.size() > groupEnd - groupStart) {
       throw new ScriptException("a partition must list servers from a single group");
     }
     if (sides.size() < 2 || sides.stream().anyMatch(List::isEmpty)) {
@@ -172,7 +171,7 @@ final class ArgumentReader {
   Party sender() throws ScriptException {
     String word = word();
     return CLIENT.matcher(word).matches()
-        ? new Party(true, numberIn(word))
-        : new Party(false, server(word));
+        ? new Party(/* isClient= */ true, numberIn(word))
+        : new Party(/* isClient= */ false, server(word));
   }
 }

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** The grader's default paths. Git ignores their folder, because the key and grades are secret. */
+/** The grader's default paths. Git ignores their folder: the seed key and grades are secret. */
 final class DefaultFiles {
 
   static final String FOLDER = "grading";

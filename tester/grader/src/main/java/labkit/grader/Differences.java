@@ -16,7 +16,7 @@ import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 
-/** Compares the results of two grading runs, ignoring the CPU time and number of runs. */
+/** Compares two results folders, ignoring each submission's CPU time and number of test runs. */
 final class Differences {
 
   private Differences() {}
@@ -37,9 +37,9 @@ final class Differences {
     return lines;
   }
 
-  private static SortedMap<String, SubmissionResult> byId(Path out) throws IOException {
+  private static SortedMap<String, SubmissionResult> byId(Path folder) throws IOException {
     SortedMap<String, SubmissionResult> byId = new TreeMap<>();
-    ClassResults.read(out).results().forEach(result -> byId.put(result.id(), result));
+    ClassResults.read(folder).results().forEach(result -> byId.put(result.id(), result));
     return byId;
   }
 
@@ -74,7 +74,7 @@ final class Differences {
 
   private static Map<String, String> mainFacts(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
-    // The files, the kit and the key are compared by hash.
+    // The files, the kit and the secret seed key are compared by hash.
     facts.put("files", result.submission());
     facts.put("kit", result.kit());
     facts.put("plan", result.plan().label());

@@ -31,7 +31,7 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
    * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
    * the user if the two differ. Throws if the other grades used a different kit or key.
    */
-  Plan choosePlan(Plan requested, Path file, Metadata metadata, TestList testList)
+  Plan choosePlan(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
     if (!resultsFolder.isInitialized()) {
       return requested;
@@ -40,26 +40,26 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
       if (!resultsFolder.hasPlan(requested, testList)) {
         System.err.println(
             "%s has changed since the last grading run; updating the grader's copy, %s"
-                .formatted(file, resultsFolder.planFile()));
+                .formatted(requestedFile, resultsFolder.planFile()));
       }
       return requested;
     }
     Metadata stored = resultsFolder.readMetadata();
-    if (!stored.kit().equals(metadata.kit()) || !stored.keyHash().equals(metadata.keyHash())) {
+    if (!stored.kit().equals(current.kit()) || !stored.keyHash().equals(current.keyHash())) {
       throw new UsageException(
           "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
               .formatted(
                   resultsFolder.path(),
                   describeOthers(),
-                  stored.kit().equals(metadata.kit()) ? "key" : "kit"));
+                  stored.kit().equals(current.kit()) ? "key" : "kit"));
     }
     Plan plan = resultsFolder.readPlan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
           "ignoring the plan %s, because a different plan was already used to grade %s; to change the plan for everyone, replace %s"
-              .formatted(file, describeOthers(), resultsFolder.planFile()));
+              .formatted(requestedFile, describeOthers(), resultsFolder.planFile()));
     }
-    // Per-student exceptions may change, because they affect nobody else's grade.
+    // Per-student allowances may change, because they affect nobody else's grade.
     return plan.withAllowancesOf(requested);
   }
 

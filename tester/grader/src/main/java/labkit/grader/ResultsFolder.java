@@ -40,8 +40,8 @@ record ResultsFolder(Path path) {
   private static final String MANIFEST = "manifest.jsonl";
   private static final String LOG = "grading.log";
 
-  /** Holds the results of students who have dropped the course. */
-  private static final String DROPPED_FOLDER = ".left";
+  /** Holds the results of students who had no submission when the class was last graded. */
+  private static final String SET_ASIDE_FOLDER = ".left";
 
   /**
    * The hashes of the kit and the seed key that produced the runs.
@@ -88,9 +88,9 @@ record ResultsFolder(Path path) {
     }
   }
 
-  /** Throws if a submission's journal has any field or value that this kit does not know. */
+  /** Throws if a submission's journal of runs has a field or value that this kit does not know. */
   void requireSupportedRuns(String id) throws IOException {
-    // Reading parses every line. The runs themselves are not needed, so match none of them.
+    // An empty identity matches no run, so every line is parsed and none is kept.
     RunJournal.read(submissionFolder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
   }
 
@@ -142,15 +142,15 @@ record ResultsFolder(Path path) {
   }
 
   /**
-   * Before a whole class is graded, sets aside the students who have dropped and restores those who
-   * are back. If most students are missing, this is a batch of late submissions, so nobody is set
-   * aside.
+   * Before a whole class is graded, sets aside the students who have no submission and restores
+   * those who have one again. If most students are missing, this is a batch of late submissions, so
+   * nobody is set aside.
    */
   void updateRoster(Collection<String> ids) throws IOException {
-    Path dropped = path.resolve(DROPPED_FOLDER);
+    Path setAside = path.resolve(SET_ASIDE_FOLDER);
     for (String id : ids) {
-      if (Files.exists(dropped.resolve(id)) && Files.notExists(submissionFolder(id))) {
-        Files.move(dropped.resolve(id), submissionFolder(id));
+      if (Files.exists(setAside.resolve(id)) && Files.notExists(submissionFolder(id))) {
+        Files.move(setAside.resolve(id), submissionFolder(id));
       }
     }
     List<String> before = ids();
@@ -165,21 +165,21 @@ record ResultsFolder(Path path) {
           path, names);
       return;
     }
-    Files.createDirectories(dropped);
+    Files.createDirectories(setAside);
     for (String id : gone) {
-      Files.move(submissionFolder(id), dropped.resolve(id));
+      Files.move(submissionFolder(id), setAside.resolve(id));
     }
     System.err.printf(
         "removed from the tables because they have no submission: %s; their grades are kept in %s%n",
-        names, dropped);
+        names, setAside);
   }
 
   /**
-   * Warns about per-student exceptions in the plan whose id matches no submission. Otherwise a typo
-   * would silently have no effect.
+   * Returns a note for each id under the plan's "allowed" that matches no submission. Otherwise a
+   * typo would silently have no effect.
    */
-  List<String> unknownIdNotes(Plan plan, Collection<String> classIds) throws IOException {
-    Set<String> known = new TreeSet<>(classIds);
+  List<String> unknownIdNotes(Plan plan, Collection<String> rosterIds) throws IOException {
+    Set<String> known = new TreeSet<>(rosterIds);
     known.addAll(ids());
     List<String> notes = new ArrayList<>();
     for (String listed : plan.allowed().keySet()) {

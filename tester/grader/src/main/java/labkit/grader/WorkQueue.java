@@ -32,9 +32,9 @@ final class WorkQueue {
   private final List<SubmissionRunner> runners = new CopyOnWriteArrayList<>();
 
   // Guarded by this.
-  private final Queue<Job> waiting = new ArrayDeque<>();
+  private final Queue<Job> newJobs = new ArrayDeque<>();
   private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>(); // all active sources
-  private int running;
+  private int runningJobCount;
   private boolean isStopped;
 
   /** Each thread gets its own runner. If a job throws, its thread reports the error and exits. */
@@ -59,17 +59,14 @@ final class WorkQueue {
     /** Whether all of the submission's runs have completed. */
     boolean isDone();
 
-    /**
-     * The total time of the submission's failed runs. Endless loops and long sleeps can take
-     * minutes.
-     */
+    /** The total time of its failed runs. An endless loop or a long sleep can take minutes. */
     Duration failedRunTime();
   }
 
   /** Runs these jobs and any that they add, and returns once all threads have finished. */
   void run(List<Job> jobs, int threads) throws InterruptedException {
     synchronized (this) {
-      waiting.addAll(jobs);
+      newJobs.addAll(jobs);
     }
     List<Thread> started = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
@@ -123,10 +120,10 @@ final class WorkQueue {
     while (!isStopped) {
       Optional<Job> job = takeMostUrgent();
       if (job.isPresent()) {
-        running++;
+        runningJobCount++;
         return job;
       }
-      if (running == 0) {
+      if (runningJobCount == 0) {
         break;
       }
       wait();
@@ -135,7 +132,7 @@ final class WorkQueue {
   }
 
   private synchronized void onJobEnded() {
-    running--;
+    runningJobCount--;
     notifyAll();
   }
 
@@ -149,7 +146,7 @@ final class WorkQueue {
     return firstJob(
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
         .or(() -> firstJob(isQuick, JobSource::claimJob))
-        .or(() -> Optional.ofNullable(waiting.poll()))
+        .or(() -> Optional.ofNullable(newJobs.poll()))
         .or(() -> firstJob(isQuick, JobSource::joinJob))
         .or(() -> firstJob(_ -> true, JobSource::claimJob))
         .or(() -> firstJob(_ -> true, JobSource::joinJob));
@@ -157,7 +154,7 @@ final class WorkQueue {
 
   private Optional<Job> firstJob(
       Predicate<JobSource> isWanted, Function<JobSource, Optional<Job>> getJob) {
-    // Sort a snapshot of the times, because other threads keep changing them.
+    // Least failed-run time first. Sort a snapshot, because other threads keep changing the times.
     return List.copyOf(finalJobBySource.keySet()).stream()
         .filter(isWanted)
         .map(source -> Map.entry(source, source.failedRunTime()))

@@ -14,7 +14,7 @@ import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.solution.KitFiles;
 
-/** Looks for an instructor's private files among those that a handout would contain. */
+/** Looks for an instructor's private files among those that students would get in a handout. */
 final class SolutionLeaks {
 
   private final ProjectLayout project;
@@ -73,6 +73,7 @@ final class SolutionLeaks {
     return List.copyOf(errors);
   }
 
+  /** Possible leaks that may be intended, and so do not prevent a handout. */
   List<String> notes() {
     return List.copyOf(notes);
   }

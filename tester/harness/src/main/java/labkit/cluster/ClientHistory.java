@@ -59,7 +59,7 @@ public final class ClientHistory {
     headline = Headline.CHECK;
   }
 
-  /** Records the calls of clerks, which retry until they have a result. See also {@link #call}. */
+  /** The recorder for clients that retry until they have a result. Others use {@link #call}. */
   public KvHistoryRecorder recorder() {
     return recorder;
   }
@@ -123,7 +123,7 @@ public final class ClientHistory {
       return checkMessage;
     }
     recorder.recordViolation(illegal);
-    cluster.run().events().setFailureHarm(Harm.DATA); // regardless of which check failed
+    cluster.run().events().setFailureHarm(Harm.DATA); // wrong data, whichever check failed
     boolean leadsWithCheck = headline == Headline.CHECK && !checkMessage.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {
@@ -142,7 +142,7 @@ public final class ClientHistory {
   private String saveHistory() {
     TestRun run = cluster.run();
     if (run.settings().traces() != TraceLevel.FULL) {
-      return "the full history: run the replay command to save it"; // a sweep would fill the disk
+      return "the full history: run the replay command to save it"; // many seeds would fill a disk
     }
     Path file =
         ProjectLayout.CURRENT

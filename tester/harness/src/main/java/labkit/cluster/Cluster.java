@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * A network with one or more groups of servers. It also prints the test's title and result lines. A
  * cluster belongs to the {@link TestRun} of the thread that creates it, and is closed when that run
  * ends.
+ *
+ * <p>Targeted fault injection may take over the cluster ({@link TestRun#takeOver}). Methods that
+ * check for this then throw, to stop the test's own threads.
  */
 public final class Cluster {
 
@@ -210,15 +213,15 @@ public final class Cluster {
    *
    * <p>If the server has not sent that many replies within 2 s, it is crashed anyway.
    */
-  public void crashAfterAnswers(int server, int answers) throws InterruptedException {
+  public void crashAfterAnswers(int server, int replies) throws InterruptedException {
     String name = servers.serverName(server);
     synchronized (this) { // before counting starts, because any reply could be the last
       serverAboutToCrash = Optional.of(name);
       connections.forEach(client -> client.keepRepliesAfterCrash(name));
     }
-    Watch watch = run.crashPoints().watch(List.of(server), Moment.ANSWERED, answers);
+    Watch watch = run.crashPoints().watch(List.of(server), Moment.ANSWERED, replies);
     if (!watch.await(REPLY_TIMEOUT, servers::crash)) {
-      servers.crash(server);
+      servers.crash(server); // timed out
     }
   }
 
@@ -309,7 +312,7 @@ public final class Cluster {
     return Simulation.isRunning();
   }
 
-  /** Whether the simulator adds faults to the test's own, as it does with FAULTS=. */
+  /** Whether the simulator adds faults to the test's own, as the FAULTS= option requests. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areRequested();
   }

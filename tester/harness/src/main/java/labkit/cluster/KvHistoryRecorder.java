@@ -53,7 +53,6 @@ public final class KvHistoryRecorder {
       this.call = call;
     }
 
-    /** Records the operation's return. */
     public void returned(KvOutput output) {
       call.returned(output);
       if (events.isOn()) {
@@ -70,7 +69,6 @@ public final class KvHistoryRecorder {
     };
   }
 
-  /** Formats a call for display. */
   public static String shown(KvInput input) {
     return switch (input) {
       case KvInput.Get(String key) -> OperationText.get(key);

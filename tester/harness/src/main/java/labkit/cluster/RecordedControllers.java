@@ -21,9 +21,9 @@ public final class RecordedControllers {
     operations = new OperationRecorder(run.events(), FIRST_OPERATION_ID);
   }
 
-  /** Wraps a controller so that its calls are recorded as the given client's. */
-  public ShardController record(ClientConnections client, ShardController controller) {
-    return new Recorded(operations, client.client(), controller);
+  /** Wraps a controller to record its calls under the client that owns the connections. */
+  public ShardController record(ClientConnections connections, ShardController controller) {
+    return new Recorded(operations, connections.client(), controller);
   }
 
   private record Recorded(OperationRecorder operations, int client, ShardController controller)

@@ -35,7 +35,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     result.complete(Optional.empty());
   }
 
-  /** Unwraps a call's exception, so that its stack trace shows the student's frames. */
+  /** Returns a call's own exception, whose stack has the student's frames. Rethrows Errors. */
   static RuntimeException unwrapped(Exception wrapper) {
     return switch (wrapper.getCause()) {
       case RuntimeException e -> e;

@@ -8,9 +8,10 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Ensures that no {@link Node} outlives this process. A node exits when its input closes, but it
- * cannot while SIGSTOP has suspended it. A helper shell therefore collects the nodes' PIDs, and
- * sends each one SIGCONT when this process exits. Windows has no SIGSTOP and needs no guard.
+ * Ensures that no {@link Node} (a server's or clerk's process) outlives this one. A node exits when
+ * its input closes, but it cannot while SIGSTOP has suspended it. A helper shell therefore collects
+ * the nodes' PIDs, and sends each one SIGCONT when this process exits. Windows has no SIGSTOP and
+ * needs no guard.
  */
 final class ProcessGuard {
 

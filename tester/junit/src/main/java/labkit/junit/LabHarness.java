@@ -23,8 +23,8 @@ import labkit.simulator.SimulationOptions;
 import labkit.timeline.RunSummary;
 
 /**
- * The harness for a project that depends on labkit-harness, so that its tests can start a cluster
- * and a failure comes with a timeline, the HTML visualization of the run.
+ * The {@link Harness} for projects that use the labkit-harness module. Their tests can start a
+ * cluster, and a failure comes with a timeline, the HTML visualization of the run.
  */
 record LabHarness(Class<?> testClass, String method) implements Harness {
 
@@ -56,7 +56,11 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
     Failure failure = LatestRun.describeFailure(thrown);
     RunSummary summary =
         new RunSummary(
-            RunSummary.Result.FAILED, failure.reason(), failure.lines(), replayCommand, true);
+            RunSummary.Result.FAILED,
+            failure.reason(),
+            failure.lines(),
+            replayCommand,
+            /* isSimulated= */ true);
     List<String> lines = new ArrayList<>(failure.lines());
     lines.addAll(FailureArtifacts.DEFAULT.write(summary, Optional.empty()));
     return lines;

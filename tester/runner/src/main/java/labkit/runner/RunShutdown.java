@@ -60,7 +60,7 @@ final class RunShutdown implements ExitDetector.Listener {
             ThreadUtils.sleepQuietly(timeout);
             String limit = timeout.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
             Failure reason = Failure.of(Failure.Kind.PANIC, "test timed out after " + limit);
-            stop(new Stop(reason, EXIT_TIMEOUT), true);
+            stop(new Stop(reason, EXIT_TIMEOUT), /* wantsThreadDump= */ true);
           });
     }
   }
@@ -91,17 +91,17 @@ final class RunShutdown implements ExitDetector.Listener {
     return status != 0 ? status : reporter.hasFailed() ? EXIT_FAILED : 0;
   }
 
-  /** Gives the running test a moment to report, which lets the main thread finish normally. */
-  private void stop(Stop next, boolean wantsThreadDump) {
-    if (!earlyStop.compareAndSet(null, next)) {
+  /** Halts, unless the running test reports in time for the main thread to finish normally. */
+  private void stop(Stop request, boolean wantsThreadDump) {
+    if (!earlyStop.compareAndSet(null, request)) {
       return;
     }
-    if (stopper.stop(next.reason, wantsThreadDump)) {
+    if (stopper.stop(request.reason, wantsThreadDump)) {
       ThreadUtils.sleepQuietly(REPORT_GRACE_PERIOD);
     }
     claimShutdown();
-    reporter.aborted(next.reason);
-    Runtime.getRuntime().halt(finish(next.status));
+    reporter.aborted(request.reason);
+    Runtime.getRuntime().halt(finish(request.status));
   }
 
   /** Halts without waiting for the running test's report. */

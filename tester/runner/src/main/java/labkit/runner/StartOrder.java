@@ -7,9 +7,9 @@ import labkit.runner.RunList.Run;
 import labkit.runner.execution.TestMethod;
 
 /**
- * The order in which parallel runs start. One {@code -count} repetition starts after another, so
- * that output keeps coming. Within a repetition, the tests that must run alone come first, and then
- * the longest, so that no long test is left running by itself at the end.
+ * The order in which parallel runs start. The repetitions that {@code -count} asks for start in
+ * turn, so that output keeps coming. Within a repetition, the tests that must run alone come first,
+ * and then the longest, so that no long test is left running by itself at the end.
  */
 final class StartOrder {
 

@@ -151,7 +151,7 @@ final class TestTally {
     return isStarted() ? Reporter.secondsSince(startNanos) : 0;
   }
 
-  /** The test2json action. A test that did not finish all its seeds has failed. */
+  /** The outcome, as Go's test2json names it. A test with unfinished seeds has failed. */
   String jsonAction() {
     if (failedSeeds > 0 || !isComplete()) {
       return "fail";

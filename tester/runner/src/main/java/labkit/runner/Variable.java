@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Settings given as {@code NAME=value} on the command line or in the environment, each with its
- * equivalent flag, if any. docs/command-line.md describes them. Suggested commands list them in
- * this order.
+ * equivalent flag, if any. docs/command-line.md describes them. Commands that the kit suggests list
+ * them in declaration order.
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {

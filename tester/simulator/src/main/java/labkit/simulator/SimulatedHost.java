@@ -75,6 +75,7 @@ public final class SimulatedHost extends Chooser {
     return percent / 100.0;
   }
 
+  /** Draws a value, or returns the default if this run is restricted to other faults. */
   private int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     return scheduler.choices.choose(this, kind, defaultValue, draw);
   }
@@ -236,7 +237,7 @@ public final class SimulatedHost extends Chooser {
     if (crashed) {
       return;
     }
-    if (ms > 0) { // zero if minimization has ruled out this pause
+    if (ms > 0) { // zero if this run is restricted to other faults
       isPausedByFault = true;
       scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {

@@ -39,7 +39,7 @@ public final class ClerkRules {
 
     private final AppliedOperations operations;
     private final RequestNumbers requestIds;
-    private final Map<Integer, Call> calls = new HashMap<>();
+    private final Map<Integer, Call> calls = new HashMap<>(); // pending, by operation ID
     private final Map<Integer, Integer> sendCountByClient = new HashMap<>();
     private final Map<String, Long> confirmedVersions = new HashMap<>();
 
@@ -138,11 +138,11 @@ public final class ClerkRules {
             "%s returned %s, but the Put that created version %d finished before the Get began"
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
-        Optional<Evidence> reply =
+        Optional<Evidence> suspect =
             operations.suspectReplySince(
                 call.eventNumber, call.called.client(), call.called.text());
-        if (reply.isPresent()) {
-          reportViolation(reply.get()).because("%s; %s", reply.get().details(), observation);
+        if (suspect.isPresent()) {
+          reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), observation);
         } else {
           reportViolation(Evidence.of(kindOfWrongRead(call, returned))).because("%s", observation);
         }
@@ -169,8 +169,8 @@ public final class ClerkRules {
    * In Lab 4A, submit() returns the result of doOp for its own operation. For an Inc, that is the
    * counter's value at the operation's position in the log.
    *
-   * <p>Checks nothing unless the log contains the test's Inc, Null and Dec objects, or if the
-   * server crashed during the call. Misses a result that belongs to a concurrent Inc.
+   * <p>Needs the test's Inc, Null and Dec objects in the log, and skips a call during which the
+   * server crashed. Misses a result that belongs to a concurrent Inc.
    */
   public static final class CounterAnswers extends Monitor
       implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
@@ -185,8 +185,8 @@ public final class ClerkRules {
 
     private record Applied(long eventNumber, int value, String kind) {}
 
-    private final Map<Integer, Submitted> calls = new HashMap<>();
-    private final Map<Integer, List<Applied>> applied = new HashMap<>();
+    private final Map<Integer, Submitted> calls = new HashMap<>(); // pending, by operation ID
+    private final Map<Integer, List<Applied>> applied = new HashMap<>(); // by server
 
     /** By log index, the counter's value after that entry. */
     private final List<Integer> counterValues = new ArrayList<>(List.of(0));

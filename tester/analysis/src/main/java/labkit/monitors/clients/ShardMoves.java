@@ -101,7 +101,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private Optional<Moment> lastRestart(int group) {
+  private Optional<Moment> lastStart(int group) {
     return Optional.ofNullable(lastStartByGroup.get(group));
   }
 
@@ -118,7 +118,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     if (request.operation.isPresent()
         && !customRequests.hasAny()
         && shard.isOwnedByOtherThan(request.group())) {
-      onRefused(request, shard); // the request may never get a reply
+      onRefused(request, shard); // counts as refused now, because a reply may never come
     }
   }
 
@@ -157,7 +157,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       }
       case "Moved" -> // the group no longer has the shard
           reportStepFault(
-              shard, MoveFaults.checkMovedReply(shard, stepRecord, lastRestart(request.group())));
+              shard, MoveFaults.checkMovedReply(shard, stepRecord, lastStart(request.group())));
       case "Old" -> checkOldReply(shard, stepRecord); // the group has seen a newer configuration
       default -> {}
     }
@@ -288,29 +288,29 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       ClientExchange request,
       ShardFacts shard,
       KvOperation operation,
-      Optional<String> value,
-      long version) {
+      Optional<String> foundValue,
+      long foundVersion) {
     ConfirmedPut newest = shard.latestPuts.get(operation.key());
     if (newest == null
         || newest.eventNumber() > request.deliveryEventNumber()
-        || version > newest.put().version()) {
+        || foundVersion > newest.put().version()) {
       return;
     }
     int group = request.group();
     Optional<Moment> restart =
-        lastRestart(group).filter(at -> at.eventNumber() > newest.eventNumber());
+        lastStart(group).filter(at -> at.eventNumber() > newest.eventNumber());
     Evidence cause =
-        new LostPut(shard, newest, request, now(request.server), value, version)
+        new LostPut(shard, newest, request, now(request.server), foundValue, foundVersion)
             .diagnose(restart, customRequests);
     cause.because(
         "%s at group %d found version %d, but group %d had already created version %d with %s%s",
         operation.describe(),
         group,
-        version,
+        foundVersion,
         newest.group(),
         newest.put().version() + 1,
         newest.put().describe(),
-        cause.details());
+        cause.details()); // the hint from diagnose(), if any
     report(shard, cause);
   }
 }

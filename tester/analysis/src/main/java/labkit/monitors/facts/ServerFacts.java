@@ -34,6 +34,7 @@ public final class ServerFacts extends MutableServerFacts {
     return startEventNumber;
   }
 
+  /** The event number of its last crash, or -1. */
   public long crashEventNumber() {
     return crashEventNumber;
   }
@@ -56,7 +57,6 @@ public final class ServerFacts extends MutableServerFacts {
     return lateVote;
   }
 
-  /** How many times the server has persisted its state. */
   public int saveCount() {
     return saveCount;
   }
@@ -73,6 +73,7 @@ public final class ServerFacts extends MutableServerFacts {
     return previousSavedState;
   }
 
+  /** The last InstallSnapshot that it received, if any. */
   public @Nullable RaftExchange lastInstallSnapshot() {
     return lastInstallSnapshot;
   }
@@ -227,6 +228,7 @@ public final class ServerFacts extends MutableServerFacts {
     return snapshot.maxIndex();
   }
 
+  /** Whether it has persisted no snapshot, or an empty one. */
   public boolean isSnapshotEmpty() {
     return snapshot.isEmpty();
   }

@@ -26,7 +26,7 @@ import java.util.List;
  *   <li>Raise {@link #LATEST}, and write it in the files that use the change.
  *   <li>Upgrade older files before their fields are checked, in {@link JsonFile#read}, {@code
  *       PlanFile.read} and {@link JournalLine#parse}. Old journal lines keep their checksums.
- *   <li>Test that a folder in each older format still merges to the same grades.
+ *   <li>Test that a folder in each older format still yields the same grades.
  * </ol>
  */
 public final class FileFormat {

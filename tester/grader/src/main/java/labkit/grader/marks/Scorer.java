@@ -27,7 +27,7 @@ import org.apache.commons.statistics.interval.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes a submission's result from its journal, according to a plan.
+ * Computes a submission's result from its journal of test runs, according to a grading plan.
  *
  * @param kit the hash of the kit that ran the tests
  * @param key the hash of the secret key from which the seeds are derived
@@ -43,18 +43,18 @@ public record Scorer(
 
   private static final double ROUNDING_SCALE = 1e4;
 
-  public Scorer(Plan plan, TestList testList, String kit, String key) {
-    this(plan, testList, kit, key, null);
+  public Scorer(Plan plan, TestList testList, String kitHash, String keyHash) {
+    this(plan, testList, kitHash, keyHash, null);
   }
 
   /** The identity that a run must have to count for the submission with this hash. */
-  public GradingIdentity identity(String submission) {
-    return new GradingIdentity(submission, plan.runSettingsHash(), kit, key);
+  public GradingIdentity identity(String submissionHash) {
+    return new GradingIdentity(submissionHash, plan.runSettingsHash(), kit, key);
   }
 
   /**
-   * Computes the result, which has no grade if runs are missing. The audit for shared state is
-   * applied later.
+   * Computes the result, which has no grade if runs are missing. The audit, which checks that
+   * servers share no memory, is applied later.
    *
    * @param intake the outcome of compiling and verifying the submission
    */

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * {@code OUT/ID/students.json}: a submission's authors, as the LMS identifies them. Results from
- * earlier kits lack this file.
+ * {@code students.json} in a submission's results folder: its authors, as the learning management
+ * system (LMS) identifies them. Results from earlier kits lack this file.
  */
 public record StudentsFile(List<Student> students) {
 

@@ -53,7 +53,7 @@ record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
     return new TestMetadata(Pattern.compile(words[0].replace("*", "\\w*")), attributes);
   }
 
-  /** The tests that the file assigns to this part, whatever their names end in. */
+  /** The tests that the file assigns to a part, such as 3C. Others go by their names' suffix. */
   static List<String> testsAssignedTo(String part) {
     return ALL.stream()
         .filter(test -> part.equals(test.attributes.get("in")))

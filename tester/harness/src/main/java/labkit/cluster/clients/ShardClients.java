@@ -6,10 +6,9 @@ import labrpc.Servers;
 import shardkv.ShardClerks;
 import shardkv.ShardController;
 
-/** Creates clients for the sharded service. */
+/** Creates Lab 5's clients: controllers, which move shards, and clerks, which access keys. */
 public interface ShardClients {
 
-  /** Creates a controller. */
   ShardController controller(Servers connections);
 
   /** Creates a clerk with its own controller. */

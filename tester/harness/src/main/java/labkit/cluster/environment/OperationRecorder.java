@@ -26,15 +26,15 @@ public final class OperationRecorder {
     nextOperationId = new AtomicInteger(firstId);
   }
 
-  /** Records the start of an operation, with {@code what} as its label on the timeline. */
-  public Running call(String what) {
-    return call(takeLane(), what);
+  /** Records the start of an operation, which the timeline shows with this label. */
+  public Running call(String label) {
+    return call(takeLane(), label);
   }
 
   /** The same, in the lane of a client that has no other operation in progress. */
-  public Running call(int client, String what) {
+  public Running call(int client, String label) {
     Running running = new Running(this, nextOperationId.getAndIncrement(), client);
-    events.add(new Event.Called(client, running.operation, "", what));
+    events.add(new Event.Called(client, running.operation, "", label));
     return running;
   }
 
@@ -56,6 +56,7 @@ public final class OperationRecorder {
       recorder.returned(this, Event.Answer.DONE, answer);
     }
 
+    /** Records a result that proves that the operation was not executed. */
     public void refused(String answer) {
       recorder.returned(this, Event.Answer.REFUSED, answer);
     }

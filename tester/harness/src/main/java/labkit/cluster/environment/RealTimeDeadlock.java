@@ -18,7 +18,7 @@ import labkit.simulator.WaitGraph.Wait;
  *
  * @param summary one sentence
  * @param details one line per thread in a cycle, or a note on what cannot be determined
- * @param waits the waits involved, which confirm the deadlock if a later sample has them too
+ * @param waits the waits involved, which confirm the deadlock if they are still there later
  */
 public record RealTimeDeadlock(
     Kind kind, String summary, List<String> details, List<Wait<OwnedThread>> waits) {
@@ -26,7 +26,7 @@ public record RealTimeDeadlock(
   public enum Kind {
     /** Certainly stuck, because each thread is waiting for the next. */
     CYCLE,
-    /** Possibly stuck, unless the event that the last thread is waiting for happens. */
+    /** Possibly stuck, unless the event that the lock holder is waiting for happens. */
     CHAIN
   }
 
@@ -39,7 +39,7 @@ public record RealTimeDeadlock(
     return later.waits.containsAll(waits);
   }
 
-  /** The first deadlock that also appeared in the earlier sample. */
+  /** The first deadlock that also appeared in the earlier sample of the threads. */
   public static Optional<RealTimeDeadlock> firstPersistent(
       List<RealTimeDeadlock> earlier, List<RealTimeDeadlock> now) {
     return now.stream()
@@ -56,9 +56,9 @@ public record RealTimeDeadlock(
     graph
         .waitsByHolder()
         .forEach((holder, waiting) -> {
-          Wait<OwnedThread> last = graph.waits().get(holder);
-          if (last != null && !last.resource().isLock()) {
-            all.add(chain(last, waiting));
+          Wait<OwnedThread> holderWait = graph.waits().get(holder);
+          if (holderWait != null && !holderWait.resource().isLock()) {
+            all.add(chain(holderWait, waiting));
           }
         });
     for (Wait<OwnedThread> wait : graph.waits().values()) {
@@ -87,15 +87,16 @@ public record RealTimeDeadlock(
   }
 
   /** Describes a lock whose holder is waiting for something other than a lock. */
-  private static RealTimeDeadlock chain(Wait<OwnedThread> last, List<Wait<OwnedThread>> waiting) {
+  private static RealTimeDeadlock chain(
+      Wait<OwnedThread> holderWait, List<Wait<OwnedThread>> waiting) {
     List<Wait<OwnedThread>> all = new ArrayList<>(waiting);
-    all.add(last);
+    all.add(holderWait);
     return new RealTimeDeadlock(
         Kind.CHAIN,
         "%s waits for %s while holding a lock that blocks %d thread(s): %s"
             .formatted(
-                last.waiter(),
-                last.resource().text,
+                holderWait.waiter(),
+                holderWait.resource().text,
                 waiting.size(),
                 WaitGraph.describeWaiters(waiting)),
         List.of(),
@@ -112,19 +113,19 @@ public record RealTimeDeadlock(
       Map<OwnedThread, Wait<OwnedThread>> waits) {
     List<OwnedThread> serverThreads =
         threads.stream()
-            .filter(owned -> owned.owner().equals(wait.waiter().owner()))
+            .filter(owned -> owned.owner().equals(wait.waiter().owner())) // on the same server
             .filter(owned -> !owned.locationSuffix().isEmpty()) // has user code on its stack
             .toList();
     if (!waits.keySet().containsAll(serverThreads)) {
       return Optional.empty();
     }
     List<Wait<OwnedThread>> all = serverThreads.stream().map(waits::get).toList();
-    List<Wait<OwnedThread>> others =
+    List<Wait<OwnedThread>> nonLockWaits =
         all.stream().filter(other -> !other.resource().isLock()).toList();
     String suspects =
-        others.isEmpty()
+        nonLockWaits.isEmpty()
             ? "all of them are waiting for monitors: " + WaitGraph.describeWaiters(all)
-            : "it may be one of these: " + WaitGraph.describeWaiters(others);
+            : "it may be one of these: " + WaitGraph.describeWaiters(nonLockWaits);
     return Optional.of(
         new RealTimeDeadlock(
             Kind.CHAIN,

@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClientActions<S extends RecordedStore> {
 
-  private static final Optional<String> DONE = Optional.empty(); // no error message
+  private static final Optional<String> NO_ERROR = Optional.empty();
 
   private final TestRun run;
   private final Supplier<S> clerks;
   private final List<Client<S>> clients = new ArrayList<>();
 
-  /** {@code clerks} creates the next client's clerk, starting with C0's. */
+  /** {@code clerks} creates the next client's clerk, starting with client 0's. */
   public ClientActions(TestRun run, Supplier<S> clerks) {
     this.run = run;
     this.clerks = clerks;
@@ -108,26 +108,28 @@ public final class ClientActions<S extends RecordedStore> {
     client(client).enqueue(new Request(what, call));
   }
 
-  /** Executes one script line. See {@link ScriptPlay.Performer}. */
+  /** Executes one script line, and returns what went wrong; empty on success. */
   public Optional<String> perform(Action.OfClients action) {
     return switch (action) {
       case Put(int client, String key, String value, long version) -> {
         String what = "put %s %s %d".formatted(key, value, version);
         ask(client, what, () -> clerk(client).put(key, value, version).name());
-        yield DONE;
+        yield NO_ERROR;
       }
       case Get(int client, String key) -> {
         ask(client, "get " + key, () -> answer(clerk(client).get(key)));
-        yield DONE;
+        yield NO_ERROR;
       }
       case ExpectAnswer(int client, String answer) ->
-          client(client).hasAnswer(answer) ? DONE : Optional.of(client(client).describe(client));
+          client(client).hasAnswer(answer)
+              ? NO_ERROR
+              : Optional.of(client(client).describe(client));
       case ExpectEitherAnswer(int client, String answer, String other) ->
           client(client).hasAnswer(answer) || client(client).hasAnswer(other)
-              ? DONE
+              ? NO_ERROR
               : Optional.of(client(client).describe(client));
       case ExpectWaiting(int client) ->
-          client(client).isWaiting() ? DONE : Optional.of(client(client).describe(client));
+          client(client).isWaiting() ? NO_ERROR : Optional.of(client(client).describe(client));
     };
   }
 

@@ -20,7 +20,6 @@ import raft.RaftPeer;
  */
 final class RaftService {
 
-  /** Decides when a service takes a snapshot. */
   @FunctionalInterface
   interface SnapshotPlan {
 
@@ -37,7 +36,7 @@ final class RaftService {
   private final Duration commandDelay;
   private final ThreadOwner owner = ThreadOwner.current();
 
-  private volatile int termOfSnapshot;
+  private volatile int termOfSnapshot; // of the last one that Raft delivered; 0 if none
 
   /**
    * Starts a Raft peer and its service. Call this on one of the server's threads.

@@ -28,7 +28,6 @@ import org.opentest4j.TestAbortedException;
  */
 public final class ScriptPlay {
 
-  /** Executes a script's actions. */
   @FunctionalInterface
   public interface Performer {
 
@@ -109,7 +108,7 @@ public final class ScriptPlay {
     }
   }
 
-  /** Repeats a condition until it holds, can no longer hold, or runs out of time. */
+  /** Performs a line. With a timeout, retries until it succeeds, no longer can, or time is up. */
   private static Optional<String> perform(Line line, Performer performer)
       throws InterruptedException {
     if (line.timeout().isZero()) {
@@ -147,8 +146,8 @@ public final class ScriptPlay {
   }
 
   /**
-   * Fails the test, unless the script allows a skip and the line only sets up the scenario, or may
-   * have failed because a fault hit the wrong RPC.
+   * Fails the test or, if the script allows it, skips the run. A skip is only for a line that sets
+   * up the scenario, or that may have failed because a fault hit the wrong RPC.
    */
   private void failOrSkip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {

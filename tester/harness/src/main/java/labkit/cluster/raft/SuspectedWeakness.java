@@ -4,7 +4,7 @@ import java.util.Set;
 import labkit.events.RuleId;
 import labkit.events.Violation;
 
-/** Which of Raft's promises a server probably broke, judging by the monitor that reported it. */
+/** Which of Raft's promises a server probably broke, judging by the invariant that it violated. */
 enum SuspectedWeakness {
   /** To remember its vote and its term. */
   VOTE(RuleId.ONE_VOTE, RuleId.SAVED_TERM_AND_VOTE, RuleId.TERMS_GROW, RuleId.UP_TO_DATE_VOTES),
@@ -16,18 +16,18 @@ enum SuspectedWeakness {
       RuleId.LEADER_COMPLETENESS),
   /** To commit nothing that can be lost. */
   COMMITMENT(RuleId.COMMIT_RULE),
-  /** To keep the entries that it acknowledged. Also the default for all other monitors. */
+  /** To keep the entries that it acknowledged. Also the default for all other invariants. */
   ENTRIES;
 
-  private final Set<RuleId> monitors;
+  private final Set<RuleId> rules;
 
-  SuspectedWeakness(RuleId... monitors) {
-    this.monitors = Set.of(monitors);
+  SuspectedWeakness(RuleId... rules) {
+    this.rules = Set.of(rules);
   }
 
   static SuspectedWeakness of(Violation violation) {
     for (SuspectedWeakness weakness : values()) {
-      if (weakness.monitors.contains(violation.rule())) {
+      if (weakness.rules.contains(violation.rule())) {
         return weakness;
       }
     }

@@ -11,9 +11,9 @@ import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Parses and formats the value of ONLY, which limits the faults and delays ("choices") that the
- * simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as
- * {@code 1B2K9,3QZ}.
+ * Parses and formats the {@code ONLY=} option, which limits the faults and delays ("choices") that
+ * the simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such
+ * as {@code 1B2K9,3QZ}.
  */
 public final class ChoiceList {
 

@@ -8,7 +8,7 @@ import labkit.runner.execution.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a {@link Task}.
+ * The result of a {@link Task}: one test, run with one seed.
  *
  * @param task the task's number; 0 if the result belongs to no particular task
  * @param skipReason why it was skipped; otherwise null
@@ -41,8 +41,7 @@ public record TaskResult(
    * The rest of a failure report.
    *
    * @param notes the kit's notes on a simulated run, printed above the failure
-   * @param minimized the result of minimization; null if it did not run or the failure did not
-   *     recur
+   * @param minimized null if the needed faults were not sought, or the failure did not recur
    * @param serverStateLines the servers' state and the last events, printed below the failure
    * @param fileLines lines that say where the timeline is
    * @param wasSlowedByLoad whether it failed because the CPU was busy, which simulation cannot
@@ -86,7 +85,7 @@ public record TaskResult(
    *
    * @param lines the explanation to print
    * @param seed the seed of the run that shows the failure
-   * @param only the ONLY value that restricts that run's faults; empty to inject everything
+   * @param only the value of the {@code ONLY=} option for that run; empty to inject everything
    */
   public record MinimizedFailure(List<String> lines, long seed, String only) {
 
@@ -100,12 +99,11 @@ public record TaskResult(
   }
 
   public static TaskResult of(
-      long task, Kind kind, @Nullable String skipped, @Nullable Failure failure, long nanos) {
+      long task, Kind kind, @Nullable String skipReason, @Nullable Failure failure, long nanos) {
     return new TaskResult(
-        task, kind, skipped, failure, nanos, null, List.of(), WorkDone.NONE, Details.NONE);
+        task, kind, skipReason, failure, nanos, null, List.of(), WorkDone.NONE, Details.NONE);
   }
 
-  /** The result of a task whose worker has died. */
   public static TaskResult workerExited(long task, Failure failure) {
     return of(task, Kind.WORKER_EXITED, null, failure, 0);
   }

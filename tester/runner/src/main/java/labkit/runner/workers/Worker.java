@@ -58,7 +58,7 @@ public final class Worker implements AutoCloseable {
     /**
      * Called every few seconds during a long task.
      *
-     * @param activity what the worker is doing after a failure; empty while the test runs
+     * @param activity a progress line while it analyzes a failure; empty while the test runs
      */
     default void stillRunning(String activity) {}
   }
@@ -82,10 +82,7 @@ public final class Worker implements AutoCloseable {
 
   private static final int SIGKILL_STATUS = 137;
 
-  /**
-   * Removed from the environment, because an agent or garbage collector set there would change
-   * runs.
-   */
+  /** Removed from the environment: an agent or garbage collector set there would change runs. */
   private static final Set<String> JVM_OPTION_VARIABLES =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
@@ -106,7 +103,7 @@ public final class Worker implements AutoCloseable {
 
   private boolean hasEnded;
 
-  /** What the worker is doing after a failure; empty while the test runs. */
+  /** A progress line while the worker analyzes a failure; empty while the test runs. */
   private String activity = "";
 
   /**

@@ -9,7 +9,7 @@
  *
  * <p>{@link labkit.runner.workers.FailureMinimizer} finds the injected faults and delays that a
  * simulated failure needs, by delta debugging as in Choi and Zeller (Isolating failure-inducing
- * thread schedules, ISSTA 2002). This works because each choice has a stable identity and a value
+ * thread schedules, ISSTA 2002). This works because each of them has a stable identity and a value
  * that is independent of the others: see {@link labkit.simulator.Choices}.
  */
 @NullMarked

@@ -6,9 +6,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Race detection hooks around calls to collections that are not thread-safe. A collection has one
- * variable for its <em>structure</em> (which elements exist), one for each element, and {@link
- * CollectionElements} for bulk reads.
+ * Race detection hooks around calls to collections that are not thread-safe. To the detector, a
+ * collection has one variable for its <em>structure</em> (which elements exist), one for each
+ * element, and {@link CollectionElements} for bulk reads.
  *
  * <p>The object that a hook receives may be a collection, a view of one, or neither. A
  * <em>site</em> is the ID of the {@link AccessSite} that makes the access.
@@ -21,10 +21,10 @@ public final class CollectionHooks {
 
   /** Before a call that reads all elements of a collection or array. */
   public static void readAll(@Nullable Object object, int site) {
-    ThreadState thread = RaceDetector.running;
+    ThreadState thread = RaceDetector.running; // null unless races are being detected
     Object backing = backingCollection(object);
     if (thread == null || object == null || backing == null) {
-      ArrayHooks.readArray(object, site);
+      ArrayHooks.readArray(object, site); // does nothing unless the object is an array
       return;
     }
     ShadowState shadow = thread.detector.shadows.getOrCreate(backing);
@@ -144,7 +144,7 @@ public final class CollectionHooks {
         return;
       }
       shadow.indexed().element(i).access(kind, thread, site, backing, i);
-    } else if (TrackedCollections.isJdkValue(key)) {
+    } else if (TrackedCollections.isJdkValue(key)) { // its hashCode() is safe to call
       shadow
           .elements()
           .variableFor(key)
@@ -177,7 +177,7 @@ public final class CollectionHooks {
       return;
     }
     if (MapHooks.recordView(view, source)) {
-      return;
+      return; // the source is a concurrent map or a view of one
     }
     Object backing = backingCollection(source);
     if (backing != null && !TrackedCollections.isTracked(view)) {

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hooks for time, monitors and threads, which rewritten code calls in place of JDK methods. On
- * a real thread they behave like the originals. Most are documented in {@link HookHandler}.
+ * an unsimulated thread they behave like the originals. Most are documented in {@link HookHandler}.
  */
 public final class Hooks {
 
@@ -46,6 +46,7 @@ public final class Hooks {
     return running != REAL && Thread.currentThread().isVirtual() ? running : REAL;
   }
 
+  /** In a simulation, throws because the named operation is unsupported. */
   public static void refuse(String operation) {
     active().refuse(operation);
   }
@@ -86,7 +87,7 @@ public final class Hooks {
         : realNanos;
   }
 
-  // ---- Monitors
+  // ---- Java monitors. await, signal and signalAll replace wait, notify and notifyAll.
 
   public static void monitorEnter(Object monitor) {
     Objects.requireNonNull(monitor);
@@ -164,7 +165,7 @@ public final class Hooks {
     active().maybeYieldAfterSync();
   }
 
-  // ---- Threads
+  // ---- Threads. A twin is a virtual thread that runs in place of a platform thread.
 
   public static Thread currentThread() {
     return active().currentThread();
@@ -255,9 +256,7 @@ public final class Hooks {
     active().retainReferent(referent);
   }
 
-  /**
-   * Replaces Cleaner.register, so that the action runs only on request. Null outside a simulation.
-   */
+  /** Replaces Cleaner.register, so the action runs only on request. Null outside a simulation. */
   public static Cleaner.@Nullable Cleanable newCleanable(Runnable action) {
     return isActive() ? new OnceCleanable(action) : null;
   }

@@ -26,7 +26,7 @@ public final class InitializerHooks {
   /** The name of the method that reruns a class's static initializer. */
   public static final String RESET_METHOD_NAME = "$simulator$reset";
 
-  /** A class, and the runs in which its initializer last started and last completed. */
+  /** A class, and the runs in which its initializer last started and last completed; 0 if none. */
   private static final class Entry {
     final String name;
     final int id;
@@ -76,7 +76,7 @@ public final class InitializerHooks {
     return INITIALIZING.isEmpty() ? 0 : Collections.frequency(INITIALIZING, Thread.currentThread());
   }
 
-  // ---- Hooks
+  // ---- Hooks, which rewritten code calls. The forName hooks replace Class.forName.
 
   /**
    * Initializes a class if this run has not yet done so. Called before each use of its static
@@ -84,7 +84,7 @@ public final class InitializerHooks {
    */
   public static void ensureInitialized(int id) {
     Entry entry = byId[id];
-    // A real thread may run an initializer for the first time, but never reruns one.
+    // An unsimulated thread may run an initializer for the first time, but never reruns one.
     if (entry.completedInRun != currentRun && (entry.startedInRun == 0 || Hooks.isActive())) {
       initialize(entry);
     }
@@ -152,7 +152,7 @@ public final class InitializerHooks {
           entry.initializer == null ? findInitializer(entry) : entry.initializer;
       entry.initializer = initializer;
       if (entry.startedInRun != currentRun) {
-        rerun(entry, initializer);
+        runInitializer(entry, initializer);
       } else if (entry.failure != null) {
         Error error = new NoClassDefFoundError("Could not initialize class " + entry.name);
         error.initCause(entry.failure);
@@ -163,7 +163,7 @@ public final class InitializerHooks {
     }
   }
 
-  private static void rerun(Entry entry, MethodHandle initializer) {
+  private static void runInitializer(Entry entry, MethodHandle initializer) {
     enterInitializer(entry.id);
     try {
       initializer.invokeExact();

@@ -41,7 +41,7 @@ final class InstructionRewriter implements CodeTransform {
   private final ClassFiles classes;
   private final MethodReferenceRewriter references;
   private final boolean isKit; // the kit's own code is never preempted
-  private final boolean yieldsAfterSync;
+  private final boolean yieldsAfterSync; // false in kit code, or if a method grew too large
 
   /** A jump to one of these is a loop's back edge. */
   private final Set<Label> seenLabels = new HashSet<>();
@@ -140,7 +140,7 @@ final class InstructionRewriter implements CodeTransform {
       if (Standalone.isOn()
           && owner.equals(ConstantDescs.CD_Class)
           && name.matches("get(Declared)?(Methods|Constructors)")) {
-        // Libraries under @SimulatedTest use reflection, whose order varies between JVMs.
+        // In standalone mode (@SimulatedTest), libraries use reflection, whose order varies by JVM.
         HookEmitter.call(code.dup(), "sortMembers");
       }
     }
