@@ -117,7 +117,7 @@ public record RemoteThrowable(
     return throwable;
   }
 
-  /** Returns an exception for the caller to throw, but throws an assertion error itself. */
+  /** Returns an exception for the caller to throw. If {@link #isAssertion}, throws it instead. */
   public RuntimeException toUnchecked() {
     Throwable thrown = toThrowable();
     if (thrown instanceof Error error) {

@@ -15,8 +15,8 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * Heuristic checks on how candidates ask for votes. They report suspicions: behavior that a correct
- * run rarely shows.
+ * Heuristic checks on how candidates ask for votes. Each class is documented by the suspicious
+ * behavior that it reports, which a correct run rarely shows.
  */
 final class CandidateSuspicions {
 
@@ -133,7 +133,7 @@ final class CandidateSuspicions {
     /** Longer than a candidate takes to count a vote. */
     private static final long GRACE_NANOS = 100_000_000;
 
-    /** A server's latest win. {@code earlierWins} counts the unused wins right before this one. */
+    /** A win not yet followed by leading. {@code earlierWins} counts those just before it. */
     private record Win(int term, long atNanos, int earlierWins) {}
 
     private final Map<Integer, Win> unusedWins = new HashMap<>();
@@ -245,10 +245,10 @@ final class CandidateSuspicions {
 
     private static final int REPEATS_TO_REPORT = 3;
 
-    private record Refusal(int candidate, int term, int voter) {}
+    private record Denial(int candidate, int term, int voter) {}
 
-    /** How often the candidate has asked again since each refusal. */
-    private final Map<Refusal, Integer> repeatCounts = new HashMap<>();
+    /** How often the candidate has asked again since each denial. */
+    private final Map<Denial, Integer> repeatCounts = new HashMap<>();
 
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
@@ -256,16 +256,16 @@ final class CandidateSuspicions {
           && rpc.hasReadableResult()
           && !rpc.isVoteGranted()
           && rpc.replyTerm() <= rpc.term) {
-        repeatCounts.putIfAbsent(new Refusal(sender.id, rpc.term, rpc.to), 0);
+        repeatCounts.putIfAbsent(new Denial(sender.id, rpc.term, rpc.to), 0);
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      Refusal refusal = new Refusal(from.id, rpc.term, rpc.to);
+      Denial denial = new Denial(from.id, rpc.term, rpc.to);
       if (rpc.isRequestVote()
-          && repeatCounts.containsKey(refusal)
-          && repeatCounts.merge(refusal, 1, Integer::sum) == REPEATS_TO_REPORT) {
+          && repeatCounts.containsKey(denial)
+          && repeatCounts.merge(denial, 1, Integer::sum) == REPEATS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTION_WITHOUT_NEW_TERM, rpc.term)
             .because(
                 "S%d had already denied its vote and was asked %d more times",

@@ -16,14 +16,14 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * Heuristic checks for servers that ignore or reject clients. They report suspicions: behavior that
- * a correct run rarely shows.
+ * Heuristic checks for servers that ignore or reject clients. Each class is documented by the
+ * suspicious behavior that it reports, which a correct run rarely shows.
  */
 final class RequestSuspicions {
 
   private RequestSuspicions() {}
 
-  /** The server that a submit() call targets, or empty for other calls. */
+  /** The server on which the test calls the state machine's submit(); empty for other calls. */
   private static Optional<Integer> submittedTo(Event.Called called) {
     return OperationText.asSubmit(called.text()).map(OperationText.Submit::server);
   }
@@ -72,7 +72,7 @@ final class RequestSuspicions {
         default -> {}
       }
       if (facts.isPeriodicCheckDue() && facts.areIndicesOneBased() && facts.canReadSuccess()) {
-        waiting.replaceAll(this::checkTimeout);
+        waiting.replaceAll(this::reportIfOverdue);
       }
     }
 
@@ -91,7 +91,7 @@ final class RequestSuspicions {
     }
 
     /** Returns the request, with its timer restarted if it was reported or the server is busy. */
-    private Waiting checkTimeout(long key, Waiting request) {
+    private Waiting reportIfOverdue(long key, Waiting request) {
       ServerFacts server = facts.server(request.server);
       if (server.log.lastIndex() <= server.lastApplied()) {
         if (facts.unpausedNanos() - request.idleSinceNanos <= MAX_IDLE_NANOS) {
@@ -145,16 +145,16 @@ final class RequestSuspicions {
     private record Request(int server, int term, int lastApplied) {}
 
     /**
-     * A leader's refusals in one term.
+     * A leader's "wrong leader" replies in one term.
      *
      * @param afterApplyCount how many came after the leader applied an entry during the request
      * @param followers the peers that have accepted its AppendEntries since the first refusal
      */
     private record Refusals(
         int term, int count, int afterApplyCount, long sinceNanos, Set<Integer> followers) {
-      Refusals plusOne(boolean hasApplied) {
+      Refusals plusOne(boolean isAfterApply) {
         return new Refusals(
-            term, count + 1, afterApplyCount + (hasApplied ? 1 : 0), sinceNanos, followers);
+            term, count + 1, afterApplyCount + (isAfterApply ? 1 : 0), sinceNanos, followers);
       }
     }
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * names. Times are in microseconds since the test started, and lists are in chronological order.
  * Long strings are already truncated, but may contain any characters.
  *
- * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code notes} say
- * what was omitted, and {@code beside} is shown next to this run for comparison.
+ * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
+ * the servers' states and logs over time, {@code notes} say what was omitted, and {@code beside} is
+ * a run that is shown next to this one.
  */
 public record PageData(
     Run run,
@@ -97,10 +98,10 @@ public record PageData(
    *
    * @param wrongMicros when something first went wrong; -1 if unknown
    * @param operations the highlighted operations, as indexes into {@link PageData#operations}
-   * @param waiting operations that are blocked only because of a problem elsewhere
+   * @param waiting indexes of operations left pending at the failure: symptoms, not causes
    * @param key the key that the highlighted operations share; empty if there is none
    * @param messages the highlighted messages, as indexes into {@link PageData#messages}
-   * @param labels a label for each highlighted message; an empty string if only its reply matters
+   * @param labels a label for each highlighted message; empty to label it with only its reply
    * @param isAboutRpcs whether the test failed for too many RPCs; if so, heartbeats are shown
    */
   public record Focus(
@@ -175,7 +176,7 @@ public record PageData(
    * @param text one line, as in the text log
    * @param code the thread and the line of code that caused it; empty if unknown
    * @param more further details; null if there are none
-   * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
+   * @param shard null unless this is a sharding violation; then its shard, or -1 for none
    */
   public record Mark(
       long atMicros,
@@ -195,7 +196,7 @@ public record PageData(
     }
   }
 
-  /** The timeline has a filter for each kind, except for errors, which are always shown. */
+  /** Every kind but ERROR can be filtered out. START is a server's start; LOG is a debug line. */
   public enum MarkKind {
     ERROR,
     START,
@@ -221,7 +222,7 @@ public record PageData(
    * @param lostMicros when the request or the reply was lost
    * @param operation a client RPC's index into {@link PageData#operations}; otherwise -1
    * @param shard the shard that it moves; otherwise -1
-   * @param empty 1 for a heartbeat without a new commit index; otherwise 0
+   * @param empty 1 for an idle heartbeat (no entries, no new commit index); otherwise 0
    * @param agreed 1 if the receiver granted or accepted the request, 0 if not, and -1 if unknown
    * @param code the thread and the line of code that sent it; empty if unknown
    * @param what the request in one line: {@code appendEntries t7 [12..14] commit 11}
@@ -250,7 +251,7 @@ public record PageData(
       String[] request,
       String[] reply) {}
 
-  /** An RPC method's name, and which of the Raft paper's RPCs it implements. */
+  /** An RPC method's name. {@code what} is the RPC from the Raft paper that it implements. */
   public record MessageKind(String name, RaftMessage.Kind what) {}
 
   /**

@@ -11,7 +11,7 @@ import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
-/** Describes the result of a run. */
+/** Describes the result of a run for its HTML timeline. */
 final class ResultText {
 
   private static final int MAX_LINE_LENGTH = 500;
@@ -75,7 +75,8 @@ final class ResultText {
         .map(reason -> withSuspicion(timeline, reason));
   }
 
-  // A suspected violation is more useful than the thread details after the reason's semicolon.
+  // Replaces the thread details after the reason's semicolon with a suspected violation, if any,
+  // which is more useful.
   private static String withSuspicion(Timeline timeline, String reason) {
     return timeline
         .topViolation()

@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A playground script's comments, split into the parts that the cluster view shows during playback.
+ * A scenario script's comments, split into the captions that the HTML page shows in playback.
  *
  * @param question the opening comment, up to its first line that ends with a question mark
  * @param scenes the blocks of actions, which are separated by comments or blank lines

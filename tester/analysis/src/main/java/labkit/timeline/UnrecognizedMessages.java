@@ -9,12 +9,13 @@ import labkit.events.Caller;
 import labkit.events.Event;
 
 /**
- * Explains which of a run's messages the kit could not interpret, and which names would fix that.
- * The kit cannot check invariants on such messages, so a bug in them may go unreported.
+ * Explains which of a run's messages the kit could not interpret, and which RPC and field names
+ * would fix that. The kit cannot check invariants on such messages, so a bug in them may go
+ * unreported.
  */
 public final class UnrecognizedMessages {
 
-  /** Fewer unrecognized messages could just be an occasional RPC that is not in the paper. */
+  /** Below this, there is no note: a few odd messages may be an RPC that is not in the paper. */
   private static final int MIN_MESSAGES = 10;
 
   private static final int MAX_LISTED_METHODS = 3;
@@ -26,7 +27,7 @@ public final class UnrecognizedMessages {
     return raftNote(timeline).or(() -> shardNote(timeline));
   }
 
-  /** Whether servers send requests that may carry entries, but never with a prevLogIndex. */
+  /** Whether log lengths are unknown: requests may carry entries, but none has prevLogIndex. */
   static boolean areLogsHidden(RecordedRpcs rpcs) {
     return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.prevLogIndex >= 0)
         && rpcs.all().stream()

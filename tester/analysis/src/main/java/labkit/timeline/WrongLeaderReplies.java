@@ -43,7 +43,7 @@ final class WrongLeaderReplies {
     return matches(reply, MAX_DEPTH);
   }
 
-  private static boolean matches(MessageFields reply, int depth) {
+  private static boolean matches(MessageFields reply, int levelsLeft) {
     if (reply.names().anyMatch(name -> isWrongLeaderFlag(name, reply))) {
       return true;
     }
@@ -58,8 +58,8 @@ final class WrongLeaderReplies {
     return reply
         .names()
         .filter(name -> !CLIENT_DATA_FIELDS.contains(name))
-        .anyMatch(
-            name -> hasKeyword(reply.text(name).orElse("")) || matchesNested(name, reply, depth));
+        .anyMatch(name ->
+            hasKeyword(reply.text(name).orElse("")) || matchesNested(name, reply, levelsLeft));
   }
 
   private static boolean isWrongLeaderFlag(String name, MessageFields reply) {
@@ -68,9 +68,9 @@ final class WrongLeaderReplies {
         : reply.isFalse(name) && LEADER_FLAGS.contains(name);
   }
 
-  private static boolean matchesNested(String name, MessageFields reply, int depth) {
-    Optional<MessageFields> nested = depth == 0 ? Optional.empty() : reply.nested(name);
-    return nested.isPresent() && (hasKeyword(name) || matches(nested.get(), depth - 1));
+  private static boolean matchesNested(String name, MessageFields reply, int levelsLeft) {
+    Optional<MessageFields> nested = levelsLeft == 0 ? Optional.empty() : reply.nested(name);
+    return nested.isPresent() && (hasKeyword(name) || matches(nested.get(), levelsLeft - 1));
   }
 
   private static boolean hasKeyword(String text) {

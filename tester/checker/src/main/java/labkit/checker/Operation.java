@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param id unique within the history
  * @param client the caller, which runs at most one operation at a time
  * @param call the stamp of the call
- * @param callSeconds the test time of the call
+ * @param callSeconds the time of the call since the test started
  * @param returned empty for a pending operation, which may or may not have taken effect
  */
 public record Operation<I, O>(
@@ -40,7 +40,6 @@ public record Operation<I, O>(
     }
   }
 
-  /** A copy with a different return, or with none. */
   public Operation<I, O> with(Optional<Return<O>> newReturn) {
     return new Operation<>(id, client, input, call, callSeconds, newReturn);
   }
@@ -54,7 +53,6 @@ public record Operation<I, O>(
     return returned.isPresent() ? returned.get().stamp() : NEVER;
   }
 
-  /** The result; empty if the operation is pending. */
   public Optional<O> output() {
     return returned.map(Return::output);
   }

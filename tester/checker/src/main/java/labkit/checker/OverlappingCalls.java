@@ -13,7 +13,7 @@ import java.util.Optional;
  */
 public final class OverlappingCalls {
 
-  private record Overlap(Operation<?, ?> running, Operation<?, ?> called) {}
+  private record Overlap(Operation<?, ?> earlier, Operation<?, ?> later) {}
 
   private OverlappingCalls() {}
 
@@ -25,16 +25,16 @@ public final class OverlappingCalls {
     }
     Overlap first = overlaps.getFirst();
     HistoryFormatter formatter =
-        HistoryFormatter.forOperations(List.of(first.running, first.called));
+        HistoryFormatter.forOperations(List.of(first.earlier, first.later));
     String more =
         overlaps.size() == 1 ? "" : " (one of %d such overlaps)".formatted(overlaps.size());
     return Optional.of(
         "client %d called operation %d at %s while its operation %d was still pending%s"
             .formatted(
-                first.called.client(),
-                first.called.id(),
-                formatter.callTime(first.called),
-                first.running.id(),
+                first.later.client(),
+                first.later.id(),
+                formatter.callTime(first.later),
+                first.earlier.id(),
                 more));
   }
 

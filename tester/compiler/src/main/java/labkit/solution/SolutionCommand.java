@@ -53,7 +53,8 @@ public final class SolutionCommand {
    * Compiles the packages that a course gives its students precompiled, without local variable
    * names, which would give away the solution.
    *
-   * @param folder receives a subfolder for each package, with its classes and their helpers
+   * @param folder receives a subfolder for each package, with its classes and the non-lab packages
+   *     that they use
    */
   public static void compilePackages(
       ProjectLayout project,
@@ -62,24 +63,25 @@ public final class SolutionCommand {
       Path folder)
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(project, variables);
-    Set<String> others = new TreeSet<>(packages);
-    if (others.remove(RAFT)) {
+    Set<String> nonRaftPackages = new TreeSet<>(packages);
+    if (nonRaftPackages.remove(RAFT)) {
       compileRaft(request, Files.createDirectories(folder.resolve(RAFT)));
-      for (String other : Lab.allPackages()) { // a jar may hold the solutions of all labs
-        if (!other.equals(RAFT)) {
-          FileTree.delete(folder.resolve(RAFT).resolve(other));
+      for (String labPackage : Lab.allPackages()) { // a jar may hold the solutions of all labs
+        if (!labPackage.equals(RAFT)) {
+          FileTree.delete(folder.resolve(RAFT).resolve(labPackage));
         }
       }
     }
-    if (others.isEmpty()) {
+    if (nonRaftPackages.isEmpty()) {
       return;
     }
     Path allClasses = Files.createTempDirectory(folder, "solution-");
     extractPackages(request, allClasses);
     compile(SolutionSources.of(request), request, allClasses, Compilation.FLAGS_FOR_HANDOUT);
-    Set<String> labs = Lab.allPackages();
-    for (String name : others) {
-      List<Path> omitted = labs.stream().filter(lab -> !lab.equals(name)).map(Path::of).toList();
+    Set<String> labPackages = Lab.allPackages();
+    for (String name : nonRaftPackages) {
+      List<Path> omitted =
+          labPackages.stream().filter(other -> !other.equals(name)).map(Path::of).toList();
       Set<String> needed = SolutionSources.neededBy(Path.of(name), omitted, request.solution());
       for (Path file : FileTree.files(allClasses)) {
         Path relative = allClasses.relativize(file);
@@ -91,8 +93,7 @@ public final class SolutionCommand {
   }
 
   /**
-   * Compiles a whole solution for the verifier, and checks that its labs' tests compile against it.
-   * Prints notes.
+   * Compiles a whole solution, and checks that its labs' tests compile against it. Prints notes.
    */
   public static void compileAll(Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {

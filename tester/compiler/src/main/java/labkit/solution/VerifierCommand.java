@@ -16,12 +16,12 @@ import java.util.Set;
  */
 public final class VerifierCommand {
 
-  /** Starts a line that does not affect the grade. */
+  /** The prefix of an output line that does not affect the grade. */
   public static final String NOTE_PREFIX = "note: ";
 
   /**
-   * Findings that cannot forge a result or harm the machine. They are accepted, but get a note
-   * because they can make runs nondeterministic or let servers share state.
+   * Rules whose violations cannot forge a result or harm the machine. They are accepted, but get a
+   * note because they can make runs nondeterministic or let servers share state.
    */
   private static final Set<Rule> HARMLESS_RULES = Set.of(Rule.SHARED_BY_SERVERS, Rule.FINALIZER);
 
@@ -107,7 +107,7 @@ public final class VerifierCommand {
         || HARMLESS_NAMES.stream().anyMatch(pattern -> matches(pattern, finding.sourceName()));
   }
 
-  /** Whether the list names the finding, or the class that it belongs to. */
+  /** Whether the list names the class or member that was found, or that member's class. */
   private static boolean isAllowed(Collection<String> allowed, Finding finding) {
     return allowed.stream()
         .anyMatch(name ->

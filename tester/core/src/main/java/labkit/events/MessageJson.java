@@ -4,7 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * A message's JSON. The log truncates long messages, so that a run's events fit in memory.
+ * A message's JSON. The event log truncates long messages, so that a run fits in memory.
  *
  * @param bytes the JSON in UTF-8; must not be modified
  * @param size the size of the whole message in bytes
@@ -19,12 +19,12 @@ public record MessageJson(byte[] bytes, int size) {
     return new MessageJson(json, json.length);
   }
 
-  /** Whether the log can keep these bytes without truncating them. */
+  /** Whether the event log can keep these bytes without truncating them. */
   boolean isShort() {
     return bytes.length <= MAX_BYTES;
   }
 
-  /** The prefix that the log keeps. Copies the bytes only if the message is too long. */
+  /** The prefix that the event log keeps. Copies the bytes only if the message is too long. */
   public MessageJson truncated() {
     return isShort() ? this : new MessageJson(Arrays.copyOf(bytes, MAX_BYTES), size);
   }

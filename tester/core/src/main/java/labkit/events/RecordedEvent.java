@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record RecordedEvent(long number, long nanos, Event event, @Nullable CodePosition position) {
 
-  /** The event with long messages truncated, as the log keeps it. */
-  // Runs millions of times: most events need no copy.
+  /** The event with long messages truncated, as the event log keeps it. */
+  // Compares by identity to avoid a copy, because this runs millions of times.
   @SuppressWarnings("ReferenceEquality")
   public RecordedEvent truncated() {
     Event smaller = event.truncated();

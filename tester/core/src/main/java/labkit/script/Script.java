@@ -54,7 +54,7 @@ public record Script(String name, int servers, List<Line> lines) {
     EXPECT
   }
 
-  /** The script's setting of this type, if it has one. */
+  /** The script's setting (a line before its first action) of this type, if it has one. */
   public <S extends Setting> Optional<S> setting(Class<S> type) {
     return lines.stream().map(Line::action).filter(type::isInstance).map(type::cast).findFirst();
   }

@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compiles and verifies submissions, and reports what grading would reject. */
+/** Compiles submissions, scans them for forbidden code, and reports what grading would reject. */
 @Command(
     name = "check",
     description = "Reports which submissions would be refused and why, without running tests.",
@@ -70,10 +70,10 @@ final class CheckCommand implements Callable<Integer> {
     Set<RaftImplementation> rafts =
         plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
-    List<String> given = plan.map(Plan::given).orElse(List.of());
+    List<String> precompiled = plan.map(Plan::given).orElse(List.of());
     KitClasses kit = KitClasses.open();
     Map<String, Optional<Submission>> all = read(plan.isPresent() ? planLabs : Lab.all());
-    all.replaceAll((_, found) -> found.map(submission -> kit.addGivenPackages(submission, given)));
+    all.replaceAll((_, found) -> found.map(each -> kit.addGivenPackages(each, precompiled)));
 
     int rejectedCount = 0;
     try (Sandbox sandbox = Sandbox.open(isolation)) {
@@ -83,9 +83,9 @@ final class CheckCommand implements Callable<Integer> {
         List<String> reasons = List.of("file not found");
         if (entry.getValue().isPresent()) {
           Submission submission = entry.getValue().get();
-          List<String> allowed =
+          List<String> allowedCode =
               plan.map(each -> each.allowedCode(submission.id())).orElse(List.of());
-          reasons = check(preparation, submission, allowed, planLabs, prefix);
+          reasons = check(preparation, submission, allowedCode, planLabs, prefix);
         }
         if (reasons.isEmpty()) {
           System.out.println(prefix + "accepted");
@@ -107,14 +107,14 @@ final class CheckCommand implements Callable<Integer> {
   private static List<String> check(
       SubmissionPreparation preparation,
       Submission submission,
-      List<String> allowed,
+      List<String> allowedCode,
       List<Lab> labs,
       String prefix)
       throws IOException {
     Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
     Path folder = Files.createTempDirectory(workFolder, "check-");
     try {
-      List<String> reasons = preparation.prepare(submission, folder, allowed, labs).why();
+      List<String> reasons = preparation.prepare(submission, folder, allowedCode, labs).why();
       for (String note : AboutFile.read(folder).map(AboutFile::notes).orElse(List.of())) {
         System.out.println(prefix + "note: " + note);
       }
@@ -128,7 +128,8 @@ final class CheckCommand implements Callable<Integer> {
   private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
     if (sources.size() == 1 && Submission.containsSeveral(sources.getFirst())) {
-      List<Submission> submissions = Submission.readAll(sources.getFirst(), _ -> false, labs);
+      List<Submission> submissions =
+          Submission.readAll(sources.getFirst(), /* hasResults= */ _ -> false, labs);
       boolean shareOneArchive =
           submissions.stream().map(Submission::origin).distinct().count() == 1;
       for (Submission submission : submissions) {

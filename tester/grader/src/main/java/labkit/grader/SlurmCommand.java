@@ -97,8 +97,7 @@ final class SlurmCommand implements Callable<Integer> {
             "CPUS", cpus,
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
-    // Store the plan now: a job grades only one submission, so it would not replace a plan stored
-    // earlier.
+    // Store the plan now, because a job that grades one submission keeps any stored plan.
     DefaultFiles.hideFromGit(out);
     results.updateRoster(ids);
     results.initialize(plan, new ResultsFolder.Metadata(KitClasses.open().hash(), key.hash()));

@@ -1,13 +1,14 @@
 /**
  * The autograder behind {@code make grade} and {@code build/grade}; see docs/grading.md. This
- * process holds the key, seeds, journals and grades, and never loads a submission's classes, so no
- * submission can reach them.
+ * process holds the secret seeds and their key, the journals of finished runs, and the grades, and
+ * never loads a submission's classes, so no submission can reach them.
  *
  * <p>Start with {@link labkit.grader.GraderCommand}, which lists the commands. {@link
  * labkit.grader.Grading} schedules a {@link labkit.grader.SubmissionGrader} per submission on a
  * {@link labkit.grader.WorkQueue}, and stores everything in the {@link
  * labkit.grader.ResultsFolder}. {@link labkit.grader.SubmissionRunner} runs each test in a
- * sandboxed worker, and {@link labkit.grader.Auditor} later checks that the servers share no state.
+ * sandboxed worker, and {@link labkit.grader.Auditor} later checks that the servers share no
+ * memory.
  */
 @NullMarked
 package labkit.grader;

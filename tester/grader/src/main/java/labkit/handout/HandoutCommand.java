@@ -91,7 +91,7 @@ public final class HandoutCommand {
   public static void main(String[] arguments) throws IOException {
     ProjectLayout project = ProjectLayout.CURRENT;
     Path out = Path.of(arguments[0]);
-    // Here, as in Lab.part(), a part is a whole lab, such as 3.
+    // Here a part is a lab number, such as 3. A Lab is one test target, such as raft1.
     List<String> parts = Stream.of(arguments[1].split("\\s+")).filter(p -> !p.isEmpty()).toList();
     List<Lab> all = Lab.all(project);
     String choicesHint =

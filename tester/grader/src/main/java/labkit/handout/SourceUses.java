@@ -30,18 +30,18 @@ final class SourceUses {
    */
   static SortedSet<Path> unused(Collection<String> roots, Map<Path, String> candidates) {
     SortedSet<Path> unused = new TreeSet<>(candidates.keySet());
-    Deque<String> unread = new ArrayDeque<>(roots);
-    while (!unread.isEmpty() && !unused.isEmpty()) {
+    Deque<String> unscanned = new ArrayDeque<>(roots);
+    while (!unscanned.isEmpty() && !unused.isEmpty()) {
       Set<String> names =
           IDENTIFIER
-              .matcher(stripCommentsAndStrings(unread.pop()))
+              .matcher(stripCommentsAndStrings(unscanned.pop()))
               .results()
               .map(MatchResult::group)
               .collect(Collectors.toSet());
       candidates.forEach((file, text) -> {
         if (names.contains(file.getFileName().toString().replace(".java", ""))
             && unused.remove(file)) {
-          unread.push(text);
+          unscanned.push(text);
         }
       });
     }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
-  /** Singles out the failures that a slow machine can cause. */
+  /** Distinguishes the failures that a slow machine can cause from all others. */
   public enum Cause {
     /** A test that measures speed found the solution too slow. */
     TOO_SLOW,
@@ -63,7 +63,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     return isSafetyViolation;
   }
 
-  /** Fails a test whose thread was interrupted. Some solutions interrupt every thread. */
+  /** The failure of a test whose thread was interrupted. Some solutions interrupt every thread. */
   static CheckFailedError interrupted(InterruptedException e) {
     return new CheckFailedError(
         "one of the test's threads was interrupted; a solution may interrupt only its"
@@ -99,12 +99,12 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   /**
-   * Like {@link #fatal}, for an exceeded limit on time, messages or space. Reports offer slowness
-   * or waste as the cause only for this kind of failure.
+   * Like {@link #fatal}, for an exceeded limit on time, messages or space. Only after such a
+   * failure may the report blame slow or wasteful code.
    */
-  public static CheckFailedError tooMuch(Harm resource, String format, @Nullable Object... args) {
-    TestRun.current().events().setFailureHarm(resource);
-    Cause cause = resource == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
+  public static CheckFailedError tooMuch(Harm limitKind, String format, @Nullable Object... args) {
+    TestRun.current().events().setFailureHarm(limitKind);
+    Cause cause = limitKind == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
     throw recordFailure(new CheckFailedError(String.format(format, args), false, cause));
   }
 

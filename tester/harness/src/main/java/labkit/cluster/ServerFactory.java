@@ -32,7 +32,7 @@ public interface ServerFactory extends Serializable {
   /**
    * A running server.
    *
-   * @param services the services that other servers and clerks can call
+   * @param services the services that other servers and clients can call
    * @param raft the server's Raft peer, if it has one, so that the test can query its state
    * @param program the server's main method, if it has one
    * @param kill stops the server

@@ -6,7 +6,7 @@ package labkit.processes;
  */
 public final class BadFrameException extends RuntimeException {
 
-  public BadFrameException(String what) {
-    super(what);
+  public BadFrameException(String whatWasSent) {
+    super(whatWasSent);
   }
 }

@@ -18,11 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/**
- * The operating system process of a {@link Node}.
- *
- * <p>Threading: any thread.
- */
+/** The OS process of a {@link Node}, which runs a server or clients. Thread-safe. */
 public final class NodeProcess {
 
   private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
@@ -99,11 +95,11 @@ public final class NodeProcess {
   /**
    * Starts using the node.
    *
-   * @param lines receives the lines that the node prints
+   * @param onLine receives the lines that the node prints
    * @param ifInputStalled runs if the node stops reading its frames
    */
-  public void open(Consumer<String> lines, Runnable ifInputStalled) {
-    lineReceiver = lines;
+  public void open(Consumer<String> onLine, Runnable ifInputStalled) {
+    lineReceiver = onLine;
     onInputStalled = ifInputStalled;
     isOpen = true;
   }
@@ -152,7 +148,7 @@ public final class NodeProcess {
 
   /**
    * Sends SIGKILL to the node and its descendants. {@code Process.destroyForcibly} would also close
-   * the pipe, and so lose saves that have not been read yet.
+   * the pipe, and so lose persisted state that the node has sent but the test has not read yet.
    */
   public void kill() {
     recordChildren();
@@ -172,6 +168,7 @@ public final class NodeProcess {
     }
   }
 
+  /** Waits briefly for stderr to end, and returns its last lines. */
   public List<String> awaitLastLines() {
     return errorOutput.awaitLastLines(OUTPUT_WAIT_MS);
   }

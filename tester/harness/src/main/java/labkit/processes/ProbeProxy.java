@@ -4,23 +4,23 @@ import java.util.Set;
 import labkit.monitors.facts.CommandReader;
 import trace.Probe;
 
-/** Forwards a {@link Node}'s log lines and applied commands to the test. */
+/** Forwards log lines and applied commands from a server's process ({@link Node}) to the test's. */
 final class ProbeProxy extends Probe {
 
   private static final String ALL_TOPICS = "all";
   private static final int MAX_TEXT_LENGTH = 10_000;
 
-  private final Reports test;
+  private final Reports testProcess;
   private final Set<String> topics;
-  private final boolean reportsApplied;
+  private final boolean shouldReportApplied;
 
   /** Guarded by this. */
-  private final CommandReader commands = new CommandReader();
+  private final CommandReader commandReader = new CommandReader();
 
-  ProbeProxy(Reports test, Set<String> topics, boolean reportsApplied) {
-    this.test = test;
+  ProbeProxy(Reports testProcess, Set<String> topics, boolean shouldReportApplied) {
+    this.testProcess = testProcess;
     this.topics = topics;
-    this.reportsApplied = reportsApplied;
+    this.shouldReportApplied = shouldReportApplied;
   }
 
   @Override
@@ -30,7 +30,7 @@ final class ProbeProxy extends Probe {
 
   @Override
   public void logged(String topic, String text) {
-    test.logged(shortened(topic), shortened(text));
+    testProcess.logged(shortened(topic), shortened(text));
   }
 
   @Override
@@ -40,20 +40,20 @@ final class ProbeProxy extends Probe {
 
   @Override
   public void annotated(String text) {
-    test.annotated(shortened(text));
+    testProcess.annotated(shortened(text));
   }
 
   @Override
   public void applied(int index, Object command) {
-    if (reportsApplied) {
-      test.applied(index, textOf(command));
+    if (shouldReportApplied) {
+      testProcess.applied(index, textOf(command));
     }
   }
 
   @Override
   public void snapshotApplied(int index) {
-    if (reportsApplied) {
-      test.snapshotApplied(index);
+    if (shouldReportApplied) {
+      testProcess.snapshotApplied(index);
     }
   }
 
@@ -63,7 +63,7 @@ final class ProbeProxy extends Probe {
    */
   private synchronized String textOf(Object command) {
     try {
-      return shortened(commands.text(command).orElseGet(() -> String.valueOf(command)));
+      return shortened(commandReader.text(command).orElseGet(() -> String.valueOf(command)));
     } catch (RuntimeException e) {
       return "a " + command.getClass().getSimpleName() + " whose toString() throws " + e;
     }

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * A method that the other process can call.
+ * A method that can be called remotely, between the test's process and a server's.
  *
  * @param text the name and descriptor, which identify the method within its interface
  * @param bytes {@code text} in UTF-8
@@ -31,7 +31,7 @@ record Signature(
     boolean isOneWay,
     boolean isInterruptible) {
 
-  /** The void methods of these interfaces need no reply, because a written frame cannot be lost. */
+  /** The void methods of these interfaces need no reply, because the pipe cannot lose a call. */
   private static final Set<Class<?>> ONE_WAY_INTERFACES =
       Set.of(Persister.Sink.class, Reports.class);
 
@@ -61,18 +61,18 @@ record Signature(
 
   /** Whether a call needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean needsPlatformThread() {
-    // Node.places() is the only method of Node that returns a String.
+    // Node's only method that returns a String is the one that lists where its threads are.
     boolean isThreadDump =
         method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
     return Connection.isKill(method) || isThreadDump;
   }
 
   /** An interface's methods, keyed by {@link #text}. */
-  static Map<String, Signature> allOf(Class<?> contract) {
+  static Map<String, Signature> allOf(Class<?> interfaceType) {
     return BY_INTERFACE.computeIfAbsent(
-        contract,
+        interfaceType,
         _ ->
-            Arrays.stream(contract.getMethods())
+            Arrays.stream(interfaceType.getMethods())
                 .map(Signature::of)
                 .collect(Collectors.toMap(Signature::text, Function.identity())));
   }

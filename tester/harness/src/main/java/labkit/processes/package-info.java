@@ -1,6 +1,6 @@
 /**
- * Runs servers and clerks in separate processes, called nodes. A node checks nothing itself, and
- * forwards everything to the test's process.
+ * Runs servers and clerks (clients) in separate processes, called nodes. A node checks nothing
+ * itself, and forwards everything to the test's process.
  *
  * <p>Start with {@link labkit.processes.Connection}, which carries calls between the two processes;
  * {@link labkit.processes.NodeProcess}, which controls a node; and {@link

@@ -28,7 +28,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.TestWatcher;
 import org.junit.platform.commons.support.ReflectionSupport;
 
-/** The simulator's JVM has no JUnit engine, so this rejects tests that need one. */
+/** Rejects a {@code @SimulatedTest} that needs JUnit's engine, which the simulator's JVM lacks. */
 final class UnsupportedFeatures implements BeforeEachCallback {
 
   private static final String AUTODETECTION = "junit.jupiter.extensions.autodetection.enabled";
@@ -51,7 +51,7 @@ final class UnsupportedFeatures implements BeforeEachCallback {
       throw new ExtensionConfigurationException(
           "@SimulatedTest does not support @ParameterizedTest, @RepeatedTest or @TestFactory");
     }
-    checkParameters(method, 0);
+    checkParameters(method, /* implicitParameters= */ 0);
     checkExtensions(method);
     List<Object> instances = test.getRequiredTestInstances().getAllInstances();
     for (int depth = 0; depth < instances.size(); depth++) {
@@ -71,7 +71,7 @@ final class UnsupportedFeatures implements BeforeEachCallback {
         .forEach(constructor -> checkParameters(constructor, isNested ? 1 : 0));
     Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)
         .flatMap(annotation -> findAnnotatedMethods(type, annotation, TOP_DOWN).stream())
-        .forEach(method -> checkParameters(method, 0));
+        .forEach(method -> checkParameters(method, /* implicitParameters= */ 0));
   }
 
   /** Rejects JUnit's field annotations, such as {@code @TempDir}, because they need its engine. */

@@ -160,6 +160,7 @@ public final class LabCommand {
     Optional<Lab> lab = resolveLab(target);
     if (wantsPlayground) {
       Lab playLab = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
+      // This call never returns.
       new Playground(new LabRun(forScripts(playLab), variables, args.flags(), shell, false)).run();
     }
     if (lab.isPresent()) {
@@ -170,17 +171,14 @@ public final class LabCommand {
           new LabRun(
               withRequestedTestClass(lab.get()), variables, flags, shell, minimizesThoroughly);
       if (isWatched) {
-        new Watch(run).run();
+        new Watch(run).run(); // never returns
       }
       return run.run();
     }
     return runUtility(target);
   }
 
-  /**
-   * A copy of the lab whose test class runs the solution on the input files in FOLDER, or runs
-   * SCRIPT. If neither variable is set, the lab itself.
-   */
+  /** The lab, with the test class that handles the variable FOLDER or SCRIPT if either is set. */
   private Lab withRequestedTestClass(Lab lab) {
     if (variables.get(LabRun.FOLDER_VARIABLE).isPresent()) {
       return lab.forFolder()

@@ -45,7 +45,6 @@ public final class CheckHistoryCommand {
     return new CheckHistoryCommand(System.out, System.err).checkFile(arguments);
   }
 
-  /** Checks the history in a file, prints the result, and returns the exit status. */
   int checkFile(String... arguments) {
     if (arguments.length != 1 || arguments[0].isBlank()) {
       return reportCannotCheck("no history file given; run make check HISTORY=file.jsonl");

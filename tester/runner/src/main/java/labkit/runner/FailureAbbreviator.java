@@ -9,8 +9,8 @@ import labkit.runner.workers.TaskResult;
 
 /**
  * Decides which failures to print in full: the first few distinct ones. The rest get only their
- * reason and replay command, or a student starting a lab would face hundreds of lines. Guarded by
- * its {@link PerRunReport}.
+ * reason and replay command, to spare a student who is starting a lab hundreds of lines. Guarded by
+ * the lock of the {@link PerRunReport} that owns it.
  */
 final class FailureAbbreviator {
 
@@ -24,7 +24,7 @@ final class FailureAbbreviator {
   private int failureCount;
   private int abbreviatedCount;
 
-  /** Counts a failure, and returns whether to print it in full. A worker's death qualifies. */
+  /** Counts a failure, and returns whether to print it in full: always if the worker died. */
   boolean admitInFull(TaskResult result) {
     failureCount++;
     String key = result.requireFailure().groupingKey();
@@ -53,7 +53,6 @@ final class FailureAbbreviator {
     return reason.subList(0, Math.min(MAX_REASON_LINES, reason.size()));
   }
 
-  /** A closing note if any failures were abbreviated. */
   List<String> closingNote() {
     return abbreviatedCount == 0
         ? List.of()

@@ -9,7 +9,7 @@ import java.time.Duration;
 
 /**
  * Shows progress on stderr. On a terminal it redraws one line. Elsewhere it prints an occasional
- * line when there has been no other output. Guarded by its {@link Reporter}.
+ * line when there has been no other output. Guarded by the lock of its {@link Reporter}.
  */
 final class ProgressLine {
 
@@ -35,7 +35,7 @@ final class ProgressLine {
         isTerminal ? TERMINAL_INTERVAL : LOG_INTERVAL);
   }
 
-  /** Shows the progress, unless it was shown a short time ago. */
+  /** Shows the progress, unless there was output within the minimum interval. */
   void show(String text) {
     long now = System.nanoTime();
     if (now - lastOutputNanos < minInterval.toNanos()) {

@@ -19,7 +19,7 @@ public enum Fault {
   /** Occasionally delivers a request twice. */
   DUPLICATE;
 
-  /** The requested faults, plus those that the seed's schedule parameters enable. */
+  /** The requested faults, plus those that the run's seed turns on through its parameters. */
   public static Set<Fault> of(Set<Fault> requested, ScheduleParameters parameters) {
     return Arrays.stream(values())
         .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault.ordinal()))
@@ -31,11 +31,7 @@ public enum Fault {
     return name().toLowerCase(Locale.ROOT).replace('_', '-');
   }
 
-  /**
-   * The fault with this label.
-   *
-   * @throws IllegalArgumentException if there is none; the message lists all labels
-   */
+  /** The fault with this label. If there is none, an IllegalArgumentException lists the labels. */
   public static Fault named(String label) {
     return Arrays.stream(values())
         .filter(fault -> fault.label().equals(label))

@@ -44,7 +44,7 @@ final class FindingCollector {
     this.scheduler = scheduler;
   }
 
-  /** Remembers a refusal, because the code under test may swallow the exception. */
+  /** Records the exception, which the code under test may swallow, and returns it for throwing. */
   NotSimulatedException recordRefusal(NotSimulatedException refusal) {
     if (refusals.size() < MAX_REPORTED_PER_KIND) {
       refusals.add(String.valueOf(refusal.getMessage()));
@@ -124,7 +124,7 @@ final class FindingCollector {
     }
   }
 
-  /** All findings, most severe first. */
+  /** The deadlock, busy loops and locks held across RPCs, in that order of severity. */
   List<Event.Warned> all() {
     List<Event.Warned> all = new ArrayList<>();
     currentDeadlock().ifPresent(all::add);
@@ -166,7 +166,7 @@ final class FindingCollector {
         .toList();
   }
 
-  /** Whether neither this thread nor any thread that it transitively waits for can run. */
+  /** Whether neither this thread nor any that it transitively waits for (RPCs aside) can run. */
   private static boolean isStuck(
       SimulatedThread thread, Map<SimulatedThread, Wait<SimulatedThread>> waits) {
     Set<SimulatedThread> visited = new HashSet<>();

@@ -5,8 +5,8 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Halts the running simulation so that an outside thread can inspect its threads and events safely.
- * Virtual time stops too, so the run is unaffected.
+ * Pauses the running simulation so that an outside thread can inspect its threads and events
+ * safely. Virtual time stops too, so the run is unaffected.
  */
 final class HaltGate {
 
@@ -40,10 +40,7 @@ final class HaltGate {
     }
   }
 
-  /**
-   * Halts the simulation and runs the inspection. If the running thread does not yield within a
-   * second, the inspection runs without a halt.
-   */
+  /** Runs the inspection during a halt, or without one if no thread yields within a second. */
   <T> T whileHalted(Supplier<T> inspection) {
     isHaltRequested = true;
     long deadline = System.nanoTime() + MAX_WAIT_NANOS;

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Implements {@code synchronized}, {@code wait} and {@code notify} for the code under test, because
- * the JVM hands over its own monitors nondeterministically. Only monitors in use are stored.
+ * the JVM picks the next owner of a real monitor nondeterministically.
  *
  * <p>Threading: used only by the running simulated thread.
  */
@@ -60,7 +60,7 @@ final class SimulatedMonitors {
       monitor = new Monitor(object);
       inUse.add(monitor);
     }
-    acquire(monitor, me, 1);
+    acquire(monitor, me, /* holdCount= */ 1);
   }
 
   void exit(Object object) {
@@ -119,7 +119,7 @@ final class SimulatedMonitors {
     return Thread.interrupted();
   }
 
-  /** Wakes the waiter that the seed chooses, since Java guarantees no order. */
+  /** Implements notify(). The run's seed chooses the waiter, since Java guarantees no order. */
   void signal(Object object) {
     List<Waiter> candidates = unnotifiedWaiters(object);
     int count = candidates.size();

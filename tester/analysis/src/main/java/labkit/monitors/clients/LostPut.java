@@ -16,7 +16,7 @@ import labkit.monitors.facts.Evidence;
  * @param latestPut the Put that the operation should have seen
  * @param request the operation's request
  * @param answeredAt when and where the request was answered
- * @param value the value that a Get found, or empty for a Put
+ * @param value the value that the operation found if it is a Get; empty if it is a Put
  * @param version the version that the operation found
  */
 record LostPut(
@@ -28,8 +28,8 @@ record LostPut(
     long version) {
 
   /**
-   * Finds what lost the Put. The evidence's details, if any, are a hint that starts with "; ",
-   * because the caller appends them to its own.
+   * Finds what lost the Put. Any explanation in the result starts with "; ", because the caller
+   * appends it to its own.
    *
    * @param restart the group's last restart since the Put
    * @param customRequests the solution's own RPCs, which may move shards unobserved
@@ -63,7 +63,7 @@ record LostPut(
     }
     boolean isSameValue = value.filter(latestPut.put().value()::equals).isPresent();
     if (!isSameValue && latestPut.group() != group) {
-      return lostInMove(install);
+      return diagnoseMove(install);
     }
     // The Put may only be temporarily missing, as when a restarted leader replays its log.
     if (restart.isPresent()) {
@@ -93,7 +93,7 @@ record LostPut(
             .orElse(install.evidence(ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }
 
-  private Evidence lostInMove(Optional<StepRecord> install) {
+  private Evidence diagnoseMove(Optional<StepRecord> install) {
     if (install.filter(arrival -> shard.isAfterFreeze(latestPut, arrival)).isPresent()) {
       return answeredAt.evidence(
           ViolationKind.FROZEN_SHARD_WRITTEN, latestPut.group(), shard.number);

@@ -24,7 +24,7 @@ public final class FactsUpdater {
   private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
   private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
 
-  /** By RPC number, the requests in flight that are neither in the paper nor PreVotes. */
+  /** By RPC number, the requests in flight that are neither in the Raft paper nor PreVotes. */
   private final Map<Long, RaftExchange> customRpcs = new HashMap<>();
 
   public FactsUpdater(ClusterFacts facts, Subscribers monitors) {
@@ -58,7 +58,7 @@ public final class FactsUpdater {
       default -> {}
     }
     monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));
-    // These two updates come last, because monitors compare their events with the earlier state.
+    // These two updates come last, because monitors compare the event with the state before it.
     if (recorded.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.server(server).onSnapshotApplied(index);
     }
@@ -67,7 +67,7 @@ public final class FactsUpdater {
     }
   }
 
-  /** Like {@link #update}, but tracks only time and client requests, which span all groups. */
+  /** Like {@link #update}, but tracks only time and client requests, which span Raft groups. */
   public void updateAcrossGroups(RecordedEvent recorded) {
     facts.advance(recorded);
     monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));

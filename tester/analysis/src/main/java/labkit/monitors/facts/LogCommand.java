@@ -6,7 +6,7 @@ import java.util.Set;
 /**
  * A command from the Raft log, as {@link CommandReader} reads it.
  *
- * @param text the command's fields, or empty if they are unreadable
+ * @param text the command's fields as text, or empty if they are unreadable
  * @param types the simple class names of the objects in the command
  * @param operations the Gets and Puts in the command, in order
  */

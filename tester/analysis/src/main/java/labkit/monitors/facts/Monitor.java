@@ -18,10 +18,10 @@ public abstract class Monitor {
 
   public record ServerTerm(int server, int term) {}
 
-  /** The direction of a request from one server to another. */
+  /** The sender and the receiver of requests between two servers. */
   public record Link(int from, int to) {}
 
-  /** Marks a monitor that needs one log to hold all operations. Lab 5 has a log per Raft group. */
+  /** Marks a monitor that assumes a single Raft log, and so does not apply to Lab 5's groups. */
   public interface SingleGroup {}
 
   /** A placeholder until {@link Subscribers} injects the shared instance. */

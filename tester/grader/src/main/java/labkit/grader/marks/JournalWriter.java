@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Appends runs to this process's own journal file. Each line is flushed to disk before {@link #add}
- * returns. Thread-safe.
+ * Appends finished test runs to this process's own {@link RunJournal} file. Each line is flushed to
+ * disk before {@link #add} returns. Thread-safe.
  */
 public final class JournalWriter implements AutoCloseable {
 

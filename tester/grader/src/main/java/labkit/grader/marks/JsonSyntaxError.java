@@ -15,14 +15,14 @@ final class JsonSyntaxError {
 
   private JsonSyntaxError() {}
 
-  static String describe(String text, String message) {
-    Matcher location = LOCATION.matcher(message);
+  static String describe(String json, String gsonMessage) {
+    Matcher location = LOCATION.matcher(gsonMessage);
     if (!location.find()) {
       return "invalid JSON";
     }
     int line = Integer.parseInt(location.group(1));
-    List<String> lines = text.lines().toList();
-    if (message.contains("End of input") || line > lines.size()) {
+    List<String> lines = json.lines().toList();
+    if (gsonMessage.contains("End of input") || line > lines.size()) {
       return "line "
           + lines.size()
           + ": unexpected end of file; a closing bracket or brace is missing";

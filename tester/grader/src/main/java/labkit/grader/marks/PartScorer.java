@@ -13,7 +13,7 @@ import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.SubmissionResult.PartResult;
 
-/** Computes each part's points from its tests' points, and explains the result to the student. */
+/** Computes the points for each lab part, such as 3B, and explains the result to the student. */
 final class PartScorer {
 
   private final Plan plan;
@@ -32,17 +32,17 @@ final class PartScorer {
    */
   private final Map<String, List<PlannedTest>> suspectsByPart = new HashMap<>();
 
-  private PartScorer(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
+  private PartScorer(Plan plan, TestList testList, String submissionId, List<ScoredTest> tests) {
     this.plan = plan;
     this.testList = testList;
     this.tests =
         tests.stream().collect(Collectors.toMap(test -> test.result().name(), test -> test));
-    waived = plan.waivedTests(id);
+    waived = plan.waivedTests(submissionId);
   }
 
-  /** Scores every part of the plan for one submission. */
-  static List<PartResult> score(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
-    PartScorer scorer = new PartScorer(plan, testList, id, tests);
+  static List<PartResult> score(
+      Plan plan, TestList testList, String submissionId, List<ScoredTest> tests) {
+    PartScorer scorer = new PartScorer(plan, testList, submissionId, tests);
     plan.parts().forEach(scorer::scorePart);
     return List.copyOf(scorer.results.values());
   }
@@ -166,8 +166,8 @@ final class PartScorer {
   /**
    * Scores a part in which no test counts. It earns its points only if the instructor waived every
    * test, because a solution that never reaches the state that the tests check has shown nothing.
-   * Runs skipped in version 1 of the {@link FileFormat} count as waived, so that stored grades do
-   * not change.
+   * Skipped runs that were stored in version 1 of the {@link FileFormat} count as waived, so that
+   * stored grades do not change.
    */
   private PartResult scoreWithoutTests(LabPart part, List<String> why) {
     double maxPoints = Scorer.rounded(part.maxPoints());

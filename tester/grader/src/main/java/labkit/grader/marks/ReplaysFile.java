@@ -13,6 +13,7 @@ import labkit.grader.marks.TestResult.FailureGroup;
  * from the result because they are found later and do not affect the grade.
  *
  * @param submission the hash of the submission's files
+ * @param lines one for each failure that the grader has tried to reproduce
  */
 public record ReplaysFile(String submission, List<Replay> lines) {
 
@@ -28,7 +29,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
    * The command that reproduces one failure.
    *
    * @param run which of the test's seeds failed during grading, counting from 1
-   * @param line the command; empty if none was found
+   * @param line the command line; empty if none was found
    */
   public record Replay(String test, int run, Seed seed, String line) {
 

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code OUT/ID/result.json}: one submission's result. Everything but its {@link Cost} is
- * determined by the files, the plan, the kit and the seed key.
+ * determined by the files, the grading plan, the kit and the seed key.
  *
  * @param id the submission's id, which is also its folder name
  * @param submission the hash of the submitted files
  * @param kit the hash of the kit that ran the tests
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
  * @param keyHash the hash of the secret key from which the seeds are derived
- * @param isolation the weakest isolation of any run
+ * @param isolation the weakest sandbox level of any run
  * @param why the reasons for the status, one sentence each
  * @param points the grade; empty if grading is incomplete or needs review
  * @param tests the tests that had at least one run that was not skipped
@@ -92,14 +92,13 @@ public record SubmissionResult(
     return copyWith(status, why, points, newAudit, cost, outdated);
   }
 
-  /** Adds a sentence to {@link #why}. */
   public SubmissionResult withNote(String sentence) {
     List<String> sentences = new ArrayList<>(why);
     sentences.add(sentence);
     return copyWith(status, sentences, points, audit, cost, outdated);
   }
 
-  /** Withholds the grade because the audit is unfinished or has failed. */
+  /** Withholds the grade because the {@link Audit} is unfinished or has failed. */
   public SubmissionResult withoutGrade(Status newStatus, String sentence, Audit newAudit) {
     return copyWith(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost, outdated);
   }

@@ -79,8 +79,9 @@ final class CsvTables {
   }
 
   /**
-   * One row per submission, with the student's original name, the exceptions that the plan grants,
-   * and any notes. Empty for results from kit versions that did not record these.
+   * One row per submission, with the student's name as submitted, what the grading plan allows or
+   * waives for this student, and any notes. Empty for results from kit versions that did not record
+   * these.
    */
   static String submissions(ClassResults all) throws IOException {
     List<List<Object>> rows = new ArrayList<>();
@@ -152,7 +153,10 @@ final class CsvTables {
         mostFrequent.map(FailureGroup::reason).orElse(""));
   }
 
-  /** One row per submission, test and reason for skipping runs. Empty if no run was skipped. */
+  /**
+   * One row per submission, test and reason for skipping runs; empty if no run was skipped. The
+   * column {@code runs} counts them, and {@code run} is the number of the first.
+   */
   static String skipped(ClassResults all) throws IOException {
     List<List<Object>> rows = new ArrayList<>();
     for (SubmissionResult result : all.results()) {
@@ -166,7 +170,6 @@ final class CsvTables {
     return rows.isEmpty() ? "" : table(header, rows);
   }
 
-  /** Formats a table, sanitizing every string in it. */
   private static String table(List<String> header, List<List<Object>> rows) throws IOException {
     StringBuilder table = new StringBuilder();
     try (CSVPrinter out = new CSVPrinter(table, CSVFormat.RFC4180)) {

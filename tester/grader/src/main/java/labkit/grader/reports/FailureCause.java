@@ -24,7 +24,7 @@ record FailureCause(List<Occurrence> occurrences) {
    * One way in which one submission failed one test.
    *
    * @param replayCommand a replay command that the student may see; empty if the failure is known
-   *     only for a secret seed
+   *     only for a secret grading seed
    */
   record Occurrence(
       SubmissionResult result, TestResult test, FailureGroup failure, String replayCommand) {}

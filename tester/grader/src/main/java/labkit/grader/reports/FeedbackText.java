@@ -17,7 +17,7 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.lang3.Strings;
 
-/** Describes results in words, for the pages and for the text fields of exports. */
+/** Describes results in words, for the HTML reports and for the text fields of exports. */
 final class FeedbackText {
 
   static final int MAX_MESSAGE_LENGTH = 2000;
@@ -85,7 +85,6 @@ final class FeedbackText {
     return PlainText.formatNumber(points, 2);
   }
 
-  /** Such as {@code 1 run} or {@code 2 runs}. */
   static String pluralize(int count, String noun) {
     return Plurals.of(count, noun, noun + "s");
   }
@@ -95,10 +94,7 @@ final class FeedbackText {
     return PlainText.sanitizeLine(name, MAX_NAME_LENGTH);
   }
 
-  /**
-   * The student's name and id, which are truncated separately so that a long name cannot hide the
-   * id.
-   */
+  /** The student's name and id, truncated separately so that a long name cannot hide the id. */
   static String studentLabel(SubmissionResult result, Optional<AboutFile> about) {
     return about
         .filter(file -> !file.name().equals(result.id()))
@@ -146,10 +142,7 @@ final class FeedbackText {
     return "%s: %s\n  %s".formatted(pluralize(failure.count(), "run"), headline, reason);
   }
 
-  /**
-   * The first invariant violation without its {@code first wrong:} prefix; empty if none was
-   * detected.
-   */
+  /** The first invariant violation without its {@code first wrong:} prefix; empty if none. */
   static String firstViolation(FailureGroup failure, int maxLength) {
     return PlainText.sanitizeLine(
         Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.prefix), maxLength);

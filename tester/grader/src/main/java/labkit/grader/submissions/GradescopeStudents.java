@@ -22,8 +22,8 @@ final class GradescopeStudents {
       Pattern.compile("\\s+(?<first>- )?:?(?<name>name|sid|email):\\s*(?<value>.*?)\\s*");
 
   /**
-   * A direct field of a submission. Only the field {@code submitters} matters; others also contain
-   * names, of graders and past submitters.
+   * A top-level field of a submission. Only the field {@code submitters} matters; others also
+   * contain names, of graders and past submitters.
    */
   private static final Pattern SUBMISSION_FIELD = Pattern.compile("  :?[a-z_]+:.*");
 

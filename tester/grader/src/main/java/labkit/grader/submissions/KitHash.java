@@ -18,8 +18,8 @@ import labkit.grader.marks.ShortHash;
 import labkit.solution.KitFiles;
 
 /**
- * Hashes everything that a run depends on besides the submission and the plan. Stored runs are
- * reused only while this hash stays the same.
+ * Hashes everything that a run depends on besides the submission and the grading plan. Stored runs
+ * are reused only while this hash stays the same.
  *
  * @param jar the compiled kit, which also contains the scripts that tests run
  * @param files the tests' sources and the workers' JVM flags
@@ -43,7 +43,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all());
   }
 
-  /** Includes the reference solution's hash, because a plan can give its packages to students. */
+  /** Includes the reference solution's hash, because students may be given its packages. */
   String compute(String solutionHash) throws IOException {
     ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solutionHash);
     addJar(hash);

@@ -65,7 +65,7 @@ record LmsFileName(
               + "(?<date>(?:20\\d\\d-\\d\\d?-\\d\\d?|[^-]*20\\d\\d)[^-]*\\d[^-]*?)(?: ?- ?(?<file>.+))?",
           Pattern.DOTALL);
 
-  /** A name that no LMS pattern was applied to, so it has no original file name. */
+  /** For a student who is identified without parsing a file name, so {@link #file} is empty. */
   static LmsFileName of(String studentKey, String name, String number, String attempt) {
     return new LmsFileName(studentKey, name, number, attempt, "", false, false);
   }
@@ -123,7 +123,7 @@ record LmsFileName(
       return new LmsFileName(studentKey, match.group("name"), number, "", file, isReceipt, isLate);
     }
     String code = match.group("code");
-    // Codes are case-sensitive but keys are not, so mark each capital letter.
+    // Anonymous codes are case-sensitive but student keys are not, so mark each capital letter.
     String studentKey = "canvas " + code.replaceAll("[A-Z]", "^$0");
     return new LmsFileName(studentKey, "anon", code, "", file, isReceipt, isLate);
   }

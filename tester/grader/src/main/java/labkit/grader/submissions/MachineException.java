@@ -2,7 +2,7 @@ package labkit.grader.submissions;
 
 import labkit.grader.marks.Isolation;
 
-/** This machine cannot run submissions, which is never a submission's fault. */
+/** Thrown when this machine cannot run submissions, which is never a submission's fault. */
 public final class MachineException extends Exception {
 
   private static final long serialVersionUID = 1;

@@ -126,8 +126,7 @@ public abstract sealed class Sandbox implements AutoCloseable
    * concurrently.
    *
    * @param command uses paths as seen from outside the sandbox
-   * @param writable folders from {@link #newFolder}; if there are none, the process cannot fill the
-   *     disk
+   * @param writable folders from {@link #newFolder}; with none, the process cannot fill the disk
    * @param readOnly what the process may read in addition to the JDK and the kit
    */
   public abstract List<String> wrapCommand(

@@ -55,7 +55,7 @@ final class SubmissionContent {
   private long archiveBytes;
   private int entryCount;
 
-  /** Takes the labs' packages, in the order in which messages should list them. */
+  /** Messages list the labs' packages in the order of this set. */
   SubmissionContent(Set<String> packages) {
     this.labPackages = packages;
   }
@@ -63,7 +63,7 @@ final class SubmissionContent {
   /**
    * A source file.
    *
-   * @param bytes truncated if the file is too large
+   * @param bytes truncated to one byte over the limit if the file is too large
    * @param modifiedMillis the modification time in an archive; 0 in a folder, where a copy or
    *     checkout would have changed it
    */
@@ -103,14 +103,15 @@ final class SubmissionContent {
         if (kind == Kind.FOLDER) {
           addFolder(file, prefix + name + "/");
         } else {
-          add(prefix + name, kind, 0, () -> Files.newInputStream(file));
+          add(prefix + name, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
         }
       }
     }
   }
 
   /** Adds an entry. The entry is opened only if it is a source or an archive. */
-  void add(String path, Kind kind, long time, IOSupplier<InputStream> opener) throws IOException {
+  void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
+      throws IOException {
     if (++entryCount > MAX_ENTRIES) {
       throw tooManyEntries(MAX_ENTRIES);
     }
@@ -137,7 +138,7 @@ final class SubmissionContent {
       throw new SubmissionRejectedException(why.formatted(quoted(path)));
     }
     if (isSource) {
-      addSource(normalized, time, opener);
+      addSource(normalized, modifiedMillis, opener);
     } else if (ArchiveReader.isSupportedArchive(path)) {
       addArchive(normalized, opener);
     }
@@ -148,7 +149,7 @@ final class SubmissionContent {
     return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
 
-  private void addSource(String path, long time, IOSupplier<InputStream> opener)
+  private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     if (sources.size() >= MAX_SOURCES) {
       throw tooManyEntries(MAX_SOURCES);
@@ -161,7 +162,7 @@ final class SubmissionContent {
     if (sourceBytes > MAX_BYTES) {
       throw tooLarge();
     }
-    sources.put(path, new SourceFile(read, time));
+    sources.put(path, new SourceFile(read, modifiedMillis));
   }
 
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {

@@ -9,7 +9,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import labkit.cluster.TestRun;
 
-/** The loop that a client runs with its clerk, of type {@code C}, until it is told to stop. */
+/** The loop that a client runs with its clerk (the service's client stub) until told to stop. */
 @FunctionalInterface
 public interface ClientLoop<C extends RecordedStore> {
 

@@ -47,6 +47,7 @@ public final class RelaySteps {
     try {
       return step.get();
     } catch (ExecutionException e) {
+      // Unreachable: if a step throws, fork() fails the test and never completes the future.
       throw new IllegalStateException("a step that throws fails the test instead", e);
     }
   }

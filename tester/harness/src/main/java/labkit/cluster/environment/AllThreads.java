@@ -98,8 +98,7 @@ public final class AllThreads {
                 values.getDeclaredMethod("getEntry", ThreadLocal.class),
                 Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry")
                     .getDeclaredField("value"));
-        // Without --add-opens these fail, which is fine in a server's own process, where they are
-        // unused.
+        // These fail without --add-opens, as in a server's own process, which never uses them.
         boolean _ = internals.inheritedValues.trySetAccessible();
         boolean _ = internals.entryOf.trySetAccessible();
         boolean _ = internals.entryValue.trySetAccessible();

@@ -44,7 +44,6 @@ public final class CrashPoints {
   @FunctionalInterface
   public interface Action {
 
-    /** Receives the server that reached the moment. */
     void at(int server) throws InterruptedException;
   }
 
@@ -74,7 +73,6 @@ public final class CrashPoints {
     return appliedCount.get();
   }
 
-  /** Reports that a server has reached a moment. */
   public void onMoment(Moment moment, int server) {
     if (moment == Moment.APPLIED) {
       appliedCount.incrementAndGet();

@@ -54,7 +54,7 @@ public final class DataRaces extends AssertionError {
     return lines;
   }
 
-  /** The races found so far as events, which tell what each of the two threads did. */
+  /** The first few races as events, which tell what each of the two threads did. */
   public static List<Event.Warned> warnings() {
     return found().stream()
         .flatMap(found -> found.races.stream())

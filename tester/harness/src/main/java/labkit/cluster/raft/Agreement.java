@@ -7,7 +7,7 @@ import labkit.cluster.raft.RaftCluster.Started;
 
 /**
  * Reaches agreement on one command: gives it to a leader, and waits until enough servers have
- * applied it or the leader must have lost it.
+ * applied it or a timeout suggests that the leader has lost it.
  */
 final class Agreement {
 
@@ -37,7 +37,7 @@ final class Agreement {
     Optional<T> run() throws InterruptedException;
   }
 
-  /** Runs an attempt. If it fails and injected faults may be why, runs it again without them. */
+  /** Runs an attempt. If it fails under injected faults, retries in a {@link CalmPeriod}. */
   private <T> Optional<T> runOrRetryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
@@ -49,7 +49,7 @@ final class Agreement {
     }
   }
 
-  /** Retries until the command is applied or time runs out. */
+  /** Retries until the command is applied, and returns its log index; empty if time runs out. */
   Optional<Integer> tryUntilAgreed() throws InterruptedException {
     return runOrRetryWithoutFaults(() -> {
       Optional<Integer> index = awaitApplied(startOnLeader());
@@ -60,11 +60,7 @@ final class Agreement {
     });
   }
 
-  /**
-   * Gives the command to a leader once, and waits until it has been applied.
-   *
-   * @return the command's index; empty if there was no agreement in time, or no leader
-   */
+  /** Like {@link #tryUntilAgreed}, but gives the command to a leader only once. */
   Optional<Integer> tryOnce() throws InterruptedException {
     return awaitApplied(runOrRetryWithoutFaults(this::startOnLeader));
   }

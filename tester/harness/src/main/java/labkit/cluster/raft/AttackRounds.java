@@ -84,7 +84,7 @@ public class AttackRounds extends ClusterActions {
 
   /**
    * A bare majority (the leader, this server and the {@code holders}) stores new entries, and then
-   * all of it crashes. Only this server restarts, so the entries survive only if it persisted them.
+   * they all crash. Only this server restarts, so the entries survive only if it persisted them.
    */
   final void attackAcknowledgment(int server) throws InterruptedException {
     int leader = awaitLeaderBut(server);
@@ -99,12 +99,12 @@ public class AttackRounds extends ClusterActions {
     }
     nonHolders.forEach(servers()::disconnect);
     servers().holdReplies(leader, server, Duration.ofMillis(between(1, 3)));
-    startInBackground(leader, between(1, 4));
+    submitInBackground(leader, between(1, 4));
     if (onceIn(3) || !awaitCrashPoint(server, HEARTBEAT_INTERVAL, servers()::crash)) {
       redeliverOldRequests(server);
       servers().crash(server);
     }
-    pauseUpTo(40); // let the leader count its reply
+    pauseUpTo(40); // ms, for the leader to count the server's reply
     servers().crash(leader);
     holders.forEach(servers()::crash);
     servers().start(server);
@@ -116,20 +116,20 @@ public class AttackRounds extends ClusterActions {
     servers().holdReplies(leader, server, Duration.ZERO);
   }
 
-  /** Submits commands to a server, and waits briefly until {@code servers} servers apply them. */
-  final void execute(int server, int commands, int servers) throws InterruptedException {
-    target.execute(server, commands, servers, AGREEMENT_TIME);
+  /** Submits commands to a server, and waits briefly until enough servers have applied them. */
+  final void execute(int server, int commandCount, int serverCount) throws InterruptedException {
+    target.execute(server, commandCount, serverCount, AGREEMENT_TIME);
   }
 
   /** Uses a separate thread, because the server may be paused or crash during the call. */
-  private void startInBackground(int server, int commands) {
+  private void submitInBackground(int server, int commandCount) {
     run()
         .fork(
             "starter",
             () -> {
               onThreadStart();
-              target.execute(server, commands, 0, Duration.ZERO);
-              return commands;
+              target.execute(server, commandCount, 0, Duration.ZERO);
+              return commandCount; // unused, but fork() needs a result
             });
   }
 
@@ -168,12 +168,12 @@ public class AttackRounds extends ClusterActions {
     holders.add(server);
     List<Integer> rest = others.subList(extraHolders, others.size());
     servers().partition(holders, rest);
-    startInBackground(server, between(1, 4));
+    submitInBackground(server, between(1, 4));
     int newLeader = awaitLeaderAmong(rest);
     execute(newLeader, between(1, 3), rest.size());
     servers().connectAll();
     for (int remaining = between(1, 5); remaining > 0; remaining--) {
-      startInBackground(server, 1);
+      submitInBackground(server, 1);
       Thread.sleep(1);
     }
     pauseUpTo(5);

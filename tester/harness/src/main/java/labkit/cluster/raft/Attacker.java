@@ -17,8 +17,8 @@ import raft.RaftState;
 /**
  * Performs targeted fault injection. In a rerun, it waits for the moment at which an invariant
  * monitor previously found a violation, pauses the server, and takes over from the test. It then
- * tries to turn the violation into harm that clients can see. A solution that is correct in a way
- * the monitors do not anticipate suffers no harm, and passes.
+ * tries to turn the violation into a failure that clients can see. A solution that is correct in a
+ * way the monitors do not anticipate survives this, and passes.
  */
 public final class Attacker extends AttackRounds {
 
@@ -101,7 +101,7 @@ public final class Attacker extends AttackRounds {
 
   // ---- The first round, which starts with the server paused
 
-  /** Lets only this server reach the others, then restarts it to force another vote. */
+  /** Cuts every link except this server's, then restarts it to force another vote. */
   private void askForVotesAgain(Runnable resumeServer) throws InterruptedException {
     List<Integer> others = allBut(server);
     startCrashedOthers();
@@ -117,7 +117,7 @@ public final class Attacker extends AttackRounds {
     crashed().stream().filter(it -> it != server).forEach(servers()::start);
   }
 
-  /** Crashes the server once its messages have arrived. Some plans let it run until then. */
+  /** Crashes the server once its messages have arrived. With KEEPS_RUNNING, it runs until then. */
   private void crashServer(Runnable resumeServer) throws InterruptedException {
     if (serverFate == Next.KEEPS_RUNNING) {
       resumeServer.run();
@@ -164,10 +164,12 @@ public final class Attacker extends AttackRounds {
     commitWith(server);
   }
 
-  /** Commits new entries on a majority made of this server and the least up-to-date others. */
+  /**
+   * Commits new entries on a majority: the required server and the others with the lowest terms.
+   */
   private void commitWith(int required) throws InterruptedException {
     List<Integer> others = new ArrayList<>(allBut(required));
-    others.sort(Comparator.comparingInt(this::freshnessRank));
+    others.sort(Comparator.comparingInt(this::termRank));
     int half = servers().size() / 2;
     List<Integer> majority = new ArrayList<>(others.subList(0, half));
     majority.add(required);
@@ -182,7 +184,7 @@ public final class Attacker extends AttackRounds {
   }
 
   /** Ranks servers by term, with leaders highest. */
-  private int freshnessRank(int other) {
+  private int termRank(int other) {
     return target
         .state(other)
         .map((RaftState state) -> state.isLeader() ? Integer.MAX_VALUE : state.term())
@@ -208,11 +210,11 @@ public final class Attacker extends AttackRounds {
       Thread.sleep(POLL);
     }
     events.onNextViolation(_ -> false, () -> {}); // cancels the callback above
-    Runnable paused = resumeAfterRepeat;
-    if (paused != null) {
+    Runnable resume = resumeAfterRepeat;
+    if (resume != null) {
       action.at(watched);
-      paused.run();
+      resume.run();
     }
-    return paused != null;
+    return resume != null;
   }
 }

@@ -27,7 +27,7 @@ public final class ForgetfulService {
 
   private final RaftPeer.Factory factory;
   private final AtomicReferenceArray<RaftPeer> rafts = new AtomicReferenceArray<>(SERVERS);
-  private final RetainedObjects applied = new RetainedObjects();
+  private final RetainedObjects appliedCommands = new RetainedObjects();
   private final Cluster cluster;
 
   /** Starts the servers, and prints the test's title. */
@@ -49,7 +49,7 @@ public final class ForgetfulService {
 
   private void applyAll(RaftPeer raft, ApplyChannel channel) {
     try {
-      while (apply(raft, channel.receive())) {
+      while (applyIfPresent(raft, channel.receive())) {
         // until the channel is closed
       }
     } catch (InterruptedException _) {
@@ -57,9 +57,9 @@ public final class ForgetfulService {
     }
   }
 
-  private boolean apply(RaftPeer raft, Optional<ApplyMsg> next) {
+  private boolean applyIfPresent(RaftPeer raft, Optional<ApplyMsg> next) {
     if (next.isPresent() && next.get() instanceof Command(Object command, int index)) {
-      applied.add(index, command);
+      appliedCommands.add(index, command);
       if (index % SNAPSHOT_INTERVAL == 0) {
         raft.snapshot(index, SNAPSHOT);
       }
@@ -80,11 +80,11 @@ public final class ForgetfulService {
 
   /** The total number of commands applied, across all servers. */
   public int applied() {
-    return applied.size();
+    return appliedCommands.size();
   }
 
   /** How many commands up to an index are still in memory, across all servers. */
   public int inMemoryUpTo(int index) {
-    return applied.countRetainedUpTo(index);
+    return appliedCommands.countRetainedUpTo(index);
   }
 }

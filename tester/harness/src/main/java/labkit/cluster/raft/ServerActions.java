@@ -29,7 +29,7 @@ import labkit.script.Action.Resume;
 import labrpc.json.Json;
 import raft.RaftState;
 
-/** Executes a scenario script's actions on servers that run Raft. */
+/** Executes a scenario script's actions on Raft servers. Each {@code id} is a {@link ServerId}. */
 public final class ServerActions {
 
   private static final Optional<String> DONE = Optional.empty(); // no error message
@@ -40,18 +40,17 @@ public final class ServerActions {
   /** The sides of each partitioned group, as server numbers within the group. */
   private final Map<Integer, List<List<Integer>>> partitions = new TreeMap<>();
 
-  public ServerActions(RaftGroup target, NetworkActions network) {
-    this(List.of(target), network);
+  public ServerActions(RaftGroup group, NetworkActions network) {
+    this(List.of(group), network);
   }
 
-  /** The same for several groups, each with its own Raft log. */
   public ServerActions(List<? extends RaftGroup> raftGroups, NetworkActions network) {
     this.network = network;
-    raftGroups.forEach(target -> groups.put(target.servers().number(), target));
+    raftGroups.forEach(group -> groups.put(group.servers().number(), group));
     network.messageKinds.addGroups(raftGroups);
   }
 
-  /** Executes one script line. See {@link ScriptPlay.Performer}. */
+  /** Executes one script line, and returns what went wrong; empty on success. */
   public Optional<String> perform(Action.OfServers action) throws InterruptedException {
     return switch (action) {
       case Action.Servers _ -> DONE;

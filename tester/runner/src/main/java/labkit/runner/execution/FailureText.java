@@ -59,14 +59,14 @@ public final class FailureText {
         firstLine(message(check)),
         locationAndCaller(check),
         lines(kind.prefix, message(check), places, check),
-        "",
+        /* firstViolation= */ "",
         check.failureCause());
   }
 
   private static Failure ofAssertion(AssertionError failed) {
     String place = topLocation(failed);
     String prefix = INDENT + (place.isEmpty() ? "" : place + ": ");
-    // A two-line message is a statement and its reason. In longer ones, the first line is enough.
+    // For the summary, join a two-line message (statement and reason); otherwise use line 1.
     List<String> message = message(failed).strip().lines().map(String::strip).toList();
     return new Failure(
         Kind.ASSERTION,
@@ -75,10 +75,11 @@ public final class FailureText {
         lines(prefix, message(failed), List.of(), failed));
   }
 
-  public static Failure ofProcessExit(String what, Throwable stack) {
-    List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + what));
-    lines.addAll(frames(stack));
-    return new Failure(Kind.PANIC, what, topLocation(stack), truncate(lines));
+  /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
+  public static Failure ofProcessExit(String reason, Throwable thrown) {
+    List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + reason));
+    lines.addAll(frames(thrown));
+    return new Failure(Kind.PANIC, reason, topLocation(thrown), truncate(lines));
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */

@@ -29,10 +29,10 @@ import org.apache.commons.lang3.StringUtils;
  */
 public final class TestFinder {
 
-  /** A test method. It runs as part of {@code owner}, which may inherit or enclose it. */
+  /** A test of the class {@code owner}, declared in it, a supertype or a {@code @Nested} class. */
   public record Found<C>(C owner, C declaredIn, String name) {}
 
-  /** Cached, because a sweep looks up a test for each of its runs. */
+  /** Cached, because a test is looked up again for each seed. */
   private static final Map<Class<?>, List<LoadedTest>> LOADED = new ConcurrentHashMap<>();
 
   private TestFinder() {}
@@ -117,7 +117,7 @@ public final class TestFinder {
             testClass, type -> ClassOutline.of(type).included().stream()));
   }
 
-  /** All tests, since any can be simulated, in the order that the class comment describes. */
+  /** All of the class's tests, in order. Only a whole class can be unfit for simulation. */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
     return load(testClass).stream().map(LoadedTest::describe).toList();
   }

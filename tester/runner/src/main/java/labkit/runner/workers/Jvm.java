@@ -12,12 +12,9 @@ import labkit.ProjectLayout;
 /** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
 
-  /**
-   * The ahead-of-time (AOT) caches (JEP 483), with which a JVM need not load and link its classes
-   * again.
-   */
+  /** The ahead-of-time (AOT) caches (JEP 483), which spare a JVM loading and linking classes. */
   public enum Cache {
-    /** For the lab command. The script {@code lab} uses it, too. */
+    /** For the JVM that runs the user's command. The shell script {@code lab} uses it, too. */
     LAB,
     /** For the worker processes that run tests in real time. */
     RUN,
@@ -28,7 +25,7 @@ public final class Jvm {
       return ProjectLayout.CURRENT.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
     }
 
-    /** A cache that is older than the kit may hold other classes. */
+    /** A cache that is older than the kit may hold outdated classes. */
     public boolean isUpToDate() {
       return KitJar.isOlderThan(file());
     }

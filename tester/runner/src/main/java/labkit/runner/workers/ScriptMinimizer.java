@@ -33,11 +33,11 @@ final class ScriptMinimizer {
     List<String> all = script.actions();
     return failureKeyOf
         .apply(withLines(script, all))
-        .map(failure -> mergeConsecutiveWaits(reduce(script, all, failure)))
+        .map(failureKey -> mergeConsecutiveWaits(reduce(script, all, failureKey)))
         .map(needed -> saveAndDescribe(script, all.size(), needed));
   }
 
-  private List<String> reduce(ScriptFile script, List<String> all, String failure) {
+  private List<String> reduce(ScriptFile script, List<String> all, String failureKey) {
     ListReduction<String> reduction =
         new ListReduction<>(
             all,
@@ -45,7 +45,7 @@ final class ScriptMinimizer {
               runs++;
               return failureKeyOf
                   .apply(withLines(script, subset))
-                  .filter(failure::equals)
+                  .filter(failureKey::equals)
                   .map(_ -> subset);
             },
             () -> runs >= MAX_RUNS);

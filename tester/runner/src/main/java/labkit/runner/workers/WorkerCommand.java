@@ -10,23 +10,24 @@ import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Simulation;
 
-/** Builds the command lines that start workers. */
+/** Builds the command lines that start workers, the child JVMs that run tests. */
 public final class WorkerCommand {
 
   /** Enough for any test, and capped because a sweep over many seeds has several workers. */
   private static final int SWEEP_HEAP_MB = 1024;
 
-  /** For the disks of all servers, and the recorded events. */
+  /** A real-time worker's heap, which holds all servers' persisted state and the events. */
   private static final int TEST_HEAP_MB = 512;
 
   private static final int NON_HEAP_MB = 256;
 
   /** Turns off the optimizing JIT compiler, which would compete with other processes for cores. */
-  private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
+  private static final String NO_OPTIMIZING_JIT = "-XX:TieredStopAtLevel=1";
 
   /**
    * Most sweeps are short, so their code should leave the interpreter early, and their heap should
-   * cause few page faults. Only Linux has the last option; build/jvm.args makes others ignore it.
+   * cause few page faults. Only Linux has the last option; build/jvm.args has other systems ignore
+   * it.
    */
   private static final List<String> FAST_WARM_UP =
       List.of(
@@ -49,7 +50,7 @@ public final class WorkerCommand {
       flags.add("-Xmn300m");
     } else {
       if (setup.processes().which() != Which.NONE) {
-        flags.add(QUICK_COMPILER);
+        flags.add(NO_OPTIMIZING_JIT);
       }
       if (extraOptions.isEmpty()) {
         flags.addAll(Jvm.Cache.RUN.options());
@@ -62,7 +63,7 @@ public final class WorkerCommand {
   /** For one of several real-time workers. */
   public static List<String> forParallelWorker(WorkerSetup setup, String classPath) {
     List<String> command = forSingleWorker(setup, classPath, List.of());
-    command.add(command.indexOf("-cp"), QUICK_COMPILER);
+    command.add(command.indexOf("-cp"), NO_OPTIMIZING_JIT);
     return command;
   }
 
@@ -71,7 +72,6 @@ public final class WorkerCommand {
     return forSweep(races, classPath, SWEEP_HEAP_MB);
   }
 
-  /** For a sweep worker with a custom heap limit. */
   public static List<String> forSweep(RaceDetection races, String classPath, int heapMb) {
     List<String> flags = simulationFlags(races);
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
@@ -83,7 +83,7 @@ public final class WorkerCommand {
   /** For a real-time worker whose servers run as separate processes. */
   public static List<String> forProcessMode(String classPath, String serverLaunchOption) {
     List<String> flags = new ArrayList<>(Jvm.Cache.RUN.options());
-    flags.addAll(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption));
+    flags.addAll(List.of(NO_OPTIMIZING_JIT, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption));
     return command(flags, classPath);
   }
 

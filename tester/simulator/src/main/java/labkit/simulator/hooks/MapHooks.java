@@ -8,14 +8,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Happens-before hooks around calls to concurrent maps: a put happens-before later gets of the same
- * key. The map's own volatile fields are ignored, because some maps use plain reads and fences, and
- * because different keys must not synchronize with each other.
+ * key. {@code object} is the call's receiver, which may be a map, a view of one, or neither. The
+ * map's own volatile fields are ignored, because some maps use plain reads and fences, and because
+ * different keys must not synchronize with each other.
  */
 public final class MapHooks {
 
   /** Entries in {@link ShadowState#syncsByKey} that are not map keys. */
   enum SpecialKey {
-    /** Stands for every key. Also used for keys with a user-defined hashCode(). */
+    /** Stands for every key. Also replaces a key whose hashCode() is user code, unsafe to call. */
     ALL,
     /** Not for maps: {@link HappensBeforeHooks} keeps a read-write lock's readers here. */
     READERS
@@ -41,7 +42,7 @@ public final class MapHooks {
         : null;
   }
 
-  /** The key to synchronize on: the call's key where that is safe to hash, otherwise all keys. */
+  /** The key to synchronize on: the call's key if hashing it runs no user code, otherwise ALL. */
   @SuppressWarnings("ReferenceEquality") // maps go by identity
   private static Object syncKeyOf(@Nullable Object object, Object map, @Nullable Object key) {
     boolean isByKey = object == map || object instanceof Set;

@@ -32,9 +32,9 @@ import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds the race detector's happens-before hooks (<em>edges</em>) to java.util.concurrent at its
- * volatile reads and writes, so that we need not list the guarantees of each method. Concurrent
- * maps are the exception; see {@link labkit.simulator.hooks.MapHooks}.
+ * Adds hooks that report happens-before edges to the race detector. They go at the volatile reads
+ * and writes in java.util.concurrent, so that we need not list the guarantees of each method.
+ * Concurrent maps are the exception; see {@link labkit.simulator.hooks.MapHooks}.
  */
 public final class ConcurrencyRewriter {
 
@@ -49,15 +49,15 @@ public final class ConcurrencyRewriter {
       Set.of("java/util/Hashtable", "java/util/Vector");
 
   /** Hooked only if present: JDK 27 removed this method. */
-  private static final String OPTIONAL_JOIN_METHOD = "java/lang/VirtualThread.joinNanos";
+  private static final String JOIN_NANOS_METHOD = "java/lang/VirtualThread.joinNanos";
 
   private static final Set<String> STATE_ACCESSORS =
       Set.of("getState", "setState", "compareAndSetState");
 
-  /** Keyed by class and method name. */
+  /** Keyed by class and method name. Each hook is given by the name of its method. */
   private static final Map<String, CodeTransform> METHOD_HOOKS =
       Map.ofEntries(
-          Map.entry(OPTIONAL_JOIN_METHOD, atReturn("afterJoin")),
+          Map.entry(JOIN_NANOS_METHOD, atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.alive", atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.threadState", atReturn("afterJoin")),
           Map.entry("java/lang/VirtualThread.interrupt", atStart("beforeInterrupt")),
@@ -102,7 +102,7 @@ public final class ConcurrencyRewriter {
         addVolatileFields(ClassFile.of().parse(file));
       }
       for (String method : METHOD_HOOKS.keySet()) {
-        if (!method.equals(OPTIONAL_JOIN_METHOD)) {
+        if (!method.equals(JOIN_NANOS_METHOD)) {
           requireMethod(root, method);
         }
       }

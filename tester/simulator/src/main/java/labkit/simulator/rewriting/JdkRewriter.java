@@ -18,14 +18,15 @@ import java.util.Set;
 import labkit.Standalone;
 
 /**
- * Rewrites the few JDK classes that read a clock, start a thread, draw a random number, or call
- * user code while holding a monitor, as printf does. They behave normally on real threads.
+ * Rewrites the few JDK classes that read a clock, start a thread, draw a random number, hash
+ * objects, or call user code while holding a monitor, as printf does. They behave normally on real
+ * threads. Test libraries that need the virtual clock are rewritten too.
  */
 public final class JdkRewriter {
 
   private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
 
-  /** Only {@code @SimulatedTest} supports shutdown hooks and weak references; labs refuse them. */
+  /** Only {@code @SimulatedTest} supports shutdown hooks and weak references; labs forbid them. */
   private static final String STANDALONE_ONLY_CLASSES =
       " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
           + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference java/lang/ref/WeakReference";

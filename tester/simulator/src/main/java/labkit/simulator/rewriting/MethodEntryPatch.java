@@ -34,7 +34,7 @@ final class MethodEntryPatch {
     type = method.methodTypeSymbol();
   }
 
-  /** Does nothing if the method has no patch. */
+  /** Emits the method's patch, if it has one. {@code owner} is its class's internal name. */
   void emit(String owner) {
     String method = owner + "." + name;
     switch (OVERLOADED.contains(method) ? method + type.descriptorString() : method) {

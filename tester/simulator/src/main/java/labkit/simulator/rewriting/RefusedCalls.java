@@ -20,7 +20,7 @@ import labkit.Standalone;
 final class RefusedCalls {
 
   /** Each line names a class and its refused methods. A class on its own is refused entirely. */
-  private static final String REAL_THREADS =
+  private static final String THREADS_PROCESSES_AND_NATIVE_CODE =
       """
       java/util/concurrent/ForkJoinPool
       java/util/concurrent/ForkJoinTask
@@ -73,7 +73,7 @@ final class RefusedCalls {
       java/lang/System load loadLibrary console getProperties
       """;
 
-  /** File contents can differ between runs. Writing is harmless, and standalone mode may read. */
+  /** Calls whose results depend on the file system. Allowed in {@link Standalone} mode. */
   private static final String FILE_READS =
       """
       java/io/File createTempFile deleteOnExit lastModified length exists canRead canWrite \
@@ -107,7 +107,7 @@ final class RefusedCalls {
               + " java/net/URLConnection java/util/WeakHashMap java/util/concurrent/ForkJoinTask"
               + " java/util/concurrent/SubmissionPublisher sun/misc/Unsafe");
 
-  /** In standalone mode, these lines replace the ones above for the same classes. */
+  /** In standalone mode, each line here replaces the same class's line in the tables above. */
   private static final String REFUSED_STANDALONE =
       """
       java/lang/Runtime exec exit halt load loadLibrary
@@ -119,7 +119,7 @@ final class RefusedCalls {
   /** The refused methods of each class. An empty set means all of them. */
   private static final Map<String, Set<String>> REFUSED_METHODS =
       Stream.of(
-              REAL_THREADS,
+              THREADS_PROCESSES_AND_NATIVE_CODE,
               BLOCKING_IO,
               NONDETERMINISTIC,
               Standalone.isOn() ? REFUSED_STANDALONE : FILE_READS)
@@ -160,7 +160,7 @@ final class RefusedCalls {
         .findFirst();
   }
 
-  /** Whether a constructor opens a file. Only some of Scanner's do. */
+  /** Scanner's constructors that open a file are refused, except in standalone mode. */
   static boolean readsFile(ClassDesc owner, MethodTypeDesc constructor) {
     return !Standalone.isOn()
         && owner.equals(SCANNER)

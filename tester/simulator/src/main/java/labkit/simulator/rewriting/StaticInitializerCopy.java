@@ -26,7 +26,7 @@ import labkit.simulator.hooks.InitializerHooks;
 
 /**
  * Gives a class a copy of its static initializer, which {@link StaticState} or {@link
- * InitializerHooks} can rerun. Like the JVM, the copy first clears all static fields.
+ * InitializerHooks} can rerun. The copy first zeroes the static fields that it can reassign.
  */
 final class StaticInitializerCopy {
 
@@ -40,8 +40,8 @@ final class StaticInitializerCopy {
   private final ClassModel model;
   private final ClassDesc self;
 
-  /** The static fields that cannot be reassigned. */
-  private final Set<String> constants;
+  /** The names of the fields that must stay final; see {@link #isConstant}. */
+  private final Set<String> finalFields;
 
   /**
    * The class's ID if {@link InitializerHooks} resets it on first use in each run; empty if {@link
@@ -57,7 +57,7 @@ final class StaticInitializerCopy {
             ? OptionalInt.of(InitializerHooks.idOf(type.name()))
             : OptionalInt.empty();
     self = model.thisClass().asSymbol();
-    constants =
+    finalFields =
         model.fields().stream()
             .filter(this::isConstant)
             .map(field -> field.fieldName().stringValue())
@@ -71,8 +71,8 @@ final class StaticInitializerCopy {
   }
 
   /**
-   * Whether a static field cannot be reassigned. The JVM caches enum constants, and an interface's
-   * fields must be final.
+   * Whether a static field must keep its final modifier, so that the copy cannot reassign it. The
+   * JVM caches enum constants, and an interface's fields must be final.
    */
   boolean isConstant(FieldModel field) {
     return model.flags().has(AccessFlag.INTERFACE)
@@ -84,7 +84,7 @@ final class StaticInitializerCopy {
   void rewrite(ClassBuilder builder, CodeModel original, Supplier<CodeTransform> instructions) {
     addCopyAndInitializer(
         builder,
-        code -> code.transform(original, instructions.get().andThen(this::resetConstants)),
+        code -> code.transform(original, instructions.get().andThen(this::resetFinalFields)),
         code -> code.transform(original, instructions.get().andThen(reportCompletion())));
   }
 
@@ -114,10 +114,10 @@ final class StaticInitializerCopy {
         code -> {
           if (lazyResetId.isEmpty()) {
             initializer.accept(code);
-          } else if (constants.isEmpty()) {
+          } else if (finalFields.isEmpty()) {
             HookEmitter.call(code, "onFirstUse", lazyResetId.getAsInt());
             code.return_();
-          } else { // only the real initializer can assign the constants
+          } else { // only the real initializer can assign final fields
             HookEmitter.call(code, "enterInitializer", lazyResetId.getAsInt());
             initializer.accept(code);
           }
@@ -162,12 +162,12 @@ final class StaticInitializerCopy {
             () -> HookEmitter.call(code, "onInitialized", self)));
   }
 
-  /** Where the initializer assigns a constant, the copy resets the existing object instead. */
-  private void resetConstants(CodeBuilder code, CodeElement element) {
+  /** Where the initializer sets a final field, the copy resets the existing object instead. */
+  private void resetFinalFields(CodeBuilder code, CodeElement element) {
     if (!(element instanceof FieldInstruction field
         && field.opcode() == Opcode.PUTSTATIC
         && field.owner().asSymbol().equals(self)
-        && constants.contains(field.name().stringValue()))) {
+        && finalFields.contains(field.name().stringValue()))) {
       code.with(element);
     } else if (field.typeSymbol().isPrimitive()) {
       boolean isWide = TypeKind.from(field.typeSymbol()).slotSize() == 2;
