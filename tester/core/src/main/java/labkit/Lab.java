@@ -22,7 +22,8 @@ import java.util.TreeSet;
  *
  * @param project the project that lists this lab
  * @param name its make target, such as {@code raft1}
- * @param part the course lab that it belongs to, such as {@code 3}; a handout selects labs by part
+ * @param part the course lab that it belongs to, such as {@code 3}; a handout (the kit as students
+ *     get it) selects labs by part
  * @param packages the solution packages that its tests need
  * @param otherPackages the packages of other labs, which this one does not need
  */
@@ -110,7 +111,7 @@ public record Lab(
     return packages;
   }
 
-  /** The packages that these labs need but do not implement, which students get precompiled. */
+  /** The packages that these labs need, but that students get precompiled instead of writing. */
   public static Set<String> precompiledPackages(Collection<Lab> labs) {
     Set<String> packages = packagesOf(labs);
     labs.forEach(lab -> packages.remove(lab.testPackage()));

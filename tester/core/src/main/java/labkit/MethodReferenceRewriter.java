@@ -97,7 +97,6 @@ public final class MethodReferenceRewriter {
     return MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), name, type);
   }
 
-  /** Adds the bridge methods to the class. */
   public void addBridgeMethods(ClassBuilder builder) {
     for (Bridge each : bridges) {
       builder.withMethodBody(each.name, each.type, BRIDGE_FLAGS, code -> emitBridge(code, each));

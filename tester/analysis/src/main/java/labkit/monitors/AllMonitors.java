@@ -17,7 +17,7 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
-/** The list of monitors that run for each Raft group. */
+/** The monitors (checks of invariants and progress) that run for each Raft group. */
 final class AllMonitors {
 
   private AllMonitors() {}

@@ -78,7 +78,7 @@ final class ApplyRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (!canCheck()
-          // The first comparison only avoids the cost of the second.
+          // The next bound is never lower than this one, but is slower to compute.
           || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
           || facts.committed.mayApply(index, server.log.termAt(index))) {
@@ -145,7 +145,7 @@ final class ApplyRules {
    * State Machine Safety (Figure 3): no two servers apply different commands at the same index,
    * even across restarts.
    *
-   * <p>Commands are compared field by field, so unreadable commands are not checked.
+   * <p>Commands are compared field by field, so those that the kit cannot decode are skipped.
    */
   static final class StateMachineSafety extends Monitor implements Listener.Applied {
 
@@ -173,7 +173,7 @@ final class ApplyRules {
       }
     }
 
-    /** If only one of the two servers had its entry at this index replaced, blames that server. */
+    /** Blames one server if the terms match and only its entry replaced an earlier one. */
     private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
         return evidenceNaming(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);

@@ -17,8 +17,8 @@ final class Streaks<T> {
     return streaks.merge(
         link,
         new Streak<>(value, 1, nanos),
-        (old, first) ->
-            old.value.equals(value) ? new Streak<>(value, old.count + 1, old.sinceNanos) : first);
+        (old, fresh) ->
+            old.value.equals(value) ? new Streak<>(value, old.count + 1, old.sinceNanos) : fresh);
   }
 
   void end(Link link) {

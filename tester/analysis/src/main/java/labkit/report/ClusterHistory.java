@@ -20,7 +20,7 @@ import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
-/** Follows a run event by event, and builds the {@link ClusterData} for the cluster view. */
+/** Builds the {@link ClusterData} with which the HTML timeline shows the cluster at any event. */
 final class ClusterHistory {
 
   private final Timeline timeline;
@@ -41,7 +41,7 @@ final class ClusterHistory {
   private final Map<Integer, Integer> returnEvents = new HashMap<>();
 
   /** Lab 5 reuses group numbers, so each incarnation of a group has its own commands. */
-  private record Incarnation(int group, int event, LogCommands commands) {}
+  private record Incarnation(int group, int firstEvent, LogCommands commands) {}
 
   private final List<Incarnation> incarnations = new ArrayList<>();
   private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
@@ -126,7 +126,7 @@ final class ClusterHistory {
     return one.role() == other.role() && one.term() == other.term();
   }
 
-  /** Adds a log to the shared linked segments, and returns the index of its last segment. */
+  /** Stores a log as a linked list that shares its prefix. Returns the last segment's index. */
   private int linkSegments(List<LogSegment> log) {
     int linkedCount = log.size();
     while (linkedCount > 0 && !alreadyLinked.containsKey(log.get(linkedCount - 1))) {
@@ -158,14 +158,14 @@ final class ClusterHistory {
 
     /** Keeps a segment and its predecessors, and returns the segment's new index. */
     int keep(int oldIndex) {
-      List<Integer> missing = new ArrayList<>();
+      List<Integer> notYetKept = new ArrayList<>();
       int ancestor = oldIndex;
       while (!newIndexes.containsKey(ancestor)) {
-        missing.add(ancestor);
+        notYetKept.add(ancestor);
         ancestor = all.get(ancestor).previous();
       }
       int previous = Objects.requireNonNull(newIndexes.get(ancestor));
-      for (int old : missing.reversed()) {
+      for (int old : notYetKept.reversed()) {
         LinkedSegment segment = all.get(old);
         kept.add(new LinkedSegment(segment.first(), segment.last(), segment.term(), previous));
         previous = kept.size() - 1;
@@ -188,7 +188,7 @@ final class ClusterHistory {
         histories,
         used.kept,
         incarnations.stream()
-            .map(it -> new ClusterData.Commands(it.group, it.event, it.commands.entries()))
+            .map(it -> new ClusterData.Commands(it.group, it.firstEvent, it.commands.entries()))
             .toList(),
         partitions,
         clientReaches,

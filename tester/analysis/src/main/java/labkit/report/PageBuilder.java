@@ -25,7 +25,7 @@ import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import shardkv.ShardConfig;
 
-/** Builds the {@link PageData} for a run's HTML timeline. */
+/** Builds the {@link PageData} for a run's HTML timeline, which has a lane (row) per server. */
 final class PageBuilder {
 
   private static final int MAX_KEY_LENGTH = 40;
@@ -33,7 +33,7 @@ final class PageBuilder {
   private final Timeline timeline;
   private final PageServers servers;
   private final ClientRequests requests;
-  private final PageFocus focus;
+  private final PageFocus focus; // the time range that the timeline opens at
 
   private PageBuilder(Timeline timeline) {
     this.timeline = timeline;
@@ -62,7 +62,7 @@ final class PageBuilder {
         timeline.operations().values().stream().map(PageBuilder::operation).toList();
     List<Check> testSteps = testSteps();
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
-    PageThinning thinning =
+    PageThinning thinning = // limits the page's size by omitting the least important items
         new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
     List<PageData.Server> lanes = thinning.thinLanes(servers.lanes());
     List<PageData.Shard> shards = shards();

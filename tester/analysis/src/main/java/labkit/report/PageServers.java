@@ -129,13 +129,13 @@ final class PageServers {
     }
   }
 
-  private void updateLane(int number, RecordedEvent entry) {
+  private void updateLane(int server, RecordedEvent entry) {
     long atMicros = entry.micros();
-    ServerState state = servers.of(number);
-    PageData.Server lane = Objects.requireNonNull(lanes.get(number));
+    ServerState state = servers.of(server);
+    PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
       ServerRole running = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
-      ServerRole first = withoutStart.contains(number) ? running : ServerRole.DOWN;
+      ServerRole first = withoutStart.contains(server) ? running : ServerRole.DOWN;
       lane.roles().add(new Phase(0, first, 0, false));
     }
     Phase before = lane.roles().getLast();
@@ -148,10 +148,10 @@ final class PageServers {
       lane.roles().add(now);
       recordProgress(entry);
       if (isNewRole && (state.isCandidate() || state.isLeader())) {
-        marks.add(new Mark(atMicros, number, MarkKind.ELECTION, state.roleAndTerm()));
+        marks.add(new Mark(atMicros, server, MarkKind.ELECTION, state.roleAndTerm()));
       }
     }
-    if (servers.hasLog(number)) {
+    if (servers.hasLog(server)) {
       addIfChanged(lane.commit(), atMicros, state.knownCommit());
       addIfChanged(lane.applied(), atMicros, state.applied());
     }
@@ -183,8 +183,8 @@ final class PageServers {
         Optional<Restart> restart = Optional.ofNullable(restarts.get(entry));
         String text =
             STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
-        String more = restart.map(Restart::describeBeforeAndAfter).orElse(null);
-        marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", more, null));
+        String details = restart.map(Restart::describeBeforeAndAfter).orElse(null);
+        marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", details, null));
       }
       case Event.StateRestored restored -> addRestoredState(restored);
       case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");

@@ -111,7 +111,7 @@ final class ReproScriptWriter {
   }
 
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
-    int server = entry.event().lane().orElseThrow();
+    int server = entry.event().lane().orElseThrow(); // an event's lane is its server's ID
     ServerState now = states.of(server);
     if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
@@ -187,13 +187,13 @@ final class ReproScriptWriter {
     partition.sides().stream().skip(1).forEach(firstSide::removeAll);
     List<List<Integer>> all = new ArrayList<>(List.of(firstSide));
     partition.sides().stream().skip(1).forEach(all::add);
-    String now =
+    String line =
         all.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
             ? ""
             : all.stream().map(names::servers).collect(Collectors.joining(" | ", "partition ", ""));
-    if (!now.equals(partitionLines.getOrDefault(partition.group(), ""))) {
-      lines.addPartition(entry.nanos(), now.isEmpty() ? "heal" : now);
+    if (!line.equals(partitionLines.getOrDefault(partition.group(), ""))) {
+      lines.addPartition(entry.nanos(), line.isEmpty() ? "heal" : line);
     }
-    partitionLines.put(partition.group(), now);
+    partitionLines.put(partition.group(), line);
   }
 }

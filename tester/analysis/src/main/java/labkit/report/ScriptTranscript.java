@@ -28,22 +28,22 @@ public final class ScriptTranscript {
     TextLog log = new TextLog(timeline, formatter);
     PartitionEnds partitionEnds = new PartitionEnds(timeline);
     List<String> lines = new ArrayList<>();
-    boolean hasBegun = false;
+    boolean hasScriptBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
       Optional<String> change = log.advance(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
-        hasBegun = true;
-      } else if (hasBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
+        hasScriptBegun = true;
+      } else if (hasScriptBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
         // A partition that ends by a crash is left out, since the script did not heal it.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
-      if (hasBegun && change.isPresent()) {
+      if (hasScriptBegun && change.isPresent()) {
         lines.add(INDENT + formatter.laneName(event) + " " + change.get());
       }
     }
-    if (hasBegun) {
+    if (hasScriptBegun) {
       lines.addAll(ServerTable.of(timeline));
     }
     return lines;

@@ -95,7 +95,7 @@ public final class RecordedRpc {
     return Optional.ofNullable(reply);
   }
 
-  /** Whether the receiver granted its vote or accepted what was sent. */
+  /** Whether the receiver granted its vote, or accepted the entries or snapshot. */
   public boolean isAccepted() {
     return reply != null && reply.isYes();
   }

@@ -35,7 +35,7 @@ public final class Restart {
   public static IdentityHashMap<RecordedEvent, Restart> findAll(Timeline timeline) {
     IdentityHashMap<RecordedEvent, Restart> all = new IdentityHashMap<>();
     Map<Integer, ServerState> statesAtCrash = new HashMap<>();
-    Map<Integer, Restart> latest = new HashMap<>();
+    Map<Integer, Restart> latestByServer = new HashMap<>();
     ServerStates servers = new ServerStates(timeline);
     for (RecordedEvent entry : timeline.entries()) {
       if (entry.event() instanceof Event.GroupAdded(int group, int _)) {
@@ -44,13 +44,13 @@ public final class Restart {
       }
       int server = entry.event().lane().orElse(UNKNOWN); // the event's server, if any
       ServerState before = statesAtCrash.get(server);
-      Restart current = latest.get(server);
+      Restart current = latestByServer.get(server);
       if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {
         statesAtCrash.put(server, servers.of(server));
-        latest.remove(server);
+        latestByServer.remove(server);
       } else if (entry.event() instanceof Event.Started && before != null) {
         Restart restart = new Restart(before);
-        latest.put(server, restart);
+        latestByServer.put(server, restart);
         all.put(entry, restart);
       } else if (current != null) {
         current.update(entry.event(), timeline.rpcs());
@@ -84,7 +84,9 @@ public final class Restart {
     }
   }
 
-  /** How the restart changed the log, or else the term; empty if no change is known. */
+  /**
+   * How the restart changed the log length, or else lowered the term; empty if no change is known.
+   */
   public Optional<String> describeChange() {
     if (lastIndex >= 0 && stateAtCrash.lastIndex() >= 0 && lastIndex != stateAtCrash.lastIndex()) {
       return Optional.of(

@@ -23,8 +23,8 @@ public record RunSummary(
 
   /** Creates a summary for a lab that has no scripts. */
   public RunSummary(
-      Result result, String reason, List<String> lines, String replay, boolean isSimulated) {
-    this(result, reason, lines, replay, isSimulated, null);
+      Result result, String reason, List<String> lines, String replayCommand, boolean isSimulated) {
+    this(result, reason, lines, replayCommand, isSimulated, null);
   }
 
   public enum Result {

@@ -18,15 +18,14 @@ import labkit.events.OperationText;
  *
  * <p>ErrMaybe means that a retry of the Put was rejected, so at some point during the call the
  * key's version differed from the Put's. An earlier attempt may have been executed, or may still be
- * in flight and execute after the clerk returns. The verdict is sound only if duplicated requests
- * have no visible effect; otherwise an executed Put could return ErrVersion without a retry.
+ * in flight and execute after the clerk returns. ErrVersion is taken to mean not executed, which is
+ * wrong if the network duplicates a Put and the clerk gets the duplicate's reply.
  */
 public final class KvChecker {
 
-  /** Which faults the run had, used to rule out causes; empty if unknown. */
+  /** Which faults the run had, used to rule out causes. Absent if that is unknown. */
   private final Optional<Set<RunCondition>> conditions;
 
-  /** Creates a checker for runs whose conditions are unknown. */
   public KvChecker() {
     conditions = Optional.empty();
   }
@@ -37,7 +36,7 @@ public final class KvChecker {
   }
 
   /**
-   * Checks a complete history.
+   * Checks the history of a whole run. Operations may be pending.
    *
    * @param history the operations of all clients, in any order
    * @throws IllegalArgumentException if two operations have the same id

@@ -11,16 +11,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains that a version existed before any Put could have created it. The evidence is the
- * operation whose reply proves that the version existed.
+ * operation whose reply proves that the version existed. A stamp is the sequence number of a call
+ * or return.
  */
 record MissingCreatorProof(Version version, VersionFacts facts) {
 
-  /** A guess at what went wrong, with a hint for the reader and the operation that it mentions. */
+  /** A guess at what went wrong, with a hint for the student and the operation that it mentions. */
   private record Suspicion(KeyViolationKind kind, String hint, @Nullable KeyOperation operation) {}
 
   /** The proof when the first Put that could have created the version was called too late. */
   Proof calledTooLate(KeyOperation earliestEvidence, KeyOperation latePut) {
-    KeyOperation reader = version.seenBy;
+    KeyOperation reader = version.seenBy; // a Get that returned this version
     KeyOperation evidence =
         reader != null && reader.returnStamp() < latePut.callStamp() ? reader : earliestEvidence;
     Suspicion suspicion =

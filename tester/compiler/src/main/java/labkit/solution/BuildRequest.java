@@ -91,12 +91,12 @@ record BuildRequest(
     }
   }
 
-  /** The Raft to use instead of the solution's: RAFT if it is set, or else the course's jar. */
-  private static Optional<Path> raft(Map<String, String> variables, Optional<Path> given)
+  /** The Raft that replaces the solution's: RAFT (none if blank), or if unset, the course's jar. */
+  private static Optional<Path> raft(Map<String, String> variables, Optional<Path> courseJar)
       throws SolutionRejectedException {
     String value = variables.get("RAFT");
     if (value == null) {
-      return given;
+      return courseJar;
     }
     if (value.isBlank()) {
       return Optional.empty();
@@ -154,7 +154,6 @@ record BuildRequest(
     return raft.filter(BuildRequest::isJar);
   }
 
-  /** The jars of all precompiled packages. */
   List<Path> compiledPackages() {
     return Stream.concat(raftJar().stream(), givenJars.stream()).toList();
   }

@@ -25,14 +25,10 @@ public final class CompilerErrors {
 
   private CompilerErrors() {}
 
-  /**
-   * Says in one sentence why a solution does not compile.
-   *
-   * @param packages the labs' packages
-   */
-  public static String summarizeForSolution(String messages, Set<String> packages) {
+  /** Says in one sentence why a solution does not compile. */
+  public static String summarizeForSolution(String messages, Set<String> labPackages) {
     // Report a missing file only in a lab's package, because other unknown classes may be typos.
-    return summarize(messages, (_, namedPackage) -> namedPackage.filter(packages::contains));
+    return summarize(messages, (_, namedPackage) -> namedPackage.filter(labPackages::contains));
   }
 
   /** Says in one sentence why a lab's tests do not compile against a solution. */

@@ -21,10 +21,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.FileTree;
 
-/**
- * Resolves classes and members across a solution, the JDK and the kit. It parses class files and
- * never loads them.
- */
+/** Resolves classes and members of a solution, the JDK and the kit, without loading any class. */
 final class SolutionClasses {
 
   private static final String OBJECT = "java/lang/Object";
@@ -72,10 +69,7 @@ final class SolutionClasses {
     }
   }
 
-  /**
-   * Finds the class that declares a member as the JVM does: first in the class itself, then in its
-   * superclasses, then in its interfaces.
-   */
+  /** Finds a member's declaring class as the JVM does: its owner, superclasses, then interfaces. */
   Optional<ClassModel> resolve(MemberReference member) {
     List<ClassModel> chain = superclassChain(member.owner());
     return Stream.concat(chain.stream(), interfaces(chain).stream())

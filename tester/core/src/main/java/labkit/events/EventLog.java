@@ -98,7 +98,7 @@ public final class EventLog {
     return causeRanker.failureDemonstrates(harm);
   }
 
-  /** Marks blocked threads as the failure's cause, so suspected violations are only symptoms. */
+  /** Records that blocked threads caused the failure, so suspected violations are only symptoms. */
   public void markBlockedThreadsKnown() {
     causeRanker.markBlockedThreadsKnown();
   }
@@ -123,7 +123,9 @@ public final class EventLog {
 
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
-  /** Runs an action once, at the next matching violation, on the thread that caused it. */
+  /**
+   * Runs an action once, on the thread of the next matching violation. Replaces any earlier one.
+   */
   public void onNextViolation(Predicate<Violation> filter, Runnable action) {
     callback = new ViolationCallback(filter, action);
   }
@@ -185,8 +187,8 @@ public final class EventLog {
   }
 
   /** Adds the RPCs and operations that one "Passed" line reports; a test may print several. */
-  public void add(WorkDone partWork) {
-    work.accumulateAndGet(partWork, WorkDone::plus);
+  public void add(WorkDone reportedWork) {
+    work.accumulateAndGet(reportedWork, WorkDone::plus);
   }
 
   /** The total work that the "Passed" lines have reported. */

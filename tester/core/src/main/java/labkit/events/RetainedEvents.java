@@ -24,8 +24,8 @@ import labkit.events.EventLog.Gap;
  */
 final class RetainedEvents {
 
-  private static final int MAX_ENTRIES = 60_000;
-  private static final long MAX_BYTES = 12_000_000;
+  private static final int MAX_BUFFER_ENTRIES = 60_000;
+  private static final long MAX_BUFFER_BYTES = 12_000_000;
   private static final int MAX_PINNED_PER_BUFFER = 6000;
   private static final int EVENTS_AFTER_VIOLATION = 4000;
   private static final long NEVER = Long.MAX_VALUE;
@@ -66,7 +66,8 @@ final class RetainedEvents {
     RingBuffer buffer = buffers.get(bufferId);
     return buffer != null
         ? buffer
-        : buffers.computeIfAbsent(bufferId, _ -> new RingBuffer(MAX_ENTRIES, MAX_BYTES));
+        : buffers.computeIfAbsent(
+            bufferId, _ -> new RingBuffer(MAX_BUFFER_ENTRIES, MAX_BUFFER_BYTES));
   }
 
   private synchronized void schedulePinning(long number, List<Violation> violations) {
@@ -82,7 +83,7 @@ final class RetainedEvents {
         .forEach(entry -> pinned.put(entry.number(), entry));
   }
 
-  /** The buffered, pinned and required events, in order and without duplicates. */
+  /** The buffered and pinned events plus {@code required}, in order and without duplicates. */
   synchronized List<RecordedEvent> entries(List<RecordedEvent> required) {
     Map<Long, RecordedEvent> rescued = new HashMap<>();
     Stream.concat(pinned.values().stream(), required.stream())

@@ -23,9 +23,9 @@ import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects shared state by rerunning a test with each server and clerk in its own sandboxed process.
- * These runs use real time, so a busy machine or a rare bug can fail them, whereas servers that
- * share memory never pass. A single passing attempt is therefore enough.
+ * Detects servers that share memory, by rerunning a test with each server and clerk in its own
+ * sandboxed process (an audit). These runs use real time, so a busy machine or a rare bug can fail
+ * them, whereas servers that share memory never pass. A single passing attempt is therefore enough.
  *
  * <p>The test itself runs in a separate process that never loads the submission's classes.
  *
@@ -54,8 +54,8 @@ public final class Auditor {
   }
 
   /**
-   * Audits one test, given the submission's class path for each Raft implementation (the student's
-   * or the kit's) that the plan uses.
+   * Audits one test. There is a class path for each Raft (the student's or the kit's) that is
+   * graded, and a pass with any one is enough. The finding's failure is empty after a pass.
    */
   public Finding audit(Lab lab, String test, List<String> classPaths)
       throws IOException, MachineException {
@@ -100,6 +100,7 @@ public final class Auditor {
               .start();
       process = started;
       try {
+        // The attempt number serves as both the task number and the seed.
         return run(
             started, lab, SandboxedWorker.newTask(attempt, lab, test, attempt, "PROCESS=all"));
       } finally {

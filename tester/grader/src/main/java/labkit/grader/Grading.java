@@ -114,7 +114,7 @@ final class Grading {
         System.err.println(submission.id() + ": " + problem);
       }
       unfinished.add(grader);
-      queue.add(grader, _ -> finish(grader));
+      queue.add(grader, _ -> finish(grader)); // finishes once all of its runs are done
     };
   }
 
@@ -156,6 +156,7 @@ final class Grading {
 
   private Job firstAuditJob(SubmissionGrader grader, String test) {
     return runner -> {
+      // True only if this audit passed and was the submission's last missing one.
       if (grader.tryAudit(runner.auditor(), test)) {
         finishAudit(grader);
       }

@@ -78,8 +78,8 @@ final class RunCommand implements Callable<Integer> {
     ResultsFolder results = new ResultsFolder(out);
     List<String> allIds = submissions.ids(results);
     List<String> ids = selectedIds(allIds);
-    // Check the format of only these submissions' run journals, because many cluster jobs may run
-    // this at once.
+    // Check the format of only these submissions' run journals, because a batch system may run many
+    // graders at once.
     results.requireSupportedFormats(/* includingJournals= */ false);
     for (String id : ids) {
       results.requireSupportedRuns(id);
@@ -103,7 +103,7 @@ final class RunCommand implements Callable<Integer> {
     return status;
   }
 
-  /** Reads the plan and the key, and records them in the results folder. */
+  /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */
   private GradingSettings initialize(List<String> ids) throws Exception {
     GradingSettings requested = options.createSettings(out);
     if (only.isEmpty()) {

@@ -33,11 +33,11 @@ import org.jspecify.annotations.Nullable;
 @InvalidatesStoredRunsIfChanged
 final class SubmissionRunner implements AutoCloseable {
 
-  /** Every 20th seed is also run in a second process, and the two runs are compared. */
+  /** A test's k-th seed is also run in a second process, to compare, if k is a multiple of this. */
   private static final int DETERMINISM_CHECK_INTERVAL = 20;
 
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
-  private static final int MAX_RETRIES_AFTER_KILL = 5;
+  private static final int MAX_WORKER_RETRIES = 5;
 
   private final RunLimits limits;
   private final Isolation isolation;
@@ -57,7 +57,7 @@ final class SubmissionRunner implements AutoCloseable {
   }
 
   private record RunRequest(
-      String classPath, String testClass, Task task, RunResultConverter results) {}
+      String classPath, String testClass, Task task, RunResultConverter converter) {}
 
   /**
    * Runs one seed. Repeats the run after a crash, and occasionally to check determinism.
@@ -96,7 +96,7 @@ final class SubmissionRunner implements AutoCloseable {
             "not deterministic: the same seed produced a different run in a second process");
   }
 
-  /** The sandbox for compiling, verifying, and auditing for shared state. */
+  /** The sandbox for compiling, verifying, and auditing (checking that servers share no memory). */
   Sandbox sandbox() throws IOException, MachineException {
     if (ownSandbox == null) {
       ownSandbox = Sandbox.open(isolation);
@@ -151,7 +151,7 @@ final class SubmissionRunner implements AutoCloseable {
         try {
           current = ensureStarted(request);
         } catch (Worker.NotStartedException e) {
-          if (retries == MAX_RETRIES_AFTER_KILL) {
+          if (retries == MAX_WORKER_RETRIES) {
             return diagnoseFailedStart(request, e);
           }
           discard();
@@ -174,14 +174,14 @@ final class SubmissionRunner implements AutoCloseable {
           if (current.hasEnded()) {
             discard();
           }
-          return request.results().convert(result.get(), cpu);
+          return request.converter().convert(result.get(), cpu);
         }
         Failure failure = hasTimedOut ? timeoutFailure() : current.causeOfDeath();
         boolean wasKilled = !hasTimedOut && current.wasKilled();
         discard();
         throwIfStopped();
-        if (!wasKilled || retries == MAX_RETRIES_AFTER_KILL) {
-          return request.results().convertDeadWorker(failure, cpu);
+        if (!wasKilled || retries == MAX_WORKER_RETRIES) {
+          return request.converter().convertDeadWorker(failure, cpu);
         }
       }
     }
@@ -199,9 +199,7 @@ final class SubmissionRunner implements AutoCloseable {
               .formatted(limits.maxRunTime().toSeconds()));
     }
 
-    /**
-     * Starts the reference solution to find out whether the submission or the machine is at fault.
-     */
+    /** Starts the reference solution, to tell whether the submission or the machine is at fault. */
     private CompletedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
         throws MachineException {
       discard();
@@ -213,7 +211,7 @@ final class SubmissionRunner implements AutoCloseable {
         throw new MachineException(e);
       }
       Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(why.getMessage()));
-      return request.results().convertDeadWorker(failure, Duration.ZERO);
+      return request.converter().convertDeadWorker(failure, Duration.ZERO);
     }
 
     private Worker ensureStarted(RunRequest request)

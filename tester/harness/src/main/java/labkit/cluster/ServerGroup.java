@@ -34,7 +34,6 @@ import raft.Persister;
  */
 public final class ServerGroup extends LinkedServers {
 
-  /** Two sides of a partition. */
   public record Sides(List<Integer> majority, List<Integer> minority) {}
 
   private final ServerFactory factory;
@@ -110,7 +109,7 @@ public final class ServerGroup extends LinkedServers {
     start(server, all());
   }
 
-  /** The same, but connects it only to the given servers. */
+  /** Starts a stopped server, but connects it only to the given servers. */
   public synchronized void start(int server, Collection<Integer> others) {
     ServerInstance instance = prepare(server);
     instance.start(factory);
@@ -182,7 +181,7 @@ public final class ServerGroup extends LinkedServers {
         () -> run.forkFromServer("end of " + instance, () -> onProgramEnded(instance, true)));
   }
 
-  // ---- Programs
+  // ---- Programs (a program is the main method that a server may have)
 
   /** A server's program has ended, either by returning or by calling {@link #exit}. */
   public record ProgramEnd(int server, boolean hasReturned) {}
@@ -295,7 +294,6 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  /** Resumes a paused server. */
   public synchronized void resume(int server) {
     if (instances[server] instanceof SimulatedInstance instance) {
       instance.setPaused(false);

@@ -54,7 +54,7 @@ abstract sealed class ServerInstance extends ThreadOwner
 
   final ServiceProgress progress = new ServiceProgress();
 
-  private volatile boolean gone;
+  private volatile boolean gone; // set by detach(): the test now ignores this instance
 
   private volatile Runnable kill = () -> {};
   private volatile Optional<Program> program = Optional.empty();
@@ -135,8 +135,8 @@ abstract sealed class ServerInstance extends ThreadOwner
 
   /**
    * Calls the student's code on a new thread, so that it cannot hang the test. A platform thread is
-   * used, because spinning virtual threads could starve a virtual one. Only time in which the code
-   * could run counts toward the limit.
+   * used, because spinning virtual threads could starve a virtual one. If the server has its own
+   * process, only time in which it could run counts toward the limit.
    *
    * @throws CheckFailedError if the code does not return in time
    */
@@ -145,7 +145,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     ServerCall<String> call =
         new ServerCall<>(() -> {
           code.run();
-          return what;
+          return what; // unused
         });
     Thread thread = newThread(Thread.ofPlatform().daemon(), threadName, call);
     thread.start();

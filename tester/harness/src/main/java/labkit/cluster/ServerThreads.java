@@ -25,7 +25,7 @@ import labkit.events.Plurals;
 final class ServerThreads {
 
   /** How long the threads of killed servers may take to end. */
-  private static final Duration GRACE = Duration.ofSeconds(1);
+  private static final Duration EXIT_GRACE_PERIOD = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(5);
   private static final int MAX_LINES = 8;
@@ -63,16 +63,16 @@ final class ServerThreads {
 
   /** Gives killed servers' threads a moment to end, then warns about any that remain. */
   static void warnOfLeakedThreads(TestRun run) throws InterruptedException {
-    Predicate<ThreadOwner> isServer =
+    Predicate<ThreadOwner> isServerExpectedToEnd =
         owner ->
             owner instanceof ServerInstance instance
                 && instance.testRun() == run
                 && !(instance instanceof SimulatedInstance simulated && simulated.hasLostPower());
-    long deadline = System.nanoTime() + GRACE.toNanos();
-    List<OwnedThread> survivors = find(isServer);
+    long deadline = System.nanoTime() + EXIT_GRACE_PERIOD.toNanos();
+    List<OwnedThread> survivors = find(isServerExpectedToEnd);
     while (!survivors.isEmpty() && System.nanoTime() < deadline) {
       Thread.sleep(POLL);
-      survivors = find(isServer);
+      survivors = find(isServerExpectedToEnd);
     }
     byOwner(survivors)
         .limit(MAX_LINES)
@@ -84,7 +84,7 @@ final class ServerThreads {
    * line. If there are too many, those that are handling requests come first.
    */
   static List<String> describeWaiting(TestRun run) {
-    // The kit's own sampler thread is of interest only while it is inside the student's code.
+    // The kit's thread that polls Raft's state matters only while it is in the student's code.
     List<OwnedThread> all =
         of(run).stream()
             .filter(it ->
@@ -144,7 +144,7 @@ final class ServerThreads {
         .map(entry -> new OwnerThreads(entry.getKey(), entry.getValue()));
   }
 
-  /** The distinct lines of user code where the test's own threads are. */
+  /** Where the test's own threads are, such as {@code " at A.java:7, at B.java:9"}. */
   static String locationsOf(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.isTestThread(found.thread())) // even inside a server's code

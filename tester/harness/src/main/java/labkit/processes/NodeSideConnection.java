@@ -23,12 +23,12 @@ import labrpc.Transport;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
-/** A {@link Node}'s end of the connection to the test. It hosts the code under test. */
+/** The connection to the test, as seen by a {@link Node}: a process that runs code under test. */
 final class NodeSideConnection extends Connection implements Node {
 
   private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
-  final Reports test = proxy(Reports.class, 0); // the test exports it as object 0
+  final Reports test = proxy(Reports.class, 0); // calls to the test, which exports it as object 0
   private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 

@@ -29,7 +29,7 @@ final class ProcessEvents {
         PROCESS_START_LOGGER,
         _ -> {
           hasChildren = true;
-          boolean _ = test.startsProcess();
+          boolean _ = test.startsProcess(); // having a result makes the remote call wait
         });
   }
 
@@ -61,7 +61,7 @@ final class ProcessEvents {
     }
   }
 
-  /** Sets the default handler again, in case the code under test has set its own. */
+  /** Sets the default handler, replacing any that the code under test has set. */
   static void installExceptionHandler(Reports test) {
     if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof Uncaught)) {
       Thread.setDefaultUncaughtExceptionHandler(new Uncaught(test));

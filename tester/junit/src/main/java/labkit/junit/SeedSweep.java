@@ -17,7 +17,7 @@ import labkit.simulator.Simulation.Outcome;
 import org.jspecify.annotations.Nullable;
 import org.opentest4j.TestAbortedException;
 
-/** Runs a job's seeds until one fails, then explains that failure. */
+/** Runs a {@code @SimulatedTest} method with each seed until one fails, then explains why. */
 final class SeedSweep {
 
   private final Job job;
@@ -25,7 +25,7 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** Calls that the simulator rejected with an exception, which a passing test swallowed. */
+  /** Calls that the simulator does not support ("refusals"), whose exception a test swallowed. */
   private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private volatile long currentSeed;
@@ -144,7 +144,7 @@ final class SeedSweep {
   /** Reruns a seed with fewer injected faults and delays, to find those that the failure needs. */
   private FailureMinimizer.Result rerun(
       long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration cutoff) {
-    // A rerun that reaches its cutoff counts as passed, not as the test's own timeout.
+    // The minimizer may set a cutoff below the test's limit. Reaching it counts as a pass.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;
     Body body = prepare(seed, hasCutoff ? cutoff : limit, false);
     Outcome run = Simulation.run(seed, harness.options().with(allowed, recording), body);

@@ -26,7 +26,7 @@ final class Watch {
   private final String seeds;
   private final WatchedFiles files;
   private final WatchScreen screen;
-  private Map<String, Long> failedSeeds = Map.of();
+  private Map<String, Long> failedSeedByTest = Map.of();
   private @Nullable PreparedRound next;
 
   /**
@@ -82,7 +82,7 @@ final class Watch {
       thread.join();
       screen.showRestart();
     }
-    failedSeeds = next.round.failedSeeds();
+    failedSeedByTest = next.round.failedSeeds();
     next = prepare(next.build);
   }
 
@@ -91,7 +91,7 @@ final class Watch {
     SolutionBuild build = previousBuild.inNewFolder();
     Flags flags = labRun.simulatedFlags(build);
     return new PreparedRound(
-        build, new WatchRound(labRun.lab().project(), flags, seeds, failedSeeds, screen));
+        build, new WatchRound(labRun.lab().project(), flags, seeds, failedSeedByTest, screen));
   }
 
   /** Compiles, and returns the compiler's error messages; empty on success. */

@@ -15,10 +15,7 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.simulator.Fault;
 import picocli.CommandLine.Option;
 
-/**
- * The {@link Flags} that apply only to simulation. This class also validates them, formats them for
- * the command that reruns a failure, and converts them for the worker.
- */
+/** The simulation-only {@link Flags}, with their validation and their use in replay commands. */
 final class SimulationFlags {
 
   /** Data races fail a test. */
@@ -63,13 +60,13 @@ final class SimulationFlags {
     rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add SIM=1");
   }
 
-  /** The variables of a replay command. SIM=1 is not needed for scripts, which imply it. */
-  List<String> replayVariables(boolean needsSim) {
+  /** The make variables of a replay command. Scripts imply SIM=1, so they need not include it. */
+  List<String> replayVariables(boolean includesSim) {
     List<String> variables = new ArrayList<>();
     if (race) {
       variables.add("RACE=1");
     }
-    if (needsSim) {
+    if (includesSim) {
       variables.add("SIM=1");
     }
     if (!faults.isEmpty()) {

@@ -48,21 +48,21 @@ final class SuggestedCommands {
     if (flags.target == null) {
       return null;
     }
-    String solution = flags.target.substring(0, flags.target.lastIndexOf(' ') + 1);
+    String makeVariables = flags.target.substring(0, flags.target.lastIndexOf(' ') + 1);
     String races = flags.simulation.race ? "RACE=1 " : "";
     try {
       return Lab.all().stream()
           .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
           .filter(lab -> lab.forScripts().isPresent())
           .findFirst()
-          .map(lab -> new ScriptCommand(flags.launch.program(), races + solution, lab.name()))
+          .map(lab -> new ScriptCommand(flags.launch.program(), races + makeVariables, lab.name()))
           .orElse(null);
     } catch (IOException _) {
       return null; // this folder has no list of labs
     }
   }
 
-  /** The command that reruns a seed, with the current restriction on injected faults (ONLY). */
+  /** The command that reruns a seed, with any {@code ONLY=} restriction on injected faults. */
   String replay(String test, long seed) {
     return replay(test).forSeed(seed, flags.simulation.only);
   }

@@ -31,7 +31,7 @@ final class HashRandom {
     return -StrictMath.log(1 - toUnitInterval(hash));
   }
 
-  /** Maps [0, 1) to a range on a logarithmic scale. */
+  /** Maps a fraction in [0, 1) to [min, max) on a logarithmic scale. */
   static double logUniform(double fraction, double min, double max) {
     return min * StrictMath.pow(max / min, fraction);
   }

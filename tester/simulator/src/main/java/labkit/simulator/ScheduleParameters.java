@@ -27,7 +27,6 @@ public record ScheduleParameters(
     long longestStallNanos,
     int faults) {
 
-  /** How the next runnable thread is picked. */
   public enum SchedulingPolicy {
     UNIFORM("random"),
     /**
@@ -89,7 +88,7 @@ public record ScheduleParameters(
   /** The shortest stall, in message latencies. A stall matters only if messages arrive in it. */
   private static final double MIN_STALL_LATENCIES = 0.3;
 
-  /** The range from which a seed draws its longest stall, in message latencies. */
+  /** The range from which a seed draws its cap on stalls, in message latencies. */
   private static final double MIN_STALL_CAP_LATENCIES = 10;
 
   private static final double MAX_STALL_CAP_LATENCIES = 100;

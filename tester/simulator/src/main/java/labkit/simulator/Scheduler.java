@@ -13,7 +13,7 @@ final class Scheduler {
 
   final ScheduleParameters parameters;
 
-  /** The typical message latency. */
+  /** The typical message latency. A scenario script can change it during the run. */
   long messageNanos;
 
   final Set<Fault> faults;
@@ -28,7 +28,7 @@ final class Scheduler {
   final Timers timers = new Timers(this);
   final RunQueue queue;
 
-  /** Makes choices while no thread is running. */
+  /** Stands in for a thread when a random decision is made while none is running. */
   private final Chooser idleChooser =
       new Chooser(0) {
         @Override
@@ -107,13 +107,13 @@ final class Scheduler {
     return running;
   }
 
-  /** The running thread, or a placeholder if there is none. */
+  /** On whose behalf random decisions are made: the running thread, or else a placeholder. */
   Chooser chooser() {
     SimulatedThread thread = running;
     return thread == null ? idleChooser : thread;
   }
 
-  /** Reads the running thread's (possibly skewed) clock. The read counts toward polling. */
+  /** Reads the possibly skewed clock of the thread's host (machine). Reads help detect polling. */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {

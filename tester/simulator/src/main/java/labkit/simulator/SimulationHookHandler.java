@@ -178,7 +178,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeStart(Thread thread) {
     if (scheduler.runningOrNull() == null && threads.startedCount() > 0) {
-      return; // a real thread is starting it, and it is not the run's main thread
+      return; // a real thread starts only real threads, except for the run's main thread
     }
     Thread platform = platformThreadBeingStarted;
     platformThreadBeingStarted = null;
@@ -221,7 +221,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public long nextThreadId() {
     boolean isSimulated =
-        threads.startedCount() == 0 // the run's main thread
+        threads.startedCount() == 0 // the run's main thread is being created
             || (scheduler.runningOrNull() != null && Thread.currentThread().isVirtual());
     return isSimulated ? ++lastThreadId : JVM_CHOOSES_ID;
   }

@@ -39,7 +39,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
     private boolean hasWorkerStopped;
     private long reportRpc = -1;
     private String reportMethod = "";
-    private long reportEventNumber = NEVER;
+    private long reportEventNumber = NEVER; // when the report reached the coordinator
     private long reportAnsweredNanos = NEVER;
 
     private MapCall(String file, int worker, int operation, long calledNanos) {
@@ -51,7 +51,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   }
 
   private final List<MapCall> mapCalls = new ArrayList<>();
-  private final Map<Long, Long> replyEventByRpc = new HashMap<>();
+  private final Map<Long, Long> replyEventNumberByRpc = new HashMap<>();
 
   /** By worker, the number of the event that sent the last reply that the worker received. */
   private final Map<Integer, Long> lastReplyEventByWorker = new HashMap<>();
@@ -85,13 +85,13 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
               .filter(map -> map.reportRpc == rpc)
               .forEach(map -> map.reportEventNumber = facts.eventNumber());
       case Event.Answered answered -> {
-        replyEventByRpc.put(answered.rpc(), facts.eventNumber());
+        replyEventNumberByRpc.put(answered.rpc(), facts.eventNumber());
         mapCalls.stream()
             .filter(map -> map.reportRpc == answered.rpc())
             .forEach(map -> map.reportAnsweredNanos = facts.nowNanos());
       }
       case Event.Arrived(long rpc, Caller worker) -> {
-        Long replyEventNumber = replyEventByRpc.remove(rpc);
+        Long replyEventNumber = replyEventNumberByRpc.remove(rpc);
         if (replyEventNumber != null) {
           lastReplyEventByWorker.put(worker.number(), replyEventNumber);
         }
@@ -128,8 +128,8 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   }
 
   /**
-   * Whether the coordinator could have known about this map by this event. After a timeout, another
-   * worker may find the finished files and report them without calling map.
+   * Whether the coordinator could have known by this event that the map task was done. After a
+   * timeout, another worker may find the finished files and report them without calling map.
    */
   private boolean mayBeReported(MapCall map, long eventNumber) {
     return map.reportEventNumber < eventNumber

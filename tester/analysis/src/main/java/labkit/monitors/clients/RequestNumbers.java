@@ -20,8 +20,8 @@ import labkit.timeline.MessageFields;
  * Heuristic checks on services that deduplicate by request ID: clients must not share IDs, and a
  * retry must get the same reply as the original.
  *
- * <p>Any field beyond the lab's standard fields counts as an ID. Only a client's latest request is
- * checked, since the client no longer waits for earlier requests.
+ * <p>Any field beyond the lab's standard fields counts as an ID. Only retries of a client's latest
+ * request are checked, since it no longer waits for earlier ones.
  */
 public final class RequestNumbers extends Monitor
     implements Listener.AnyEvent, Monitor.SingleGroup {
@@ -29,7 +29,7 @@ public final class RequestNumbers extends Monitor
   private static final Set<String> STANDARD_FIELDS = Set.of("key", "value", "version");
 
   /** With fewer clients, it is unclear whether the extra fields are IDs. */
-  private static final int MIN_CLIENTS = 4;
+  private static final int MIN_CLIENTS_TO_COMPARE = 4;
 
   private record Request(String content, String ids) {}
 
@@ -85,7 +85,7 @@ public final class RequestNumbers extends Monitor
 
   /** Reports two clients with the same IDs, provided that most clients' IDs differ. */
   private void checkUniqueIds() {
-    if (idsInFirstRequest.size() < MIN_CLIENTS
+    if (idsInFirstRequest.size() < MIN_CLIENTS_TO_COMPARE
         || 2 * new HashSet<>(idsInFirstRequest.values()).size() <= idsInFirstRequest.size()) {
       return;
     }

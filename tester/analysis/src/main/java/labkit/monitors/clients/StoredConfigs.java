@@ -81,8 +81,8 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   }
 
   /**
-   * Whether every key has reached this configuration. A single key proves nothing, because its
-   * value might also say that the change has only begun.
+   * Whether there are several keys, and all have reached this configuration. A single key proves
+   * nothing, because its value might also say that the change has only begun.
    */
   boolean isPublished(int num) {
     return valuesByKey.size() > 1
@@ -94,7 +94,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
     return lastPutNanos.getOrDefault(num, 0L);
   }
 
-  /** The newest configuration, if no key has an older one. */
+  /** The newest configuration, if {@link #isPublished} holds for it. */
   Optional<Config> published() {
     return stored.stream()
         .max(Comparator.comparingInt(Config::num))

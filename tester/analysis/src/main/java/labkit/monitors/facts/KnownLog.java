@@ -82,7 +82,7 @@ public final class KnownLog {
     endExclusive = Math.min(endExclusive, from);
   }
 
-  /** A server deletes only a conflicting entry and all that follow it (Figure 2). */
+  /** A server deletes only a conflicting (or here, unknown) entry and all after it (Figure 2). */
   void forgetConflicting(RaftExchange rpc) {
     for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {
       if (termAt(i) < 0 || termAt(i) != rpc.termAt(i)) {
@@ -126,7 +126,7 @@ public final class KnownLog {
     return entries.get(index).formerTerm;
   }
 
-  /** Whether the acknowledged entry at this index replaced a different one. */
+  /** Whether the known entry at this index replaced a different one. */
   public boolean holdsReplacementAt(int index) {
     return termAt(index) > 0 && wasEntryReplaced(index, entries.get(index).formerTerm);
   }

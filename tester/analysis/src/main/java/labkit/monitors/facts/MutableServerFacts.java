@@ -35,7 +35,7 @@ abstract class MutableServerFacts {
 
   int maxTermSent;
   int termBeforeRestart;
-  int maxReplyTerm;
+  int maxReplyTerm; // in the replies that this incarnation has sent
 
   /** The terms in which the server has been a candidate since it last started. */
   final Set<Integer> campaignTerms = new HashSet<>();
@@ -86,18 +86,19 @@ abstract class MutableServerFacts {
   int newestEntryTerm;
 
   int newestEntryIndex;
-  int logLengthBound;
+  int logLengthBound; // an upper bound, valid only if isLogLengthBounded
   boolean isLogLengthBounded = true;
 
   /** The highest term of any request that was counted in {@link #logLengthBound}. */
   int logLengthBoundTerm;
 
+  // A short append is an accepted AppendEntries that ends before the server's log does.
   long shortAppendEventNumber = -1;
   int shortAppendLastIndex;
 
   // ---- Committed and applied entries
 
-  int legalCommitIndex;
+  int legalCommitIndex; // the highest that it may have, ignoring unanswered requests
   public final AnnouncedCommits announcedCommits = new AnnouncedCommits();
   int maxSnapshotReceived;
   int lastApplied;
@@ -152,7 +153,7 @@ abstract class MutableServerFacts {
     log.forgetUnacknowledged();
   }
 
-  /** Whether no request has delivered this entry, which the given term's leader created. */
+  /** Whether it is certain that no request has delivered the entry with this term and index. */
   boolean neverReceived(int term, int index) {
     return index > maxSnapshotReceived
         && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.SubmissionResult.PartResult;
 
-/** A whole class's results, sorted by id, and the submissions that have no readable result. */
+/** All students' results, sorted by id, and the submissions that have no readable result. */
 public record ClassResults(
     Path resultsFolder, List<SubmissionResult> results, List<Missing> missing) {
 
@@ -25,8 +25,7 @@ public record ClassResults(
   public record Missing(String id, String reason) {}
 
   /**
-   * Reads a result from each non-hidden subfolder. A corrupt result does not prevent the others
-   * from being read.
+   * Reads a result from each non-hidden subfolder. Absent or corrupt ones are listed as missing.
    */
   public static ClassResults read(Path resultsFolder) throws IOException {
     if (!Files.isDirectory(resultsFolder)) {
@@ -68,7 +67,7 @@ public record ClassResults(
         .toList();
   }
 
-  /** The student's name and other details; empty if an earlier kit did not store them. */
+  /** The student's name and other details; empty if an older release did not store them. */
   public Optional<AboutFile> about(SubmissionResult result) {
     try {
       return AboutFile.read(folder(result));

@@ -164,7 +164,7 @@ public final class JsonFile {
     int lineNumber = 0;
     for (String line : readLines(file)) {
       lineNumber++;
-      // Most lines are in the original format, and need not be parsed.
+      // Most lines have the first format number, and need not be parsed.
       if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
         FileFormat.requireSupported(file + ", line " + lineNumber, parseOrJsonNull(line));
       }

@@ -126,9 +126,9 @@ public final class RunJournal {
   }
 
   /**
-   * The runs of one test that count, in seed order. The plan stops a test early after too many
-   * failures. Runs past that point never count even if they exist, so the result does not depend on
-   * which runs finished first.
+   * The runs of one test that count, in seed order. The grading plan stops a test early after too
+   * many failures. Runs past that point never count even if they exist, so the result does not
+   * depend on which runs finished first.
    *
    * @param nextSeedNumber the number of the next seed to run; empty if the test is complete
    */
@@ -145,13 +145,13 @@ public final class RunJournal {
 
   public CountedRuns countedRuns(PlannedTest test, RaftImplementation raft, StopRules stops) {
     List<CompletedRun> counted = new ArrayList<>();
-    Map<String, Integer> crashes = new HashMap<>();
+    Map<String, Integer> crashCounts = new HashMap<>();
     boolean hasPassed = false;
     int unskipped = 0;
-    for (int k = 1; k <= test.seeds(); k++) {
-      Optional<CompletedRun> found = find(new RunKey(test.name(), raft, k));
+    for (int seedNumber = 1; seedNumber <= test.seeds(); seedNumber++) {
+      Optional<CompletedRun> found = find(new RunKey(test.name(), raft, seedNumber));
       if (found.isEmpty()) {
-        return new CountedRuns(counted, OptionalInt.of(k));
+        return new CountedRuns(counted, OptionalInt.of(seedNumber));
       }
       CompletedRun run = found.get();
       counted.add(run);
@@ -163,7 +163,7 @@ public final class RunJournal {
       boolean allFailed = !hasPassed && unskipped == stops.maxInitialFailures();
       boolean tooManyCrashes =
           run.outcome() == Outcome.CRASHED
-              && crashes.merge(run.groupingKey(), 1, Integer::sum) == stops.maxSimilarCrashes();
+              && crashCounts.merge(run.groupingKey(), 1, Integer::sum) == stops.maxSimilarCrashes();
       if (allFailed || tooManyCrashes) {
         break;
       }
@@ -180,7 +180,7 @@ public final class RunJournal {
     return List.copyOf(corruptLines);
   }
 
-  /** The weakest isolation of all runs; empty if there are no runs. */
+  /** The weakest isolation, which is last in the enum's order; empty if there are no runs. */
   public Optional<Isolation> weakestIsolation() {
     return all().map(CompletedRun::isolation).max(Comparator.naturalOrder());
   }

@@ -98,7 +98,7 @@ public final class Exports {
     };
   }
 
-  /** Returns false if the format cannot represent this result, in which case no file remains. */
+  /** Returns false, and deletes any old file, if the format cannot represent this result. */
   private static boolean writeSubmission(Format format, SubmissionResult result, Path file)
       throws IOException {
     Optional<String> text =

@@ -21,9 +21,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Parses the dates in the file names of the LMS Brightspace, which use the instructor's language
- * and omit colons: {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM}, {@code 5 mars 2026 18
- * h 12}, {@code 2026年3月5日 1812}.
+ * Parses the dates in the file names that the Brightspace learning platform exports. They use the
+ * instructor's language and omit colons: {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM},
+ * {@code 5 mars 2026 18 h 12}, {@code 2026年3月5日 1812}.
  */
 final class BrightspaceDate {
 

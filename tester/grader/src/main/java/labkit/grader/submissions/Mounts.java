@@ -25,11 +25,11 @@ final class Mounts {
   private final Set<Path> created = new HashSet<>(Set.of(ROOT));
 
   private final List<String> tmpfsFolders = new ArrayList<>();
-  private final Set<String> supportedOptions;
+  private final Set<String> supportedOptions; // of the installed bubblewrap version
   private final String tmpfsBytes;
   private final MountSource source;
 
-  /** Maps a path to the source of its mount: the path itself or a readable copy. */
+  /** Chooses what to mount at a path: the path itself, or a copy if the sandbox cannot read it. */
   interface MountSource {
     Path sourceFor(Path path) throws IOException;
   }
@@ -95,10 +95,7 @@ final class Mounts {
     return all;
   }
 
-  /**
-   * A command prefix that makes the temporary folders world-writable; empty if bubblewrap can do
-   * that itself.
-   */
+  /** A command prefix that makes the tmpfs folders world-writable; empty if --perms does that. */
   List<String> chmodCommandPrefix() {
     if (supportedOptions.contains("--perms")) {
       return List.of();

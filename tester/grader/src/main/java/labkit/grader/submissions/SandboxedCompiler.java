@@ -28,7 +28,7 @@ public final class SandboxedCompiler {
   static final List<String> OPTIONS =
       List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-encoding", "UTF-8");
 
-  private static final String ANNOTATIONS_JAR = "jspecify";
+  private static final String ANNOTATIONS_JAR_PREFIX = "jspecify";
   private static final int MAX_CLASSES = 5_000;
   private static final long MAX_BYTES = 32L << 20;
 
@@ -63,7 +63,7 @@ public final class SandboxedCompiler {
           javac.run(
               arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
               List.of(),
-              sourceCopy);
+              sourceCopy); // the prefix to strip from paths in error messages
       return switch (result.status()) {
         case 0 -> copyClasses(output, classes);
         case 1 -> Optional.of(result.output());
@@ -110,7 +110,7 @@ public final class SandboxedCompiler {
   /** The kit comes first, so that nothing can replace its classes. */
   private static String classPath() {
     return KitJar.classPath().stream()
-        .filter(jar -> jar.getFileName().toString().startsWith(ANNOTATIONS_JAR))
+        .filter(jar -> jar.getFileName().toString().startsWith(ANNOTATIONS_JAR_PREFIX))
         .map(jar -> File.pathSeparator + jar.toAbsolutePath().normalize())
         .collect(Collectors.joining("", Sandbox.KIT_JAR, ""));
   }

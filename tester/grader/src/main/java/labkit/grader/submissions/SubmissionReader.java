@@ -22,8 +22,9 @@ import java.util.stream.Stream;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
- * Reads a class's submissions. Everything that a student uploaded forms one submission, and the
- * last of several attempts counts. An error in one submission does not affect the others.
+ * Reads the submissions exported from a learning management system (LMS). Everything that a student
+ * uploaded forms one submission, and the last of several attempts counts. An error in one
+ * submission does not affect the others.
  */
 final class SubmissionReader {
 
@@ -34,7 +35,7 @@ final class SubmissionReader {
   private final SortedMap<String, List<Upload>> byStudent = new TreeMap<>();
 
   /**
-   * An entry with its parsed name.
+   * A file or folder of the export, with its parsed name.
    *
    * @param rawName before Unicode normalization
    */
@@ -59,11 +60,7 @@ final class SubmissionReader {
     }
   }
 
-  /**
-   * Groups the entries by student.
-   *
-   * @param hasResults whether an id has stored results, in which case the student keeps that id
-   */
+  /** Groups the entries by student. A student keeps an id for which {@code hasResults} is true. */
   SubmissionReader(SubmissionsFolder submissions, Predicate<String> hasResults) {
     this.hasResults = hasResults;
     boolean isCanvas = submissions.isCanvasExport();
@@ -105,8 +102,8 @@ final class SubmissionReader {
   // ---- Names
 
   private static Upload toUpload(
-      SubmissionEntry entry, boolean isCanvas, Map<String, List<Student>> gradescope) {
-    List<Student> group = gradescope.get(entry.name());
+      SubmissionEntry entry, boolean isCanvas, Map<String, List<Student>> gradescopeAuthors) {
+    List<Student> group = gradescopeAuthors.get(entry.name());
     Matcher folder = GRADESCOPE_FOLDER.matcher(entry.name());
     if (group != null && folder.matches()) {
       String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
@@ -127,7 +124,7 @@ final class SubmissionReader {
   }
 
   /**
-   * Maps each student to an id. If results are stored under the id that an earlier kit derived (a
+   * Maps each student to an id. If results are stored under the id that an older release derived (a
    * legacy id), the student keeps that id.
    */
   Map<String, String> ids() {
@@ -189,7 +186,7 @@ final class SubmissionReader {
               + SubmissionNames.quoted(textEntry.entry.name());
       return refused(id, textEntry.name().name(), textEntry.entry.origin(), why);
     }
-    List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values());
+    List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values()); // newest first
     List<Submission> read = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
     Submission chosen =
         read.stream().filter(each -> !each.isRefused()).findFirst().orElse(read.getFirst());

@@ -2,7 +2,7 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 
-/** Refuses a submission. The message completes a sentence that starts with "the submission". */
+/** A submission cannot be graded. The message continues a sentence after "the submission". */
 final class SubmissionRejectedException extends IOException {
 
   private static final long serialVersionUID = 1;

@@ -50,7 +50,7 @@ public final class OtherProcesses {
         .flatMap(status ->
             status.isUnresponsive
                 ? Stream.of(status.name + UNRESPONSIVE)
-                : status.locations.map(places -> status.name + ": " + places).stream())
+                : status.locations.map(where -> status.name + ": " + where).stream())
         .toList();
   }
 
@@ -73,15 +73,15 @@ public final class OtherProcesses {
   }
 
   private static Status ask(ProcessControl process) {
-    Optional<String> places = Optional.empty();
+    Optional<String> locations = Optional.empty();
     boolean isUnresponsive = false;
     try {
-      places = process.threadLocations(REPLY_TIMEOUT);
+      locations = process.threadLocations(REPLY_TIMEOUT);
     } catch (TimeoutException _) {
       isUnresponsive = true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return new Status(process.toString(), places, isUnresponsive);
+    return new Status(process.toString(), locations, isUnresponsive);
   }
 }

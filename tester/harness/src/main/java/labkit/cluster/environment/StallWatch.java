@@ -12,10 +12,10 @@ import java.util.List;
  */
 public final class StallWatch implements AutoCloseable {
 
-  /** Shorter stalls cannot cause a failure, because election timeouts are longer. */
+  /** Shorter stalls of the machine cannot cause a failure, because election timeouts are longer. */
   private static final int LONG_STALL_MS = 100;
 
-  /** Shorter stalls are normal while code is loaded and compiled. */
+  /** Shorter stalls of virtual threads are normal while code is loaded and compiled. */
   private static final int LONG_CARRIER_STALL_MS = 1_000;
 
   private final Sleeper onPlatformThread =

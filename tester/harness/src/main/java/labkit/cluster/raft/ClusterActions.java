@@ -36,10 +36,10 @@ public class ClusterActions {
   private final long deadlineNanos;
   private final Map<Integer, Integer> leaderOfTerm = new HashMap<>();
 
-  public ClusterActions(AttackTarget target, Duration time) {
+  public ClusterActions(AttackTarget target, Duration timeBudget) {
     this.target = target;
     this.random = run().random();
-    this.deadlineNanos = System.nanoTime() + time.toNanos();
+    this.deadlineNanos = System.nanoTime() + timeBudget.toNanos();
   }
 
   final TestRun run() {
@@ -99,7 +99,7 @@ public class ClusterActions {
     servers().start(server);
   }
 
-  /** Restarts enough servers to form a majority, and possibly more. */
+  /** Restarts crashed servers until a majority is running, and possibly more. */
   public final void restartSome() {
     List<Integer> crashed = new ArrayList<>(crashed());
     Collections.shuffle(crashed, random);
@@ -113,7 +113,7 @@ public class ClusterActions {
     crashed().forEach(servers()::start);
   }
 
-  /** Delays the replies to future requests from the given servers to another one. */
+  /** Delays the replies to future requests that the servers in {@code from} send to {@code to}. */
   final void holdReplies(List<Integer> from, int to, Duration howLong) {
     from.forEach(other -> servers().holdReplies(other, to, howLong));
   }
@@ -128,8 +128,8 @@ public class ClusterActions {
     return highestTermOf(servers().all());
   }
 
-  private int highestTermOf(List<Integer> candidates) {
-    return candidates.stream()
+  private int highestTermOf(List<Integer> among) {
+    return among.stream()
         .flatMap(server -> target.state(server).stream())
         .mapToInt(RaftState::term)
         .max()
@@ -184,18 +184,18 @@ public class ClusterActions {
    * time, this therefore removes all faults between these servers and isolates them from the rest.
    * Only then does it enforce the deadline.
    */
-  public final int awaitLeaderAmong(List<Integer> candidates) throws InterruptedException {
-    Optional<Integer> leader = pollForLeader(candidates);
+  public final int awaitLeaderAmong(List<Integer> among) throws InterruptedException {
+    Optional<Integer> leader = pollForLeader(among);
     if (leader.isPresent()) {
       return leader.get();
     }
-    List<Integer> majority = candidates.stream().filter(servers()::isConnected).toList();
+    List<Integer> majority = among.stream().filter(servers()::isConnected).toList();
     List<Integer> others = servers().all().stream().filter(it -> !majority.contains(it)).toList();
     run().step("no leader yet: removing all faults between servers " + majority);
     servers().partition(majority, others);
     stopHoldingReplies(majority);
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      return pollForLeader(candidates)
+      return pollForLeader(among)
           .orElseThrow(() ->
               CheckFailedError.fatal(
                   "no leader was elected within %d s, although a majority is connected",
@@ -203,12 +203,12 @@ public class ClusterActions {
     }
   }
 
-  private Optional<Integer> pollForLeader(List<Integer> candidates) throws InterruptedException {
+  private Optional<Integer> pollForLeader(List<Integer> among) throws InterruptedException {
     for (long deadline = System.nanoTime() + ELECTION_LIMIT.toNanos();
         System.nanoTime() < deadline; ) {
       Optional<Integer> leader =
-          leaderOf(highestTermOf(candidates))
-              .filter(server -> candidates.contains(server) && servers().isConnected(server));
+          leaderOf(highestTermOf(among))
+              .filter(server -> among.contains(server) && servers().isConnected(server));
       if (leader.isPresent()) {
         return leader;
       }
@@ -218,8 +218,8 @@ public class ClusterActions {
   }
 
   /** Waits until a server is the leader. Returns false on timeout. */
-  public final boolean leads(int server, Duration time) throws InterruptedException {
-    for (long deadline = System.nanoTime() + time.toNanos(); System.nanoTime() < deadline; ) {
+  public final boolean leads(int server, Duration timeout) throws InterruptedException {
+    for (long deadline = System.nanoTime() + timeout.toNanos(); System.nanoTime() < deadline; ) {
       checkLeaders();
       if (target.state(server).filter(RaftState::isLeader).isPresent()) {
         return true;

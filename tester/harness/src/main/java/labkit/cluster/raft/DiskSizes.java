@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
 
 /**
- * Lists the servers whose disks hold too much, one per line. The result adds detail to the course's
- * failure messages, which give only the largest size.
+ * Lists the servers whose disks hold too much, one per line. Each line starts with a newline, and
+ * adds detail to the course's failure messages, which give only the largest size.
  */
 public final class DiskSizes {
 

@@ -61,8 +61,8 @@ public final class NetworkActions {
   private record Candidate(int server, int term, AtomicInteger requests, Set<Integer> receivers) {
 
     /**
-     * A server that is not the leader contacts several peers only to request votes. A request to a
-     * single peer could be a reply or a forwarded client request.
+     * A server that is not the leader contacts several peers only to request votes. An unrecognized
+     * request to a single peer could be a reply or a forwarded client request.
      */
     boolean isVoteRequest(Request request) {
       RaftMessage message = MessageKinds.parse(request);
@@ -89,6 +89,7 @@ public final class NetworkActions {
     cluster.watchRequests(this::onRequest);
   }
 
+  /** Performs an action. Returns why an expectation is not met; empty otherwise. */
   Optional<String> perform(Action.OfNetwork action) throws InterruptedException {
     switch (action) {
       case Wait(var time) -> Thread.sleep(time);
@@ -140,7 +141,7 @@ public final class NetworkActions {
     observedRequests.clear();
   }
 
-  /** Undoes everything that the script did to the network, except partitions. */
+  /** Drops pending faults, delivers held messages and makes the network reliable again. */
   void removeFaults() {
     synchronized (this) {
       pendingFaults.clear();
@@ -150,8 +151,8 @@ public final class NetworkActions {
   }
 
   /** Whether this action is a fault that has not matched a request yet. */
-  synchronized boolean isPending(Action disturb) {
-    return disturb instanceof Disturb && pendingFaults.contains(disturb);
+  synchronized boolean isPending(Action action) {
+    return action instanceof Disturb && pendingFaults.contains(action);
   }
 
   /** Starts counting a server's vote requests. Retries for its current term do not count. */
@@ -162,7 +163,6 @@ public final class NetworkActions {
     return next.requests;
   }
 
-  /** Drops the requests of all other servers in this server's group. */
   void silenceAllBut(int server) {
     onlyAllowedSender = server;
   }

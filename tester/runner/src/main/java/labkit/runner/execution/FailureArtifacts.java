@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param timelinePolicy which runs get a timeline
  * @param timelineFile the timeline's file; null for one file per test
- * @param rpcDetail how fully the log shows RPCs that are not in the Raft paper
+ * @param rpcDetail how fully the text log shows RPCs that are not in the Raft paper
  */
 public record FailureArtifacts(
     TimelinePolicy timelinePolicy, @Nullable String timelineFile, MessageDetail rpcDetail) {
@@ -50,7 +50,7 @@ public record FailureArtifacts(
   /**
    * The table of servers and the last relevant events, to print below a failure.
    *
-   * @param linesAlreadyPrinted the length of the failure's report, with which this shares a screen
+   * @param linesAlreadyPrinted the failure report's length; both should fit on one screen
    */
   public List<String> serverStateLines(int linesAlreadyPrinted) {
     try {

@@ -18,7 +18,7 @@ final class ListReduction<E> {
 
   /**
    * Starts with the whole list. {@code reproduce} runs the test on a candidate, and returns the
-   * elements that the run used if the failure recurs.
+   * elements that the run used, or empty if the failure does not recur.
    */
   ListReduction(
       List<E> all, Function<List<E>, Optional<List<E>>> reproduce, BooleanSupplier isBudgetSpent) {

@@ -49,7 +49,7 @@ final class TaskRunner {
   private final AtomicReference<@Nullable Throwable> uncaught = new AtomicReference<>();
   private volatile @Nullable TaskReport running;
 
-  /** Suppresses output, which the first attempt has already printed. */
+  /** True while retrying with other seeds. Only the first attempt's output is printed. */
   private volatile boolean isRetrying;
 
   TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> toParent) {
@@ -58,7 +58,7 @@ final class TaskRunner {
     this.toParent = toParent;
   }
 
-  /** Captures all of this process's output and uncaught exceptions from now on. */
+  /** Takes over this process's output and uncaught exceptions from now on. */
   void installHandlers() {
     captureOutput();
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
@@ -72,7 +72,7 @@ final class TaskRunner {
 
   private void captureOutput() {
     if (setup.artifacts().timelinePolicy() == TimelinePolicy.PLAYGROUND_JSON) {
-      output.install(_ -> {}); // the playground displays the kit's output itself
+      output.install(_ -> {}); // drops the kit's own output, which the playground shows itself
     } else if (setup.traces() == TraceLevel.FULL) {
       output.install(this::print);
     } else {
@@ -195,7 +195,7 @@ final class TaskRunner {
 
   /**
    * Handles a run that passed despite an invariant violation. Strict mode fails it outright, and
-   * attack mode reruns it with a targeted fault.
+   * attack mode reruns it with a fault injected at the moment of the violation.
    */
   private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
     List<Violation> violations = LatestRun.violations();
@@ -239,13 +239,13 @@ final class TaskRunner {
     }
   }
 
-  /** Saves the failure, and tells the parent process why the task is not finished yet. */
+  /** Saves the failure in case the rerun is aborted, and tells the parent what is going on. */
   private void announceRerun(TaskReport report, Failure failure, String activity) {
     report.saveFailure(failure);
     toParent.accept(WorkerMessage.activity(activity));
   }
 
-  /** Prints what is known about a stopped task at once, since building its result can be slow. */
+  /** Builds a stopped task's result. That can be slow, so it first prints what is known. */
   TaskResult abort(Worker.Stop stop, Consumer<String> immediateOutput) {
     TaskReport report = running;
     if (report == null) {
@@ -257,7 +257,9 @@ final class TaskRunner {
     return report.abort(stop);
   }
 
-  /** Names the running test, as in {@code during TestBasic4A (1.20s)}; empty in a sweep. */
+  /**
+   * Names the running test, as in {@code during TestBasic4A (1.20s)}; empty unless fully traced.
+   */
   String duringClause() {
     return setup.traces() == TraceLevel.FULL
         ? " during " + Objects.toString(running, "no test")

@@ -1,5 +1,5 @@
 package labkit.simulator.hooks;
 
-/** A thread and the locks that it holds. Accesses share one instance until those locks change. */
+/** A thread and its held locks. Shared by the thread's memory accesses until those locks change. */
 @SuppressWarnings("ArrayRecordComponent") // never compared
 public record AccessContext(Actor actor, Object[] locks) {}

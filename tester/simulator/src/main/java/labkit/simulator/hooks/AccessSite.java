@@ -14,10 +14,8 @@ public record AccessSite(String field, String file, int line, String type, Strin
   private static final List<AccessSite> BY_ID = new ArrayList<>();
 
   /**
-   * Registers a copy of this site while its class is being rewritten. Returns the copy's ID, which
-   * rewritten code passes to the hooks.
-   *
-   * @param field the field accessed here; empty for an array or collection
+   * Registers a copy of this site with the given field, while its class is being rewritten. Returns
+   * the ID that the rewritten code passes to the hooks.
    */
   public int register(String field) {
     synchronized (BY_ID) {

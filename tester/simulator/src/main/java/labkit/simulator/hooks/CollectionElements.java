@@ -45,7 +45,7 @@ final class CollectionElements {
       }
     }
     if (thread.initializerDepth == 0 && !sameKind.contains(thread.epoch)) {
-      thread.onAccess(sameKind, site); // for the next release to publish, and for stack traces
+      thread.onAccess(sameKind, site); // for later happens-before edges, and for stack traces
       sameKind.add(thread, thread.epoch, site, thread.heldLocks.context());
     }
   }

@@ -60,7 +60,6 @@ public final class FieldHooks {
     }
   }
 
-  /** Before a volatile write. */
   public static void beforeVolatileWrite(
       @Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
@@ -85,7 +84,7 @@ public final class FieldHooks {
     HappensBeforeHooks.acquireAndRelease(object == null ? STATIC_RECEIVER : object);
   }
 
-  /** Names a value after the first field that it is stored in, for use in reports. */
+  /** Gives an object, for use in reports, the name of the first field that it is stored in. */
   public static void nameAfterField(@Nullable Object value, String field) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && value != null) {

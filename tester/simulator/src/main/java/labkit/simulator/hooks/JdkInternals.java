@@ -36,7 +36,7 @@ public final class JdkInternals {
   private static final int NO_CHARACTERISTICS = 0;
 
   static {
-    // Their initializers draw random numbers, which would happen only in the first run.
+    // Load these now: their initializers draw random numbers, which would alter the first run.
     loadClass("java.util.concurrent.ThreadLocalRandom");
     loadClass("java.util.SplittableRandom");
   }

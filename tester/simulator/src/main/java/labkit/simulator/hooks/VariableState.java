@@ -14,7 +14,7 @@ public final class VariableState {
   static final int NO_INDEX = -1;
 
   /** The run that last used the variable. A later run starts with an empty history. */
-  private int run;
+  private int runNumber;
 
   private long writeEpoch;
   private int writeSite;
@@ -32,12 +32,12 @@ public final class VariableState {
 
   private boolean hasOldValue;
 
-  /** For a volatile field: carries the edge from writes to reads. */
+  /** For a volatile field: carries the happens-before edge from writes to reads. */
   private @Nullable SyncObject sync;
 
   VariableState copy() {
     VariableState copy = new VariableState();
-    copy.run = run;
+    copy.runNumber = runNumber;
     copy.writeEpoch = writeEpoch;
     copy.writeSite = writeSite;
     copy.writer = writer;
@@ -49,8 +49,8 @@ public final class VariableState {
   }
 
   private void resetIfNewRun(ThreadState thread) {
-    if (run != thread.detector.runNumber) {
-      run = thread.detector.runNumber;
+    if (runNumber != thread.detector.runNumber) {
+      runNumber = thread.detector.runNumber;
       writeEpoch = 0;
       readEpoch = 0;
       writer = null;
@@ -134,7 +134,6 @@ public final class VariableState {
     }
   }
 
-  /** Checks and records a write. */
   void write(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;
@@ -182,7 +181,7 @@ public final class VariableState {
     return Access.of(Access.Kind.WRITE, writeSite, writer);
   }
 
-  /** Whether another thread has used the variable in this run. */
+  /** Whether the recorded accesses (the last write and reads since) include another thread's. */
   boolean isShared(ThreadState thread) {
     resetIfNewRun(thread);
     return concurrentReads != null
