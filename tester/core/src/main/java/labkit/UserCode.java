@@ -34,20 +34,21 @@ public final class UserCode {
   private UserCode() {}
 
   /**
-   * The file and line of the innermost call in the user's code. In {@link Standalone} mode, the
-   * project's libraries count as user code too, so a call inside one is described as {@code
-   * Pool.java:10 of pool.jar via MyTest.java:20}.
+   * The file and line of the innermost call in the user's code. Under {@code @SimulatedTest}
+   * ({@link Standalone} mode), the project's libraries count as user code too, so a call inside one
+   * is described as {@code Pool.java:10 of pool.jar via MyTest.java:20}.
    */
   public static Optional<String> innermostLine(StackTraceElement[] frames) {
-    Optional<String> ownLine = innermostLinePerFile(frames, 1).stream().findFirst();
-    if (!Standalone.isOn() || ownLine.isEmpty()) {
-      return ownLine;
+    Optional<String> lineWithSource = innermostLinePerFile(frames, 1).stream().findFirst();
+    if (!Standalone.isOn() || lineWithSource.isEmpty()) {
+      return lineWithSource;
     }
     return Arrays.stream(frames)
         .filter(UserCode::isUserFrame)
         .findFirst()
         .map(UserCode::describeLocation)
-        .map(line -> line.equals(ownLine.get()) ? line : line + " via " + ownLine.get());
+        .map(line ->
+            line.equals(lineWithSource.get()) ? line : line + " via " + lineWithSource.get());
   }
 
   /** The Raft method through which the service or a test entered the user's Raft. */

@@ -153,7 +153,7 @@ final class ElectionSuspicions {
         long first = startTimes.values().stream().mapToLong(Long::longValue).min().orElseThrow();
         consecutiveTies = facts.nowNanos() - first < TIE_WINDOW_NANOS ? consecutiveTies + 1 : 0;
       } else if (startNanosByTerm.getOrDefault(term - 1, Map.of()).size() == 1) {
-        consecutiveTies = 0;
+        consecutiveTies = 0; // the previous term had only one candidate
       }
     }
 
@@ -188,6 +188,7 @@ final class ElectionSuspicions {
     private void checkAfterHeartbeat(RaftExchange rpc, ServerFacts from) {
       Long heartbeatNanos = lastHeartbeatNanos.get(from.id);
       long pauseNanos = heartbeatNanos == null ? Long.MAX_VALUE : facts.nowNanos() - heartbeatNanos;
+      // A server that itself led the previous term is exempt.
       if (pauseNanos >= MIN_ELECTION_TIMEOUT_NANOS || from.leadership().term >= rpc.term - 1) {
         return;
       }
@@ -216,7 +217,7 @@ final class ElectionSuspicions {
 
     private static final long MAX_QUIET_NANOS = 3_000_000_000L;
 
-    /** For each running server, {@code facts.unpausedNanos()} at its last election timer reset. */
+    /** Each running server's last election timer reset, by a clock that skips suspensions. */
     private final Map<Integer, Long> quietSinceNanos = new HashMap<>();
 
     /** The latest term that each server has received or started. */

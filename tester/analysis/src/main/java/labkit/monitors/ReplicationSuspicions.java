@@ -35,7 +35,7 @@ final class ReplicationSuspicions {
           Listener.AnyEvent,
           Monitor.SingleGroup {
 
-    private static final long SLOW_NANOS = 8_000_000;
+    private static final long MIN_SLOW_NANOS = 8_000_000;
     private static final int SAMPLE_SIZE = 60;
 
     private final Map<Integer, LeaderTimings> leaders = new HashMap<>();
@@ -65,7 +65,7 @@ final class ReplicationSuspicions {
        */
       private long addAndAssess(long nanos) {
         count++;
-        if (nanos >= SLOW_NANOS) {
+        if (nanos >= MIN_SLOW_NANOS) {
           slowCount++;
           slowSumNanos += nanos;
         }
@@ -203,6 +203,7 @@ final class ReplicationSuspicions {
       }
     }
 
+    /** A short append ends before the follower's log does; a buggy follower truncates there. */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.isStalledAfterShortAppend()
           ? evidenceNaming(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())

@@ -46,6 +46,7 @@ final class ClusterProblem {
         : new ClusterProblem(timeline, focus.wrongMicros()).find(focus.operations().isEmpty());
   }
 
+  /** A merely suspected violation ranks below a non-linearizable history or a conflict. */
   private Optional<Problem> find(boolean isLinearizable) {
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
     return timeline
@@ -76,7 +77,7 @@ final class ClusterProblem {
         indexes(violation),
         violation.shard(),
         EARLY_COMMITS.contains(violation.kind()),
-        false);
+        false); // a cause of the test's failure, not the failure itself
   }
 
   private static List<Integer> indexes(Violation violation) {
@@ -124,8 +125,8 @@ final class ClusterProblem {
         List.of(conflict.first(), conflict.second()),
         List.of(conflict.index()),
         Violation.NO_SHARD,
-        false,
-        false);
+        false, // not an early commit
+        false); // a cause of the test's failure, not the failure itself
   }
 
   private Problem testFailure(
@@ -143,8 +144,8 @@ final class ClusterProblem {
         servers,
         indexes,
         Violation.NO_SHARD,
-        false,
-        true);
+        false, // not an early commit
+        true); // the test's failure itself
   }
 
   private static String joinLines(Stream<String> lines) {

@@ -34,7 +34,7 @@ final class PageThinning {
   private static final String STATES_THINNED_NOTE =
       "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
 
-  /** The lowest rank is omitted first. */
+  /** The kinds of item. Those with the lowest rank are omitted first. */
   private enum Kind {
     HEARTBEAT(0, "heartbeats"),
     SAVE(1, "state saves"),
@@ -51,7 +51,7 @@ final class PageThinning {
     }
   }
 
-  /** An RPC or mark that may be omitted, and its distance from the focus. */
+  /** An RPC or mark (an instantaneous event) that may be omitted, and its time from the focus. */
   private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
 
     boolean isInFocus() {
@@ -140,9 +140,9 @@ final class PageThinning {
     return notes;
   }
 
-  /** Omits items until they account for {@code excess} events, and adds notes about them. */
-  private void omit(List<Item> items, int excess) {
-    int remaining = excess;
+  /** Omits items until that many events are gone, and adds notes about them. */
+  private void omit(List<Item> items, int excessEvents) {
+    int remaining = excessEvents;
     if (remaining <= 0) {
       return;
     }

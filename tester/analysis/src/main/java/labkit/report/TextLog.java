@@ -51,9 +51,9 @@ final class TextLog {
   }
 
   static void write(
-      Path file, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail messages)
+      Path file, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
       throws IOException {
-    TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, messages));
+    TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, detailLevel));
     try (Writer out = Files.newBufferedWriter(file)) {
       writeHeader(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
@@ -86,7 +86,7 @@ final class TextLog {
   /**
    * Advances to an event. Call this before formatting the event's line.
    *
-   * @param describeChange describes how a server's state differs from its previous state
+   * @param describeChange takes a server's new and previous states, and describes the difference
    * @return the change that the event caused at its server, if any
    */
   Optional<String> advance(
@@ -105,7 +105,7 @@ final class TextLog {
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */
-  String line(RecordedEvent entry, String what) {
+  String line(RecordedEvent entry, String description) {
     Optional<ServerState> state = entry.event().lane().map(servers::of);
     return String.join(
         " ",
@@ -114,7 +114,7 @@ final class TextLog {
         StringUtils.rightPad(
             state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM_WIDTH),
         StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE_WIDTH),
-        what);
+        description);
   }
 
   /** Indents a text to the last column, for lines that are not events. */

@@ -98,8 +98,8 @@ final class TraceEvents {
     nameThread(TEST, "test");
     nameThread(NETWORK, "network");
     PageServers servers = new PageServers(timeline);
-    for (PageData.Server lane : servers.lanes()) {
-      writeServer(lane);
+    for (PageData.Server server : servers.lanes()) {
+      writeServer(server);
     }
     for (Mark mark : servers.marks()) {
       Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.withThread(mark.server());
@@ -117,12 +117,12 @@ final class TraceEvents {
     writeTestEvents();
   }
 
-  private void writeServer(PageData.Server lane) throws IOException {
-    Track track = SERVERS.withThread(lane.number());
-    String name = "S" + lane.number();
+  private void writeServer(PageData.Server server) throws IOException {
+    Track track = SERVERS.withThread(server.number());
+    String name = "S" + server.number();
     nameThread(track, name);
-    List<Phase> roles = lane.roles();
-    List<Progress> terms = new ArrayList<>();
+    List<Phase> roles = server.roles();
+    List<Progress> terms = new ArrayList<>(); // each "index" is a term
     for (int i = 0; i < roles.size(); i++) {
       Phase phase = roles.get(i);
       long untilMicros = i + 1 < roles.size() ? roles.get(i + 1).atMicros() : timeline.endMicros();
@@ -132,8 +132,8 @@ final class TraceEvents {
       terms.add(new Progress(phase.atMicros(), phase.term() > 0 ? phase.term() : Progress.UNKNOWN));
     }
     counter(name + " term", terms);
-    counter(name + " commit", lane.commit());
-    counter(name + " applied", lane.applied());
+    counter(name + " commit", server.commit());
+    counter(name + " applied", server.applied());
   }
 
   private void writeRequest(RecordedRpc rpc) throws IOException {

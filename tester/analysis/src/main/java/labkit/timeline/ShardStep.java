@@ -100,7 +100,6 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
     return reply.text("outcome").orElse("");
   }
 
-  /** Whether the group has confirmed the step. */
   public static boolean isConfirmed(MessageFields reply) {
     return outcome(reply).equals("OK");
   }

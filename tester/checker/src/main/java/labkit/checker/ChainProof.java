@@ -20,8 +20,6 @@ final class ChainProof {
   private ChainProof() {}
 
   /**
-   * Builds the proof.
-   *
    * @param chain the contradiction in the shortest prefix of the history that is not linearizable
    * @param culprit the operation whose return ends that prefix
    * @param fullHistory used only for hints

@@ -14,8 +14,8 @@ import labkit.checker.VersionFacts.Version;
  * can compute the interval in which each t(v) must lie.
  *
  * <p>The interval starts at the highest lower bound of v and all earlier versions, and ends at v's
- * lowest upper bound. If a rejected Put for version v was called after that end, v+1 must have
- * existed by the time the Put returned, which gives v+1 an upper bound.
+ * lowest upper bound. A Put for version v that is called after that end, when v surely exists, can
+ * be rejected only if v+1 exists. Its return is thus an upper bound on t(v+1).
  */
 final class CreationTimes {
 
@@ -24,7 +24,7 @@ final class CreationTimes {
    *
    * @param firstProvenVersion the start of the chain: a version that one reply directly proves to
    *     have existed
-   * @param rejectedPuts Puts that required that version and its successors; each proves that one
+   * @param rejectedPuts one rejected Put for each version from that one on; each proves that one
    *     more version existed by the time it returned
    * @param contradictedVersion a version that must have existed by the end of the chain, but cannot
    *     have been created that early
@@ -36,21 +36,21 @@ final class CreationTimes {
 
   /** Finds the first version that has no possible creation time, if there is one. */
   static Optional<Contradiction> findContradiction(List<Version> versions) {
-    Version lateVersion = versions.getFirst(); // has the highest lower bound so far
+    Version lowerBoundVersion = versions.getFirst(); // has the highest lower bound so far
     Version chainStart = versions.getFirst(); // the origin of upperBound
     List<KeyOperation> rejectedPuts = new ArrayList<>();
     long upperBound = Operation.NEVER;
     for (Version version : versions) {
-      if (version.earliestCreation() >= lateVersion.earliestCreation()) {
-        lateVersion = version;
+      if (version.earliestCreation() >= lowerBoundVersion.earliestCreation()) {
+        lowerBoundVersion = version;
       }
       if (version.latestCreation() < upperBound) {
         upperBound = version.latestCreation();
         chainStart = version;
         rejectedPuts.clear();
       }
-      if (lateVersion.earliestCreation() > upperBound) {
-        return Optional.of(new Contradiction(chainStart, rejectedPuts, lateVersion));
+      if (lowerBoundVersion.earliestCreation() > upperBound) {
+        return Optional.of(new Contradiction(chainStart, rejectedPuts, lowerBoundVersion));
       }
       // Among rejected Puts called after the upper bound, the earliest return bounds version v+1.
       KeyOperation firstToReturn = null;

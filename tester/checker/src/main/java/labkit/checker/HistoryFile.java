@@ -58,7 +58,7 @@ public final class HistoryFile {
   private static final class Line {
     transient long lineNumber;
 
-    /** Tells a null field from a missing one. Empty unless the line contains "null". */
+    /** The raw line, kept only if it contains "null", to tell a null field from a missing one. */
     transient String text = "";
 
     @Nullable Integer format;
@@ -163,13 +163,13 @@ public final class HistoryFile {
     List<Line> lines = readLines(file);
     lines.sort(BY_SEQ);
     Map<Integer, Operation<KvInput, KvOutput>> operations = new LinkedHashMap<>();
-    long previous = Long.MIN_VALUE;
+    long previousSeq = Long.MIN_VALUE;
     for (Line line : lines) {
       long seq = line.require("seq", line.seq);
-      if (seq == previous) {
+      if (seq == previousSeq) {
         throw line.error("duplicate seq " + seq);
       }
-      previous = seq;
+      previousSeq = seq;
       int op = line.require("op", line.op);
       try {
         operations.put(op, applyLine(line, op, seq, Optional.ofNullable(operations.get(op))));

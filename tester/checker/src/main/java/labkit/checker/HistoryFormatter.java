@@ -19,7 +19,7 @@ public final class HistoryFormatter {
 
   /** Creates a formatter that is precise enough to tell these operations' times apart. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    // call() and end() are stamps: sequence numbers that identify a call or return uniquely.
+    // A stamp is the sequence number that uniquely identifies a call or return.
     Map<String, Long> stampByText = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {

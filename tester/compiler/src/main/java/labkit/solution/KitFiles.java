@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * Tells the kit's files and packages apart from a solution's. Paths are relative to a source root.
  *
  * <p>A contract is a kit file that students program against, such as {@code raft/RaftPeer.java}.
- * Contracts live in the same packages as the solution's files.
+ * Contracts live in the same packages as the solution's files. A handout is the kit as students
+ * receive it.
  */
 public final class KitFiles {
 
@@ -80,7 +81,7 @@ public final class KitFiles {
   private KitFiles() {}
 
   /**
-   * Reads the globs in a file in {@code build}.
+   * Reads the globs in a file in the project's {@code build} folder.
    *
    * @param prefix "!" to read only the exclusions, which start with it, or "" for the other lines
    */
@@ -102,7 +103,6 @@ public final class KitFiles {
     return patterns.stream().anyMatch(pattern -> pattern.matches(file));
   }
 
-  /** Whether the file is one of the kit's contracts: the types that students program against. */
   public static boolean isContract(Path file) {
     return matchesAny(LISTED_CONTRACTS, file)
         && !matchesAny(CONTRACT_EXCLUSIONS, file)
@@ -259,21 +259,19 @@ public final class KitFiles {
   /**
    * Finds the solution's copies of kit files, which are never compiled. A copy may have been edited
    * or come from an older release, so any file in a package reserved for the kit counts as a copy.
-   *
-   * @param text reads a file's contents
    */
-  public static Set<Path> copiesIn(Collection<Path> files, Function<Path, String> text) {
+  public static Set<Path> copiesIn(Collection<Path> files, Function<Path, String> readText) {
     Set<Path> ownPackagesWithKitNames =
         CONTRACTS_ADDED_LATER.entrySet().stream()
             .filter(contract ->
                 !files.contains(contract.getKey())
-                    || !text.apply(contract.getKey()).contains(contract.getValue()))
+                    || !readText.apply(contract.getKey()).contains(contract.getValue()))
             .map(contract -> contract.getKey().getParent())
             .collect(Collectors.toSet());
     return files.stream()
         .filter(file ->
             !ownPackagesWithKitNames.contains(file.getParent())
-                || isUnedited(file, text.apply(file)))
+                || isUnedited(file, readText.apply(file)))
         .filter(file ->
             isKitFile(file)
                 || isKitPackage(SolutionSources.packageOf(file))

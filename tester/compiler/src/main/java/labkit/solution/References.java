@@ -101,7 +101,8 @@ final class References {
   }
 
   private void visitPool() {
-    // Skip classes that are in the pool only because they enclose this one or are nested in it.
+    // Skip the classes that InnerClasses lists (any nested class mentioned, and its outer class),
+    // unless they are supertypes. Their uses in code have already been reported.
     Set<String> innerOrOuter = new HashSet<>();
     for (InnerClassesAttribute attribute : model.findAttributes(Attributes.innerClasses())) {
       for (InnerClassInfo each : attribute.classes()) {

@@ -36,7 +36,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
     return SourceNames.isSafePath(file.toString()) ? name : quoted(name);
   }
 
-  /** A file's name for messages, quoted if it contains control characters. */
+  /** A file's path for messages, quoted if it contains control characters. */
   static String label(Path file) {
     String name = file.toString();
     return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;

@@ -17,7 +17,7 @@ public final class DroppedEvents {
     return log.gaps().stream().map(gap -> note(gap, log.retained.hasPinned())).toList();
   }
 
-  /** One line about the servers' dropped events; empty if none were dropped. */
+  /** One line about the servers' dropped events, if any. A server's buffer ID is its own ID. */
   public static Optional<String> serverSummary(EventLog log) {
     List<EventLog.Gap> gaps = log.gaps().stream().filter(gap -> gap.bufferId() >= 0).toList();
     if (gaps.isEmpty()) {
@@ -33,13 +33,13 @@ public final class DroppedEvents {
         String.format(Locale.ROOT, "(%,d %s dropped: %s)", dropped, subject, servers));
   }
 
-  private static String note(EventLog.Gap gap, boolean hasPinned) {
+  private static String note(EventLog.Gap gap, boolean keptFirstViolation) {
     return String.format(
         Locale.ROOT,
         "%s %s were dropped%s (%,d %s)",
         describeBuffer(gap.bufferId()),
         describeTime(gap),
-        hasPinned ? ", except around the first violation" : "",
+        keptFirstViolation ? ", except around the first violation" : "",
         gap.dropped(),
         gap.dropped() == 1 ? "event" : "events");
   }

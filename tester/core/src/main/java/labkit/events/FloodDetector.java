@@ -46,11 +46,7 @@ public final class FloodDetector {
     clientRequests++;
   }
 
-  /**
-   * Counts a message between servers.
-   *
-   * @param applied how many commands all servers together have applied so far
-   */
+  /** Counts a message between servers. {@code applied} totals all servers' applied commands. */
   public void onServerMessage(long nanos, int from, int to, String method, int applied) {
     if (nanos / NANOS_PER_SECOND != currentSecond) {
       currentSecond = nanos / NANOS_PER_SECOND;
@@ -64,7 +60,7 @@ public final class FloodDetector {
       sender.counts.merge(new MethodAndTarget(method, to), 1, Integer::sum);
     }
     int activity = clientRequests + applied - appliedAtStartOfSecond;
-    // Equality, so that the flood is reported only when the limit is crossed.
+    // == rather than >, so that later messages do not report the flood again.
     if (sender.total == BASE_LIMIT + ALLOWANCE_PER_ACTIVITY * activity + 1) {
       onFlood.accept(describe(from, sender));
     }

@@ -18,7 +18,7 @@ import labkit.SourceText;
 import org.apache.commons.lang3.Strings;
 
 /**
- * The source of a script, not yet parsed.
+ * The unparsed source of a script, a list of actions that drives a cluster.
  *
  * @param name the script's name in error messages
  */
@@ -67,7 +67,6 @@ public record ScriptFile(String name, String text) {
     throw new ScriptException("cannot find script " + argument + hint);
   }
 
-  /** Whether a file in a folder counts as a script. */
   public static boolean isNamedLikeScript(Path file) {
     return SCRIPT_NAME.matcher(nameOf(file)).matches();
   }

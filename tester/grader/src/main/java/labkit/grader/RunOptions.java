@@ -103,7 +103,7 @@ final class RunOptions {
     return PlanFile.read(planFile, testList);
   }
 
-  /** Reads the plan and the key, and opens the kit. Fails early if the sandbox does not work. */
+  /** Reads the plan, the key and the kit's classes. Fails early if the sandbox does not work. */
   GradingSettings createSettings(Path out) throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);

@@ -55,8 +55,8 @@ public record RunResultConverter(
   }
 
   /**
-   * A clerk needs at least one RPC per operation. Servers can batch many operations into one RPC,
-   * but still need at least one.
+   * A clerk needs at least one RPC per operation. Outside {@link #CLERK_LABS}, servers can batch
+   * many operations into one RPC, but still need at least one.
    */
   private boolean hasEnoughRpcs(TaskResult result) {
     long minRpcs = CLERK_LABS.contains(lab.name()) ? result.work().operations() : 0;
@@ -74,15 +74,14 @@ public record RunResultConverter(
   }
 
   private CompletedRun completedRun(
-      TaskResult result, Outcome outcome, String kind, String reason, Duration cpu) {
+      TaskResult result, Outcome outcome, String failureKind, String reason, Duration cpu) {
     return new CompletedRun(
         identity,
         key,
         isolation,
         outcome,
-        kind,
+        failureKind,
         sanitize(reason),
-        // The first invariant violation, if any.
         result.failure() == null ? "" : sanitize(result.failure().firstViolation()),
         result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
 
-/** Decides which lab pages belong in a handout, and removes links to the others. */
+/** Decides which labs' Markdown pages belong in a handout, and removes links to the others. */
 final class LabPages {
 
   private static final Pattern NUMBERED_LAB_PAGE = Pattern.compile("docs/lab\\d+\\.md");
@@ -20,10 +20,9 @@ final class LabPages {
   private final Set<Path> includedPages;
   private final Set<Path> allPages;
 
-  /** Takes the labs in the handout, and all labs of the kit. */
-  LabPages(Collection<Lab> labs, Collection<Lab> all) {
-    includedPages = pages(labs);
-    allPages = pages(all);
+  LabPages(Collection<Lab> labsInHandout, Collection<Lab> allLabs) {
+    includedPages = pages(labsInHandout);
+    allPages = pages(allLabs);
   }
 
   private static Set<Path> pages(Collection<Lab> labs) {
@@ -47,17 +46,15 @@ final class LabPages {
   /**
    * Adapts a page to the handout. A table row that links only to omitted labs is dropped, and any
    * other link to such a lab becomes plain text.
-   *
-   * @param file the page's path in the handout
    */
-  String adapt(Path file, String markdown) {
+  String adapt(Path pathInHandout, String markdown) {
     String kept =
         TABLE_ROW
             .matcher(markdown)
-            .replaceAll(row -> isAboutOmittedLabs(file, row.group()) ? "" : "$0");
+            .replaceAll(row -> isAboutOmittedLabs(pathInHandout, row.group()) ? "" : "$0");
     return LINK.matcher(kept)
-        .replaceAll(
-            link -> isOmittedTarget(file, link) ? Matcher.quoteReplacement(label(link)) : "$0");
+        .replaceAll(link ->
+            isOmittedTarget(pathInHandout, link) ? Matcher.quoteReplacement(label(link)) : "$0");
   }
 
   private boolean isAboutOmittedLabs(Path file, String row) {

@@ -14,14 +14,14 @@ import labkit.cluster.environment.RealTimeDeadlock.Kind;
  * only if many consecutive samples show it.
  *
  * <p>In a chain, threads wait for a lock whose holder is waiting for something else. A chain may
- * still resolve, so it counts only after a long time without events. That time is measured in
- * samples, because the machine may have been busy or suspended.
+ * still resolve, so it counts only after a long time without progress. That time is counted in
+ * periods, not read from a clock, because the machine may have been busy or suspended.
  */
 final class DeadlockWatch implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
-  /** A chain counts as a deadlock after this many periods without an event. */
+  /** A chain counts as a deadlock after this many periods without an event that shows progress. */
   private static final int QUIET_PERIODS = 2;
 
   private static final int SAMPLES_TO_CONFIRM_CYCLE = 10;
@@ -44,7 +44,7 @@ final class DeadlockWatch implements AutoCloseable {
   private void watch() {
     long progress = run.events().progressCount();
     int quietPeriods = 0;
-    List<RealTimeDeadlock> suspected = List.of();
+    List<RealTimeDeadlock> foundBefore = List.of();
     try {
       while (!run.isDecided()) {
         Thread.sleep(PERIOD);
@@ -52,11 +52,11 @@ final class DeadlockWatch implements AutoCloseable {
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
         RealTimeDeadlock persistent =
-            RealTimeDeadlock.firstPersistent(suspected, found).orElse(null);
+            RealTimeDeadlock.firstPersistent(foundBefore, found).orElse(null);
         if (persistent != null && isConfirmed(persistent, quietPeriods) && !run.isDecided()) {
           run.fail(new DeadlockError(message(persistent)));
         }
-        suspected = found;
+        foundBefore = found;
       }
     } catch (InterruptedException _) {
       // The test is over.

@@ -33,7 +33,6 @@ public @interface LabTest {
     TORTURE
   }
 
-  /** The JUnit extension that runs each test method as a {@link TestRun}. */
   final class Extension implements InvocationInterceptor {
 
     @Override

@@ -159,7 +159,7 @@ public final class TestRun extends ThreadOwner {
     }
   }
 
-  /** Adds a line about what the test is doing to its events. */
+  /** Records an event that says what the test is doing. */
   public void step(String what) {
     events.add(new Event.Step(what, Event.StepResult.NONE));
   }
@@ -231,7 +231,10 @@ public final class TestRun extends ThreadOwner {
     return verdict.isDecided();
   }
 
-  /** Fails the test. Later failures are treated as consequences and ignored. */
+  /**
+   * Fails the test. Later failures are treated as consequences and ignored. After {@link
+   * #takeOver}, only a safety violation fails it; other failures are ignored or pass it.
+   */
   public void fail(Throwable failure) {
     if (!control.isTakenOver()
         || (failure instanceof CheckFailedError check && check.isSafetyViolation())) {
@@ -298,7 +301,7 @@ public final class TestRun extends ThreadOwner {
         name,
         () -> {
           body.run();
-          control.checkHeld();
+          control.checkHeld(); // throws if targeted fault injection has taken over
           DataRaces.found().ifPresentOrElse(this::fail, verdict::pass);
         });
   }

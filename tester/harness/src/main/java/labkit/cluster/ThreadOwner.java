@@ -8,7 +8,7 @@ import labkit.events.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a thread: either a test or a server instance.
+ * The owner of a thread: either a test or a server instance (a server from start to crash).
  *
  * <p>A thread inherits its owner from the thread that starts it. Every thread that a server's code
  * starts therefore has the right owner, without that code being aware of it.
@@ -33,7 +33,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return owner == null ? latestTest : owner;
   }
 
-  /** The ID that identifies this server in events, or {@link Caller#TESTER} for a test. */
+  /** A server instance's ID in events, or {@link Caller#TESTER} for a test. */
   @Override
   public int server() {
     return Caller.TESTER;
@@ -45,7 +45,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** Whether this owner has ended, in which case anything that its threads still do is ignored. */
   public abstract boolean isGone();
 
-  /** Registers the separate process in which this server instance runs. */
+  /** Registers a server instance's separate process. Throws if this owner cannot have one. */
   public void setProcessControl(ProcessControl control) {
     throw new IllegalStateException(this + " does not run in its own process");
   }
@@ -67,6 +67,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return builder.name(name).inheritInheritableThreadLocals(false).unstarted(withOwnership(body));
   }
 
+  /** Called on a thread from {@link #withOwnership}, before its body. */
   void onThreadStart() {}
 
   /**

@@ -29,7 +29,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
     ThreadOwner owner = ThreadOwner.currentOrLatestTest();
-    if (owner == null) {
+    if (owner == null) { // no test has run yet
       if (previous != null) {
         previous.uncaughtException(thread, error);
       }

@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
  * clerk. Each end exports numbered objects, which the other end calls through an interface. {@link
  * Values} defines which arguments and results are supported.
  *
- * <p>Threading: any thread may call. One thread reads frames and passes them to {@link #onFrame}.
+ * <p>Threading: any thread may call. One thread passes incoming frames (messages) to {@link
+ * #onFrame}.
  */
 @SuppressWarnings("this-escape") // Values does not use the connection until the first call
 public abstract class Connection {
@@ -266,7 +267,6 @@ public abstract class Connection {
 
   // ---- Closing
 
-  /** Registers an action to run when the connection closes. */
   final void onClose(Runnable action) {
     closeActions.add(action);
   }

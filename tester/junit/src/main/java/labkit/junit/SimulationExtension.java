@@ -12,7 +12,7 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** Skips a test and its per-test lifecycle methods here, and runs them in the simulator's JVM. */
+/** Runs a test and its per-test lifecycle methods in the simulator's JVM instead of this one. */
 final class SimulationExtension implements InvocationInterceptor {
 
   private static final int MAX_PORT = 65_535;
@@ -73,8 +73,8 @@ final class SimulationExtension implements InvocationInterceptor {
         method.getName(),
         // Whether a nested class is inherited, which changes how the replay command selects it.
         classes.stream().skip(1).anyMatch(type -> !classes.contains(type.getEnclosingClass())),
-        Math.max(1, seed),
-        seed > 0 ? 1 : seeds.map(Long::intValue).orElse(settings.seeds()),
+        Math.max(1, seed), // the first seed
+        seed > 0 ? 1 : seeds.map(Long::intValue).orElse(settings.seeds()), // the number of seeds
         flag(test, "sim.races").orElse(settings.races()),
         settings.limitSeconds(),
         properties);

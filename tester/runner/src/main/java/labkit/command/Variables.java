@@ -23,8 +23,8 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * A command's variables: those on the command line, plus the environment variables that are meant
- * for the kit. Other programs export some of the same names, such as {@code DEBUG=true}.
+ * A command's NAME=value variables: those on the command line, plus the environment variables that
+ * are meant for the kit. Other programs export some of the same names, such as {@code DEBUG=true}.
  *
  * @param notes messages about environment variables that were ignored
  */

@@ -19,7 +19,7 @@ final class OrderedOutput {
 
     final Run run;
     final long startNanos = System.nanoTime();
-    private final long index;
+    private final long index; // its position in the RunList
     private final List<String> lines = new ArrayList<>();
 
     PendingRun(long index, Run run) {
@@ -57,7 +57,7 @@ final class OrderedOutput {
       print(next);
     }
     if (pending == liveRun) {
-      printFinished();
+      printFinished(); // the live run is the last, so there is nothing left to wait for
     }
   }
 

@@ -105,6 +105,7 @@ final class PerRunReport extends Reporter {
     }
   }
 
+  /** {@code activity} says how the worker is analyzing a failure; empty while the test runs. */
   static String progressText(String test, String activity, double seconds) {
     String state = activity.isEmpty() ? "is being simulated" : "failed; " + activity;
     return String.format(Locale.ROOT, "%s %s (%.0f s)", test, state, seconds);
@@ -112,7 +113,7 @@ final class PerRunReport extends Reporter {
 
   @Override
   void runEnded(Run run, TaskResult result) {
-    runEnded(run, result, false);
+    runEnded(run, result, /* isInconclusive= */ false);
   }
 
   /**
@@ -198,7 +199,7 @@ final class PerRunReport extends Reporter {
     if (running == null) {
       failedOutsideTests(reason);
     } else {
-      print(running, TaskResult.workerExited(0, reason), false);
+      print(running, TaskResult.workerExited(0, reason), /* isInconclusive= */ false);
     }
   }
 
@@ -270,6 +271,7 @@ final class PerRunReport extends Reporter {
         : List.of(replay, hunt);
   }
 
+  /** The replay command, restricted to the faults that the failure needs if those are known. */
   private String replay(Run endedRun, @Nullable MinimizedFailure minimized) {
     return minimized == null || minimized.only().isEmpty()
         ? commands.replay(endedRun.test(), endedRun.seed())

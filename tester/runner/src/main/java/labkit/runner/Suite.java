@@ -37,7 +37,7 @@ record Suite(
     notes = List.copyOf(notes);
   }
 
-  /** Like {@link #of}, but looks up the provided packages, and adds notes about edited scripts. */
+  /** Like {@link #of}, but finds the precompiled packages itself, and notes any edited scripts. */
   static Suite inProject(ProjectLayout project, Flags flags, List<TestMethod> all) {
     Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());
     List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
@@ -98,13 +98,13 @@ record Suite(
         && (flags.seeds == null || !selectedSeeds(flags, flags.seeds, name).isEmpty());
   }
 
-  /** The seeds in {@code all} that {@code -run} and {@code -skip} select for a test. */
-  static List<SeedRange> selectedSeeds(Flags flags, SeedRange all, String test) {
+  /** The seeds in {@code range} that {@code -run} and {@code -skip} select for a test. */
+  static List<SeedRange> selectedSeeds(Flags flags, SeedRange range, String test) {
     List<SeedRange> selected =
         flags.runFilter.matchesAllSeeds(test)
-            ? List.of(all)
+            ? List.of(range)
             : flags.runFilter.seeds(test).stream()
-                .filter(all::contains)
+                .filter(range::contains)
                 .map(seed -> new SeedRange(seed, seed))
                 .toList();
     for (long skipped : flags.skipFilter.seeds(test)) {

@@ -17,8 +17,8 @@ import labkit.runner.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One round of watch mode: simulates a lab's tests with a few seeds each, starting with the runs
- * that failed last time.
+ * One round of watch mode, which retests after each edit: simulates a lab's tests with a few seeds
+ * each, starting with the runs that failed last time.
  *
  * <p>One thread runs it; any thread may call {@link #stop}.
  */
@@ -43,7 +43,7 @@ public final class WatchRound {
   /**
    * Starts the worker now, so that it boots while the caller compiles the solution.
    *
-   * @param seeds the range of seeds for each test
+   * @param seeds the range of seeds for each test, such as {@code 1-10}
    * @param failedBefore the failing seed of each test that failed in the last round
    */
   public WatchRound(

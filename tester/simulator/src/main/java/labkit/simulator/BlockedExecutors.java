@@ -27,14 +27,15 @@ final class BlockedExecutors {
   private BlockedExecutors() {}
 
   static List<Event.Warned> find(Scheduler scheduler) {
-    Map<ThreadPoolExecutor, List<SimulatedThread>> waiting = new LinkedHashMap<>();
+    Map<ThreadPoolExecutor, List<SimulatedThread>> blocked = new LinkedHashMap<>();
     for (SimulatedThread thread : scheduler.threads.alive().toList()) {
+      // The test's own threads have no host (simulated machine).
       if (thread.host != null && isBlockedInTask(thread, scheduler.timers.nowNanos())) {
         JdkInternals.executorOf(thread.visibleThread())
-            .ifPresent(pool -> waiting.computeIfAbsent(pool, _ -> new ArrayList<>()).add(thread));
+            .ifPresent(pool -> blocked.computeIfAbsent(pool, _ -> new ArrayList<>()).add(thread));
       }
     }
-    return waiting.entrySet().stream()
+    return blocked.entrySet().stream()
         .filter(entry -> entry.getValue().size() == entry.getKey().getPoolSize())
         .flatMap(entry -> warningIfTasksWait(entry.getValue(), countDueTasks(entry.getKey())))
         .limit(MAX_WARNINGS)
@@ -56,15 +57,15 @@ final class BlockedExecutors {
   }
 
   private static Stream<Event.Warned> warningIfTasksWait(
-      List<SimulatedThread> threads, long tasks) {
+      List<SimulatedThread> threads, long taskCount) {
     SimulatedThread first = threads.getFirst();
-    if (tasks == 0) {
+    if (taskCount == 0) {
       return Stream.empty();
     }
     List<String> frames = UserCode.innermostLinePerFile(first.stackTrace(), MAX_FRAMES_SHOWN);
     String callers = String.join(", ", frames.subList(1, frames.size()));
     String location = frames.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
-    String queued = tasks == 1 ? "1 task is" : tasks + " tasks are";
+    String queued = taskCount == 1 ? "1 task is" : taskCount + " tasks are";
     String text = " is blocked at %s, while %s queued on its executor".formatted(location, queued);
     // "In demand" means that tasks are queued while all of the executor's threads are blocked.
     return Stream.of(

@@ -24,12 +24,8 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
 
   private record Request(Fingerprint fingerprint, MessageJson request) {}
 
-  /**
-   * The numbers of the events in which a request first and last arrived.
-   *
-   * @param repeated the request if it arrived more than once, or else {@link MessageJson#NONE}
-   */
-  private record Arrivals(long first, long last, MessageJson repeated) {
+  /** The numbers of the events in which a request first and last arrived. */
+  private record Arrivals(long first, long last, MessageJson requestIfRepeated) {
     boolean spans(long eventNumber) {
       return first < eventNumber && eventNumber < last;
     }
@@ -64,7 +60,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
     return arrived.entrySet().stream()
         .filter(request -> request.getKey().group == group)
         .filter(request -> request.getValue().spans(eventNumber))
-        .filter(request -> request.getValue().repeated.text().contains(key))
+        .filter(request -> request.getValue().requestIfRepeated.text().contains(key))
         .findFirst()
         .map(request -> request.getKey().method);
   }

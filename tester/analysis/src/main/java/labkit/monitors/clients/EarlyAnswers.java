@@ -37,7 +37,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
   @Override
   public void onEvent(Event event) {
     switch (event) {
-      case Event.Called called when !called.key().isEmpty() -> {
+      case Event.Called called when !called.key().isEmpty() -> { // a Get or Put
         Call call = new Call(called);
         lastCallByClient.put(called.client(), call);
         callByOperation.put(called.operation(), call);

@@ -15,22 +15,22 @@ final class LockStarvation {
   private LockStarvation() {}
 
   /**
-   * Returns null if the client may still acquire the lock.
+   * Returns null if the waiting client may still acquire the lock.
    *
-   * @param lastWrite the last Put that changed the key that this client reads
+   * @param lastWrite the last Put that changed the key that the waiter reads
    * @param writer the client that sent that Put
    */
-  static @Nullable Evidence explain(int clientId, Client client, Write lastWrite, Client writer) {
-    if (!lastWrite.lock().equals(client.lock)) {
-      return lastWrite.client() == clientId
-          ? Evidence.of(ViolationKind.LOCKS_SHARE_KEY, clientId)
+  static @Nullable Evidence explain(int waiterId, Client waiter, Write lastWrite, Client writer) {
+    if (!lastWrite.lock().equals(waiter.lock)) {
+      return lastWrite.client() == waiterId
+          ? Evidence.of(ViolationKind.LOCKS_SHARE_KEY, waiterId)
               .because(
                   "it wants lock %s, but uses the key where it stored lock %s: %s",
-                  client.lock, lastWrite.lock(), lastWrite.putText())
+                  waiter.lock, lastWrite.lock(), lastWrite.putText())
           : null;
     }
     if (!lastWrite.isFromAcquire()) {
-      return explainFreeLock(clientId, client, lastWrite);
+      return explainFreeLock(waiterId, waiter, lastWrite);
     }
     // The Put came from an acquire() that has returned, so no release() took effect.
     if (!writer.isAcquiring || lastWrite.lockCalledNanos() < writer.calledNanos) {
@@ -39,24 +39,24 @@ final class LockStarvation {
               "its acquire() took the lock with %s, but its release() %s",
               lastWrite.putText(), describeRelease(writer.releasePut));
     }
-    return lastWrite.client() == clientId
-        ? Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, clientId)
-            .because("%s was executed; %s", lastWrite.putText(), describeOutcome(client))
+    return lastWrite.client() == waiterId
+        ? Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, waiterId)
+            .because("%s was executed; %s", lastWrite.putText(), describeOutcome(waiter))
         : null;
   }
 
   /** Handles the case in which the last Put came from release(). */
-  private static @Nullable Evidence explainFreeLock(int clientId, Client client, Write lastWrite) {
+  private static @Nullable Evidence explainFreeLock(int waiterId, Client waiter, Write lastWrite) {
     long version = OperationText.versionIn(lastWrite.putText()) + 1;
-    Put put = client.lastPut;
+    Put put = waiter.lastPut;
     if (put == null) {
-      return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, clientId)
+      return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, waiterId)
           .because(
               "client %d released it with %s, and the waiting acquire() has not sent a Put",
               lastWrite.client(), lastWrite.putText());
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version
-        ? Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, clientId)
+        ? Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, waiterId)
             .because(
                 "%s was rejected; the key has been at version %d since release() sent %s",
                 put.text, version, lastWrite.putText())
@@ -72,8 +72,8 @@ final class LockStarvation {
         : "sent " + releasePut.text + ", which changed nothing";
   }
 
-  private static String describeOutcome(Client client) {
-    return client.lastPut != null && client.lastPut.answer == Event.Answer.MAYBE
+  private static String describeOutcome(Client waiter) {
+    return waiter.lastPut != null && waiter.lastPut.answer == Event.Answer.MAYBE
         ? "it returned ErrMaybe, which does not mean that it failed"
         : "the client has not noticed";
   }

@@ -85,7 +85,7 @@ public final class Leadership {
         .orElse(0);
   }
 
-  /** The last index known to be on a majority, counting the leader, or 0. */
+  /** The last index that a majority is known to have, counting the leader, or 0. */
   public int majorityIndex() {
     return majorityIndex;
   }

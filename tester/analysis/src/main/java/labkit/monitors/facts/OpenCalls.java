@@ -24,8 +24,8 @@ public final class OpenCalls {
     }
 
     /**
-     * With long delays, a call to an unreachable server is recorded as lost at once, but its caller
-     * may block for seconds. So the call still counts as awaited until the next one.
+     * With long network delays, a call to an unreachable server is recorded as lost at once, but
+     * its caller may block for seconds. So it still counts as awaited until the next call.
      */
     Calls withoutUnreachable() {
       return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone);

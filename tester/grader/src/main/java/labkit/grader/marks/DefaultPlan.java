@@ -109,8 +109,8 @@ public final class DefaultPlan {
   }
 
   private static PlannedTest plannedTest(String name, double points, int seeds) {
-    String after = TestMetadata.prerequisitePart(name).orElse(null);
-    return new PlannedTest(name, points, seeds, TestMetadata.floor(name), after);
+    String earlierPart = TestMetadata.prerequisitePart(name).orElse(null);
+    return new PlannedTest(name, points, seeds, TestMetadata.floor(name), earlierPart);
   }
 
   /** A test's number of seeds when the course's tests get {@code seeds}. */
@@ -129,9 +129,9 @@ public final class DefaultPlan {
   static Plan withDefaults(String name, List<LabPart> parts) {
     return new Plan(
         name,
-        RaftSetting.OWN,
-        Isolation.BOX,
-        AuditMode.PROCESSES,
+        RaftSetting.OWN, // Lab 4 runs on the student's own Raft
+        Isolation.BOX, // a bubblewrap sandbox
+        AuditMode.PROCESSES, // reruns some tests in separate processes, to expose shared memory
         RunLimits.DEFAULT,
         StopRules.DEFAULT,
         parts.stream()

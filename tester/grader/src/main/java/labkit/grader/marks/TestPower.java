@@ -10,7 +10,6 @@ import java.util.regex.Pattern;
  * power} measures them and writes {@code power.txt}.
  *
  * @param failed the number of seeds that failed, out of {@code runs}
- * @param mutant the mutant's name
  */
 public record TestPower(String test, int failed, int runs, String mutant) {
 

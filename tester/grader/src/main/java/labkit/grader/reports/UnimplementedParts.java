@@ -43,8 +43,7 @@ final class UnimplementedParts {
 
   private static final String PERSISTENCE_PART = "3C";
 
-  /** A method: {@code code} is its body without comments, and {@code source} is its full text. */
-  private record Method(String code, String source) {}
+  private record Method(String bodyWithoutComments, String fullText) {}
 
   /** The skeleton's files, relative to the source root. */
   private final List<Path> files;
@@ -62,11 +61,13 @@ final class UnimplementedParts {
     Map<String, Method> methods = parseMethods(sources, files);
     Map<String, Boolean> changedByPart = new TreeMap<>();
     skeleton.forEach((name, original) -> {
-      Matcher placeholder = YOUR_CODE.matcher(original.source());
+      Matcher placeholder = YOUR_CODE.matcher(original.fullText());
       Method method = methods.get(name);
       if (method != null && placeholder.find()) {
         changedByPart.merge(
-            placeholder.group(1), !method.code().equals(original.code()), Boolean::logicalOr);
+            placeholder.group(1),
+            !method.bodyWithoutComments().equals(original.bodyWithoutComments()),
+            Boolean::logicalOr);
       }
     });
     SortedSet<String> unchanged = new TreeSet<>(changedByPart.keySet());
@@ -81,7 +82,7 @@ final class UnimplementedParts {
   SortedSet<String> notSubmitted(Path sources) {
     SortedSet<String> parts = new TreeSet<>();
     skeleton.forEach((name, method) -> {
-      Matcher placeholder = YOUR_CODE.matcher(method.source());
+      Matcher placeholder = YOUR_CODE.matcher(method.fullText());
       // A method's key starts with the path of its file.
       Path packageFolder = sources.resolve(name.replaceFirst("/.*", ""));
       if (placeholder.find() && Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
@@ -93,7 +94,7 @@ final class UnimplementedParts {
 
   private static boolean persistsState(Path sources) throws IOException {
     return parseMethods(sources, javaFiles(sources)).values().stream()
-        .anyMatch(method -> method.code().contains(SAVE_CALL));
+        .anyMatch(method -> method.bodyWithoutComments().contains(SAVE_CALL));
   }
 
   private static List<Path> javaFiles(Path root) throws IOException {

@@ -72,10 +72,8 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   /**
    * Compiles the tests, which fails if the submission lacks a file that they need. Returns the
    * reasons if no lab can be tested, and otherwise an empty list.
-   *
-   * @param tests the tests' source root
    */
-  List<String> compileTests(Path tests, Path classes) throws IOException {
+  List<String> compileTests(Path testRoot, Path classes) throws IOException {
     List<Lab> submitted =
         labs.isEmpty()
             ? LabTestCheck.labsOf(classes)
@@ -83,7 +81,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();
     List<String> testClasses = submitted.stream().map(Lab::testClass).toList();
-    Map<String, String> problems = findCompileErrors(testClasses, tests, classes);
+    Map<String, String> problems = findCompileErrors(testClasses, testRoot, classes);
     List<String> messages = LabTestCheck.describeProblems(problems, submitted);
     if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
       return messages;
@@ -93,13 +91,13 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   }
 
   /** Maps each test class that does not compile to the reason. */
-  private Map<String, String> findCompileErrors(List<String> testClasses, Path tests, Path classes)
-      throws IOException {
+  private Map<String, String> findCompileErrors(
+      List<String> testClasses, Path testRoot, Path classes) throws IOException {
     List<String> arguments = new ArrayList<>(List.of(LabTestCheck.class.getName()));
-    arguments.add(tests.toAbsolutePath().toString());
+    arguments.add(testRoot.toAbsolutePath().toString());
     arguments.add(classes.toAbsolutePath().toString());
     arguments.addAll(testClasses);
-    Result result = SandboxedProgram.runKitClass(sandbox, arguments, tests, classes);
+    Result result = SandboxedProgram.runKitClass(sandbox, arguments, testRoot, classes);
     Map<String, String> problems = new LinkedHashMap<>();
     if (result.status() == 0) {
       Matcher matcher = PROBLEM.matcher(result.output());

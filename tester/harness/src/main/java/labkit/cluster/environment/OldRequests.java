@@ -25,6 +25,7 @@ public final class OldRequests {
   /** The oldest requests are evicted first, since servers reject their stale terms anyway. */
   private static final int CAPACITY = 300;
 
+  /** A request, with the name of the network endpoint from which it was sent. */
   public record OldRequest(String endName, int server, String method, byte[] request) {}
 
   /** A server's reply to a redelivered request, which no caller receives. */
@@ -34,14 +35,14 @@ public final class OldRequests {
   private final List<OldRequest> requests = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
   private final Map<Long, OldRequest> inFlight = new HashMap<>();
-  private boolean isEnabled;
+  private boolean isRecording;
 
   public synchronized void startRecording() {
-    isEnabled = true;
+    isRecording = true;
   }
 
   public synchronized void onSent(long rpc, OldRequest request) {
-    if (isEnabled) {
+    if (isRecording) {
       inFlight.put(rpc, request);
     }
   }
@@ -58,9 +59,8 @@ public final class OldRequests {
     requests.add(old);
   }
 
-  /** Records the reply to a redelivered request. */
   public synchronized void onRedeliveryAnswered(long nanos, byte[] reply) {
-    if (isEnabled && replies.size() < CAPACITY) {
+    if (isRecording && replies.size() < CAPACITY) {
       replies.add(new Reply(nanos, new String(reply, UTF_8)));
     }
   }

@@ -9,14 +9,13 @@ import raft.RaftState;
 
 /**
  * Makes a chosen server the next candidate or the leader, whatever random timeouts the solution
- * picks. Only that server's clock is advanced until it requests votes, so the others notice nothing
- * and terms stay low.
+ * picks. It advances that server's clock until the server requests votes. The other clocks are left
+ * alone, so the other servers notice nothing and terms stay low.
  */
 final class Election {
 
   private static final Optional<String> DONE = Optional.empty(); // no error message
 
-  /** How far each step advances the server's clock. */
   private static final Duration CLOCK_STEP = Duration.ofMillis(10);
 
   /** How long a quick step sleeps: so briefly that almost no time passes for the others. */
@@ -83,7 +82,7 @@ final class Election {
     int term = term();
     AtomicInteger voteRequests = network.countVoteRequestsOf(serverId, term);
     for (int step = 1; step <= MAX_STEPS; step++) {
-      group.servers().hasten(numberInGroup, CLOCK_STEP);
+      group.servers().hasten(numberInGroup, CLOCK_STEP); // advances its clock
       boolean isQuick =
           step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
       Thread.sleep(isQuick ? QUICK_STEP_SLEEP : SLOW_STEP_SLEEP);

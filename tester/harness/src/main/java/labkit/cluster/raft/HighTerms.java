@@ -18,8 +18,8 @@ public final class HighTerms {
   private HighTerms() {}
 
   /**
-   * Raises the terms of a fully connected group by delaying every vote, so that each election
-   * fails. Servers with slow elections or with pre-vote may not get that far.
+   * Raises the terms of a fully connected group by delaying every reply, including votes, so that
+   * each election fails. Servers with slow elections or with pre-vote may not get that far.
    *
    * @param highestTerm returns the highest term that any server knows
    * @return whether a server reached a term above 127

@@ -28,7 +28,10 @@ import raft.RaftPeer;
 import raft.RaftState;
 import raft.StartResult;
 
-/** The servers of a {@link RaftCluster}, and a test's methods to control and query them. */
+/**
+ * The servers of a {@link RaftCluster}, and a test's methods to control and query them. A query
+ * treats a server as not running if it is paused, or crashes during the call.
+ */
 abstract class RaftServers {
 
   private final RaftPeer.Factory factory;
@@ -95,7 +98,7 @@ abstract class RaftServers {
     return cluster.servers();
   }
 
-  /** The server that comes the given number of places after another, wrapping around at the end. */
+  /** The server whose number is {@code places} higher, wrapping around at the end. */
   public int after(int server, int places) {
     return (server + places) % size();
   }
@@ -135,7 +138,7 @@ abstract class RaftServers {
     return servers().ask(server, () -> services.get(server).takeSnapshot());
   }
 
-  /** What a server has applied since it started, in order. */
+  /** The commands up to a server's last applied index, in order. */
   public List<Object> appliedBy(int server) {
     return appliedLog.commandsUpTo(appliedLog.lastApplied(server));
   }
@@ -146,8 +149,8 @@ abstract class RaftServers {
   }
 
   /** Cuts servers off from all the others. They keep running. */
-  public void disconnect(int... numbers) {
-    IntStream.of(numbers).forEach(servers()::disconnect);
+  public void disconnect(int... serverNumbers) {
+    IntStream.of(serverNumbers).forEach(servers()::disconnect);
   }
 
   public void disconnectAll() {
@@ -155,17 +158,17 @@ abstract class RaftServers {
   }
 
   /** Connects servers to all connected ones. */
-  public void connect(int... numbers) {
-    IntStream.of(numbers).forEach(servers()::connect);
+  public void connect(int... serverNumbers) {
+    IntStream.of(serverNumbers).forEach(servers()::connect);
   }
 
-  public void crash(int... numbers) {
-    IntStream.of(numbers).forEach(servers()::crash);
+  public void crash(int... serverNumbers) {
+    IntStream.of(serverNumbers).forEach(servers()::crash);
   }
 
   /** Restarts crashed servers from their disks, and connects them. */
-  public void restart(int... numbers) {
-    IntStream.of(numbers).forEach(servers()::start);
+  public void restart(int... serverNumbers) {
+    IntStream.of(serverNumbers).forEach(servers()::start);
   }
 
   /** Crashes all servers, and only then restarts them. */
@@ -215,9 +218,9 @@ abstract class RaftServers {
   }
 
   /** Starts random commands on a server, and returns the last one that it accepted as leader. */
-  public Optional<Started> startSome(int server, int commands) {
+  public Optional<Started> startSome(int server, int count) {
     Optional<Started> last = Optional.empty();
-    for (int i = 0; i < commands; i++) {
+    for (int i = 0; i < count; i++) {
       Optional<Started> started = start(server, randomCommand());
       last = started.isPresent() ? started : last;
     }
@@ -236,9 +239,9 @@ abstract class RaftServers {
         .toList();
   }
 
-  /** Kills a Raft peer again, and checks that it rejects commands, which it could never apply. */
+  /** Kills a Raft peer a second time, and checks that it rejects commands: it cannot apply any. */
   public void checkRefusesAfterKill(int server) {
-    // askTheDead() returns empty if the server's process has already exited.
+    // These calls reach even a killed server, and return empty if its process has already exited.
     ServerGroup.askTheDead(() -> {
       raft(server).kill();
       return server;

@@ -49,7 +49,7 @@ record LoadedTest(Class<?> owner, Method method) {
     return method.isAnnotationPresent(PlaysScript.class) || hasTag(method, "quick");
   }
 
-  /** Scripts need the simulator, and JUnit ignores private, static and non-void test methods. */
+  /** False for scripts, which need the simulator, and for test methods that JUnit ignores. */
   boolean runsInRealTime() {
     return !method.isAnnotationPresent(PlaysScript.class)
         && ClassOutline.isInheritable(method.getModifiers()) // neither private nor static

@@ -21,13 +21,12 @@ public final class ScriptSupport {
     Script _ = Script.parse(file, grammarOf(testClass));
   }
 
-  /** The script syntax that a test class supports. */
   public static Grammar grammarOf(Class<?> testClass) {
     return Grammar.of(testClass.getPackageName(), action -> isSupported(action, testClass));
   }
 
   private static boolean isSupported(Action action, Class<?> testClass) {
-    return action instanceof Action.OfNetwork
+    return action instanceof Action.OfNetwork // every lab supports time and network actions
         || Arrays.stream(testClass.getAnnotation(RunsScripts.class).value())
             .anyMatch(actionType -> actionType.isInstance(action));
   }

@@ -55,7 +55,7 @@ public final class ThreadDump {
     }
   }
 
-  /** The JDK does not know about simulated threads. */
+  /** The simulated threads that are in user code. The JDK does not know about these threads. */
   private static List<String> simulatedThreadLines() {
     List<Thread> threads =
         Simulation.threads().filter(thread -> !AllThreads.placeOf(thread).isEmpty()).toList();

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 
-/** Runs a worker on a thread of this process, so that an IDE's debugger can see the tests. */
+/** Poses as a worker process but runs on a thread, so that an IDE's debugger sees the tests. */
 final class InProcessWorker extends Process {
 
   private final Pipe requests = Pipe.open();

@@ -6,8 +6,8 @@ import java.time.Duration;
 import org.apache.commons.lang3.ThreadUtils;
 
 /**
- * Detects that a worker has stopped sending keep-alives because its whole JVM is frozen. The worker
- * reports a hung test itself. Thread-safe.
+ * Detects that a worker process has stopped sending keep-alives because its whole JVM is frozen. If
+ * only a test hangs, the worker itself reports that. Thread-safe.
  */
 final class KeepAliveWatchdog {
 
@@ -67,7 +67,7 @@ final class KeepAliveWatchdog {
   }
 
   /** The fraction of the time that a runnable thread gets a core. */
-  static double cpuShare(int processors, double load) {
-    return Math.min(1, processors / Math.max(1, load));
+  static double cpuShare(int processors, double loadAverage) {
+    return Math.min(1, processors / Math.max(1, loadAverage));
   }
 }

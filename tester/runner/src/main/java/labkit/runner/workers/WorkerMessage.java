@@ -7,14 +7,16 @@ import labkit.runner.execution.TestMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message from a worker. It is sent as one line: a random token that distinguishes it from other
- * output, then JSON with at most one field set. An empty message is a keep-alive.
+ * A message from a worker, the process that runs the tests. It is sent as one line: a random token
+ * that distinguishes it from other output, then JSON with at most one field set. An empty message
+ * is a keep-alive.
  *
  * @param tests the list of tests, which means that the worker is ready
  * @param refusal why the worker cannot run these tests
  * @param printed a line of the test's output
  * @param failure a failure outside any test
- * @param activity what the worker is about to do after a test failure
+ * @param activity progress text for the user while the worker analyzes a failure, such as
+ *     "rerunning it to record a full trace"
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,

@@ -11,12 +11,12 @@ public final class HeldLocks {
 
   private static final Object[] NO_LOCKS = {};
 
-  final Actor actor;
+  final Actor actor; // the thread
 
   /** In acquisition order, most recent last. */
   private final List<Object> locks = new ArrayList<>(2);
 
-  private @Nullable AccessContext context;
+  private @Nullable AccessContext cachedContext;
 
   public HeldLocks(Actor actor) {
     this.actor = actor;
@@ -24,7 +24,7 @@ public final class HeldLocks {
 
   public void add(Object lock) {
     locks.add(lock);
-    context = null;
+    cachedContext = null;
   }
 
   @SuppressWarnings("ReferenceEquality") // List.remove would call the user's equals
@@ -32,7 +32,7 @@ public final class HeldLocks {
     for (int i = locks.size() - 1; i >= 0; i--) {
       if (locks.get(i) == lock) {
         locks.remove(i);
-        context = null;
+        cachedContext = null;
         return;
       }
     }
@@ -46,7 +46,7 @@ public final class HeldLocks {
     return locks.stream().anyMatch(HeldLocks::isUserLock);
   }
 
-  /** False for the internal locks of the JDK's executors and queues. */
+  /** Locks from java.util.concurrent, except reentrant ones, count as internal to the JDK. */
   static boolean isUserLock(Object lock) {
     return isReentrantSync(lock) || !lock.getClass().getName().startsWith("java.util.concurrent.");
   }
@@ -59,9 +59,9 @@ public final class HeldLocks {
 
   /** A snapshot of the thread and its locks, for race reports. */
   AccessContext context() {
-    if (context == null) {
-      context = new AccessContext(actor, locks.isEmpty() ? NO_LOCKS : locks.toArray());
+    if (cachedContext == null) {
+      cachedContext = new AccessContext(actor, locks.isEmpty() ? NO_LOCKS : locks.toArray());
     }
-    return context;
+    return cachedContext;
   }
 }

@@ -54,7 +54,7 @@ public final class RaceDetector {
   /** This run's sequence number within the JVM. */
   final int runNumber = ++runCount;
 
-  final ShadowTable shadows = new ShadowTable();
+  final ShadowTable shadows = new ShadowTable(); // the detector's state for each object
   final AccessStacks stacks;
 
   /** Whether this run has created a view of a concurrent map. If not, lookups can be skipped. */
@@ -177,7 +177,7 @@ public final class RaceDetector {
     running = thread;
   }
 
-  /** Called when a thread terminates or its host crashes. */
+  /** Called when a thread terminates or its host (simulated machine) crashes. */
   public static void onThreadEnd(@Nullable ThreadState thread) {
     if (thread != null) {
       thread.markDead();
@@ -221,7 +221,7 @@ public final class RaceDetector {
     }
   }
 
-  /** Orders the running thread after the construction of the server whose host it moves to. */
+  /** Orders the running thread after a server's construction, before it runs that server's code. */
   public static void acquireConstruction(@Nullable SyncObject construction) {
     ThreadState thread = running;
     if (thread != null) {
@@ -234,6 +234,7 @@ public final class RaceDetector {
    *
    * @param variable identifies the variable, to look up the first access's stack
    * @param container the array or collection; null for a field
+   * @param index the index in the container; -1 if the variable is not an indexed element
    */
   void report(Object variable, Access first, Access second, @Nullable Object container, int index) {
     ThreadState thread = running;

@@ -55,6 +55,7 @@ final class CallInstrumenter {
     method = call.name().stringValue();
   }
 
+  /** Whether a reference to an owner's method, such as {@code list::add}, may need hooks. */
   static boolean mayNeedHooks(String owner) {
     return CollectionMethods.isCollection(owner)
         || owner.equals("java/util/Arrays")

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides which classes are rewritten and simulated. The rest are the JDK and the
  * <em>observers</em>: the runner, checkers and libraries that watch a run without taking part.
+ * Standalone mode runs any project's {@code @SimulatedTest}, rather than a lab's test.
  */
 public final class CodeUnderTest {
 
@@ -82,7 +83,7 @@ public final class CodeUnderTest {
 
   /**
    * Whether a test library's class reads the clock, as Mockito's {@code timeout} does. Only
-   * standalone mode ({@code @SimulatedTest}) gives such classes virtual time.
+   * standalone mode gives such classes virtual time.
    */
   public static boolean needsVirtualClock(String internalName, byte[] classFile) {
     if (!Standalone.isOn() || CodeOrigin.ofInternalName(internalName) != CodeOrigin.LIBRARY) {

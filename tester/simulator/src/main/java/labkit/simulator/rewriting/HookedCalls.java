@@ -21,7 +21,10 @@ import java.util.stream.Stream;
 import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Decides which calls in the code under test are replaced by hooks or get preemption points. */
+/**
+ * Decides which calls in the code under test are replaced by hooks (the simulator's static methods)
+ * or get preemption points, at which the simulator may switch threads.
+ */
 final class HookedCalls {
 
   private static final String CONCURRENT = "java/util/concurrent/";
