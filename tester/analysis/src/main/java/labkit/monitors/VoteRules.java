@@ -15,7 +15,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on voting and leadership. */
+/** Invariants on voting and leadership. A server's incarnation changes when it restarts. */
 final class VoteRules {
 
   private VoteRules() {}
@@ -62,7 +62,7 @@ final class VoteRules {
   /**
    * A candidate becomes leader only with a majority of the votes in its term (§5.2).
    *
-   * <p>{@link SaidToLead} catches a leader that sends nothing, and {@link OneVote} and {@link
+   * <p>{@link SaidToLead} catches a server that only claims to lead, and {@link OneVote} and {@link
    * UpToDateVotes} check the votes themselves. Checks nothing if replies lack voteGranted.
    */
   static final class LeadersVotes extends Monitor implements Listener.RequestSent {
@@ -213,7 +213,7 @@ final class VoteRules {
       }
     }
 
-    /** Checks whether the voter compared the logs correctly but had wrongly lost entries. */
+    /** Picks the likely bug: the voter may have compared logs correctly but lost entries. */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts voter, int lastIndex) {
       RaftExchange snapshot = voter.lastInstallSnapshot();
       if (snapshot != null
@@ -231,7 +231,8 @@ final class VoteRules {
       if (voter.mayHaveLostInRestart(lastIndex) && !voter.hasLogSurvivedRestart()) {
         return evidenceNaming(voter, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
-      // A short append ends before the receiver's log does. A buggy server truncates there.
+      // A "short append" is an AppendEntries that ends before the receiver's log does. A buggy
+      // server truncates its log there.
       if (!voter.log.hadEntryBefore(lastIndex, voter.shortAppendEventNumber())) {
         return evidenceNaming(voter, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }

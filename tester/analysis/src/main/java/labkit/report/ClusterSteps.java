@@ -16,7 +16,7 @@ import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the stops for the cluster view's step buttons: script lines, or notable events. */
+/** Finds the moments that the cluster view's step buttons go to: script lines or notable events. */
 final class ClusterSteps {
 
   /** Events that are closer together than this count as simultaneous. */
@@ -40,6 +40,7 @@ final class ClusterSteps {
     partitionEnds = new PartitionEnds(timeline);
   }
 
+  /** {@code event}, here and below, is an index into the timeline's entries. */
   void update(int event, RecordedEvent entry) {
     if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
       lineStarts.add(new Step(event, entry.micros(), entry.micros(), line, OneLine.of(text)));
@@ -134,18 +135,18 @@ final class ClusterSteps {
   }
 
   private List<Step> testSteps(Optional<ClusterData.Problem> problem) {
-    List<Step> events = new ArrayList<>(notable);
-    events.add(instantStep(-1, 0, "The run starts")); // before the first event
-    problem.ifPresent(it -> events.add(instantStep(it.event(), it.atMicros(), it.label())));
+    List<Step> steps = new ArrayList<>(notable);
+    steps.add(instantStep(-1, 0, "The run starts")); // before the first event
+    problem.ifPresent(it -> steps.add(instantStep(it.event(), it.atMicros(), it.label())));
     // Omit the failure unless it follows the problem, so that it is never listed before its cause.
     if (failure != null && failure.event() > problem.map(ClusterData.Problem::event).orElse(-1)) {
-      events.add(failure);
+      steps.add(failure);
     }
-    events.sort(Comparator.comparingInt(Step::event));
+    steps.sort(Comparator.comparingInt(Step::event));
     int last = timeline.entries().size() - 1;
-    if (events.getLast().event() < last) {
-      events.add(instantStep(last, timeline.endMicros(), "The run ends"));
+    if (steps.getLast().event() < last) {
+      steps.add(instantStep(last, timeline.endMicros(), "The run ends"));
     }
-    return events;
+    return steps;
   }
 }

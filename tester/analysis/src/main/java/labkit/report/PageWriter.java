@@ -59,7 +59,7 @@ final class PageWriter {
     return html("", "'self'", extraHtml);
   }
 
-  /** {@code origin} is the source that the page may also load from; empty if there is none. */
+  /** {@code origin} is an extra source for the security policy to allow; empty for none. */
   private static String html(String data, String origin, String extraHtml) throws IOException {
     StringBuilder styles = new StringBuilder();
     for (String name : STYLES) {

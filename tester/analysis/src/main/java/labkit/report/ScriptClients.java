@@ -32,8 +32,8 @@ final class ScriptClients {
     includedKeys = chooseKeys(timeline);
   }
 
-  /** Whether the operation had no effect, because the server was not the leader. */
-  private boolean isRefused(int operation) {
+  /** Whether a submit had no effect, because the server was not the leader. */
+  private boolean wasNotLeader(int operation) {
     return timeline
         .operation(operation)
         .flatMap(ClientCall::returned)
@@ -41,7 +41,7 @@ final class ScriptClients {
         .isPresent();
   }
 
-  /** The keys of the non-linearizable operations, plus other keys up to the operation limit. */
+  /** As many keys as fit the operation limit, starting with those that are not linearizable. */
   private static Set<String> chooseKeys(Timeline timeline) {
     Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
     timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called().key(), 0));
@@ -85,7 +85,7 @@ final class ScriptClients {
   }
 
   private List<String> submitLines(int operation, OperationText.Submit submit) {
-    return isRefused(operation)
+    return wasNotLeader(operation)
         ? List.of()
         : List.of("try submit S%s x%d".formatted(submit.server(), ++valueCount));
   }

@@ -79,7 +79,7 @@ public record CommandConflict(
     return found;
   }
 
-  /** Describes an RPC's entries, and the term of its entry at the conflicting index. */
+  /** Describes an RPC's log entries, and the term of its entry at the conflicting index. */
   public String describe(RecordedRpc rpc) {
     String what = rpc.request().describeEntries();
     int term = rpc.request().termAt(event.index());

@@ -5,11 +5,10 @@ import java.util.Arrays;
 
 /**
  * Scans JSON byte by byte without creating objects, since a run has hundreds of thousands of
- * messages. It throws {@link EndOfJsonException} where the JSON ends or is malformed.
+ * messages. It throws {@link EndOfJsonException} if the JSON is truncated or malformed.
  */
 final class JsonScanner {
 
-  /** The JSON is truncated or malformed. */
   static final class EndOfJsonException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -22,7 +21,7 @@ final class JsonScanner {
   private static final EndOfJsonException END_OF_JSON = new EndOfJsonException();
 
   private static final int MAX_DIGITS = 9; // always fits in an int
-  private static final int HASHED_BYTES_PER_END = 200;
+  private static final int HASHED_EDGE_BYTES = 200;
 
   private final byte[] bytes;
   private int offset;
@@ -139,13 +138,13 @@ final class JsonScanner {
     return matched == normalized.length();
   }
 
-  /** A nonzero hash of [from, to). The middle of a long range is skipped. */
+  /** A nonzero hash of [from, to). Of a long range, only the two edges are hashed. */
   int hash(int from, int to) {
     int hash = to - from;
     for (int i = from; i < to; i++) {
       hash = 31 * hash + bytes[i];
-      if (i == from + HASHED_BYTES_PER_END && to - i > HASHED_BYTES_PER_END) {
-        i = to - HASHED_BYTES_PER_END;
+      if (i == from + HASHED_EDGE_BYTES && to - i > HASHED_EDGE_BYTES) {
+        i = to - HASHED_EDGE_BYTES;
       }
     }
     return hash == 0 ? 1 : hash;

@@ -68,12 +68,12 @@ public final class LogCommands {
     }
   }
 
-  /** Records a command that a script submitted, which may never appear in an AppendEntries. */
+  /** Records a command that a leader accepted from a script. It might never be replicated. */
   public void onAccepted(Event.Accepted accepted, String command) {
     add(new Position(accepted.index(), accepted.term()), command);
   }
 
-  /** Records an applied command that no readable message has carried. */
+  /** Records an applied command, unless a readable AppendEntries has carried its index. */
   public void onApplied(Event.Applied applied) {
     if (!sentIndexes.contains(applied.index())) {
       add(new Position(applied.index(), UNKNOWN_TERM), EventFormatter.textOf(applied.command()));

@@ -11,10 +11,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 
-/**
- * A run's RPCs, assembled from their events. An RPC is omitted if the event log has evicted the
- * event that sent it.
- */
+/** A run's RPCs, assembled from their events. Omits those whose Sent event the log has evicted. */
 public final class RecordedRpcs {
 
   private final Map<Long, RecordedRpc> rpcs = new LinkedHashMap<>();

@@ -61,23 +61,23 @@ enum KeyViolationKind {
     return commonCause;
   }
 
-  /** The usual causes, except those that need a fault that the run did not have. */
+  /** The likely cause. For the three kinds that lost data can explain, it depends on the run. */
   String commonCause(Set<RunCondition> conditions) {
-    boolean isDataLoss =
+    boolean mayBeDataLoss =
         this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
-    if (!isDataLoss) {
+    if (!mayBeDataLoss) {
       return commonCause;
     }
     boolean canLoseEntries =
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);
-    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
+    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeIfNothingLost();
     return conditions.contains(RunCondition.SNAPSHOTS_RESTORED)
         ? "a snapshot or a restart lost earlier Puts; or " + cause
         : cause;
   }
 
-  private String causeWithoutDataLoss() {
+  private String causeIfNothingLost() {
     return this == LOST_UPDATE
         ? "a server replies before executing the operation, or with another operation's result"
         : STALE_READ.commonCause;

@@ -1,6 +1,6 @@
 package labkit.checker;
 
-/** What happened during a run. The checker suggests only causes that these conditions allow. */
+/** What happened during a run. The checker uses it to choose the likely cause of lost data. */
 public enum RunCondition {
   /** Servers crashed and restarted. */
   CRASHES,

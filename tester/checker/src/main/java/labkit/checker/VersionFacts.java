@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
  * What the replies for one key prove about each of its versions.
  *
  * <p>Exactly one Put creates each version, so two values for one version conflict, as do two
- * successful Puts that create it. Times are checked only if there is no such conflict. They are
- * stamps, the sequence numbers defined by {@link Operation}.
+ * successful Puts that create it. Times are checked only if there is no such conflict. Times are
+ * stamps: sequence numbers, defined by {@link Operation}.
  */
 final class VersionFacts {
 
@@ -42,7 +42,7 @@ final class VersionFacts {
       this.number = number;
     }
 
-    /** The operation whose call the creation cannot precede; null if the version never existed. */
+    /** The version was created after this operation was called. Null if it never existed. */
     @Nullable KeyOperation earliestCreationWitness() {
       return firstCandidatePut == null
           ? null

@@ -37,8 +37,8 @@ public record Compilation(
     List<String> flags) {
 
   /**
-   * The Java release that the kit was built for, which is its class file version minus 44. Newer
-   * compilers target it, so they accept the same code.
+   * The Java release that the kit was built for, which is its class file version minus 44. On any
+   * other JDK we pass {@code --release}, so that it accepts the same code.
    */
   private static final int RELEASE = classFileMajorVersion() - 44;
 

@@ -19,15 +19,15 @@ import labkit.Lab;
 import labkit.SourceText;
 
 /**
- * The source files to compile: the solution's, with its Raft replaced if the make variable RAFT is
- * set.
+ * The source files to compile: the solution's, with its Raft replaced by the one that the make
+ * variable RAFT points to, if that is set.
  *
  * @param files maps each path relative to the source root to the file's location
  * @param notes messages about files that are ignored
  */
 record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
-  private static final Path RAFT = Path.of("raft");
+  private static final Path RAFT_PACKAGE = Path.of("raft");
 
   /** Left out when taking Raft from another solution, since Raft never needs these packages. */
   static final List<Path> LAB_4_PACKAGES = List.of(Path.of("rsm"), Path.of("kvraft"));
@@ -36,7 +36,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   static SolutionSources of(BuildRequest request) throws SolutionRejectedException {
     Collector collector = new Collector();
     boolean hasOtherRaft = request.raft().isPresent();
-    collector.add(request.solution(), file -> !hasOtherRaft || !file.startsWith(RAFT));
+    collector.add(request.solution(), file -> !hasOtherRaft || !file.startsWith(RAFT_PACKAGE));
     request
         .raft()
         .filter(raft -> !BuildRequest.isJar(raft))
@@ -51,8 +51,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   private static Predicate<Path> neededByRaft(Path folder) {
-    Set<String> needed = neededBy(RAFT, LAB_4_PACKAGES, folder);
-    return file -> file.startsWith(RAFT) || needed.contains(packageOf(file));
+    Set<String> needed = neededBy(RAFT_PACKAGE, LAB_4_PACKAGES, folder);
+    return file -> file.startsWith(RAFT_PACKAGE) || needed.contains(packageOf(file));
   }
 
   /**
@@ -111,6 +111,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
     private final Map<Path, Path> files = new TreeMap<>();
     private final Map<Path, Path> copies = new LinkedHashMap<>();
+    // The kit's actual files, not copies, if the solution is in the kit's own source folder.
     private final Map<Path, Path> kitOriginals = new LinkedHashMap<>();
     private final List<String> rejections = new ArrayList<>();
 

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A call that hands a task to an executor or future, which would swallow the task's exceptions.
+ * A call that hands over a task or an exception handler, and could hide exceptions from the test.
  *
  * @param wrapperMethod the method of {@code labkit.cluster.WatchedTasks} that wraps the task
  * @param laterArguments the types of the arguments above the task on the operand stack

@@ -41,12 +41,12 @@ final class TaskSubclassInstrumenter {
           RecursiveAction.class, RecursiveTask.class, CountedCompleter.class, ForkJoinTask.class);
   private static final Set<String> COMPUTE_METHODS = Set.of("compute", "exec");
 
-  private final boolean isTask;
+  private final boolean isForkJoinTask;
   private final boolean isThreadGroup;
 
   private TaskSubclassInstrumenter(ClassModel model) {
     ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
-    isTask = TASK_CLASSES.contains(parent);
+    isForkJoinTask = TASK_CLASSES.contains(parent);
     isThreadGroup = parent.equals(TaskCall.describe(ThreadGroup.class));
   }
 
@@ -64,7 +64,7 @@ final class TaskSubclassInstrumenter {
 
   private boolean shouldRewrite(MethodModel method) {
     boolean computes =
-        isTask
+        isForkJoinTask
             && !method.flags().has(AccessFlag.BRIDGE) // a bridge only calls the real method
             && COMPUTE_METHODS.contains(method.methodName().stringValue())
             && method.methodTypeSymbol().parameterCount() == 0;

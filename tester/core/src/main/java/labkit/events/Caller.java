@@ -2,7 +2,7 @@ package labkit.events;
 
 import java.util.Optional;
 
-/** The server or client that sends a request. */
+/** The sender of a request. For a server, {@code number} is its {@link ServerId}. */
 public record Caller(Kind kind, int number) {
 
   /** Stands for the test itself in place of a client or server number. */

@@ -36,8 +36,8 @@ public final class TestOutput {
 
   /**
    * Marks all further output as the explanation of a failure. If the kit has a separate stream,
-   * these lines are held back, because the report may show the explanation of a minimized rerun
-   * instead.
+   * these lines are held back, because the report may show the explanation of a rerun with fewer
+   * faults instead.
    */
   public static void beginExplanation() {
     isExplaining = true;
@@ -65,7 +65,7 @@ public final class TestOutput {
 
   /**
    * Like {@link #print}, but after a failure the line always becomes part of {@link #explanation}.
-   * That way it reaches the result even in a multi-seed sweep, which discards the output.
+   * That way it reaches the result even when many seeds are tried, which discards the output.
    */
   public static void printNote(String line) {
     print(line);

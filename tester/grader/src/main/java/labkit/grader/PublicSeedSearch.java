@@ -103,7 +103,7 @@ final class PublicSeedSearch {
         "the search for public seeds stopped early (grades are not affected): " + e.getMessage());
   }
 
-  /** Loads earlier findings, and returns a job per failed test that still needs a search. */
+  /** Loads the stored replays, and returns a job per failed test that still needs a search. */
   private synchronized List<Job> createJobs(MissingParts missingParts) throws IOException {
     List<TestResult> tests = List.of();
     try {
@@ -133,7 +133,7 @@ final class PublicSeedSearch {
   private synchronized void storeReplays(List<Replay> found) throws IOException {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
     replays.addAll(found);
-    replays.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
+    replays.sort(Comparator.comparingInt(replay -> order.indexOf(replay.test())));
     new ReplaysFile(result.submission(), replays).write(folder);
     testsLeft--;
     if (testsLeft == 0) {
@@ -160,8 +160,8 @@ final class PublicSeedSearch {
   }
 
   /**
-   * Tries one seed after another until every failure group has been reproduced. Returns a replay
-   * per group, with an empty command if no seed reproduced it.
+   * Tries one seed after another until each group of similar failures has been reproduced. Returns
+   * a replay per group, with an empty command if no seed reproduced it.
    */
   private List<Replay> searchSeeds(TestResult test, SubmissionRunner runner)
       throws MachineException {

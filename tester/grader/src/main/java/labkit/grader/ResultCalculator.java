@@ -18,7 +18,8 @@ import labkit.grader.marks.SubmissionResult.Status;
 
 /**
  * Computes results from nothing but the files in the results folder: each submission's intake (the
- * outcome of compiling it), its journal of runs, and its audit for shared state.
+ * outcome of compiling it), its journal of runs, and its audit (reruns in separate processes, which
+ * check that its servers share no memory).
  */
 record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
@@ -145,10 +146,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
         && one.keyHash().equals(other.keyHash());
   }
 
-  /**
-   * Records the waived tests in about.json, alongside the plan's other exceptions for this
-   * submission.
-   */
+  /** Records in about.json the tests that the plan waives for this submission. */
   private void recordWaivedTests(String id) throws IOException {
     Path folder = resultsFolder.submissionFolder(id);
     Optional<AboutFile> before = AboutFile.read(folder);

@@ -38,11 +38,11 @@ import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades one submission: compiles it, runs its tests, records the runs in a journal, audits it for
- * shared state, and writes the result.
+ * Grades one submission: compiles it, runs its tests, records the runs in a journal, checks that
+ * its servers share no memory (the audit), and writes the result.
  *
- * <p>Several threads may run tests at once. The other methods are called by one thread, either
- * before or after all runs.
+ * <p>Several threads may call the JobSource methods and run their jobs at once, after {@link
+ * #prepare} has returned. Once all runs are done, several may call {@link #tryAudit}.
  */
 final class SubmissionGrader implements WorkQueue.JobSource {
 
@@ -55,7 +55,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Path folder;
   private final GradingIdentity inputHashes;
 
-  private @Nullable JournalWriter writer;
+  private @Nullable JournalWriter journalWriter;
 
   // Guarded by this.
   private RunJournal journal = new RunJournal();
@@ -71,7 +71,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     inputHashes = settings.scorer().identity(submission.hash());
   }
 
-  /** One test's seeds on one Raft (the student's or the kit's), which threads may share. */
+  /** A test's seeds, numbered from 1, on the student's or the kit's Raft. Threads may share it. */
   private record SeedBatch(PlannedTest test, RaftImplementation raft) {}
 
   /** How many threads are working on a batch, and which seeds they are running. */
@@ -95,7 +95,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     }
     Optional<IntakeFile> storedIntake = reusableIntake();
     journal = RunJournal.read(folder, inputHashes, settings.plan().isolation());
-    // Sort by lab, because switching labs needs a new worker.
+    // Sort by lab, because switching labs needs a new worker JVM.
     settings
         .plan()
         .tests()
@@ -105,7 +105,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       return journal.problems();
     }
     if (compileAndVerify(sandbox).isRunnable()) {
-      writer = JournalWriter.create(folder);
+      journalWriter = JournalWriter.create(folder);
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // its replays are now stale
     } else {
       waiting.clear();
@@ -205,7 +205,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       long seed = settings.seedKey().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
       CompletedRun run = runner.run(classPath, inputHashes, settings.lab(test), key, seed);
-      Objects.requireNonNull(writer).add(run);
+      Objects.requireNonNull(journalWriter).add(run);
       synchronized (this) {
         journal.add(run);
         claims(batch).seedNumbers.remove(key.k());
@@ -230,8 +230,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return next;
   }
 
-  // Guarded by this. The seed numbers that are neither recorded nor claimed. Some may be wasted, if
-  // a running seed stops the test early.
+  // The seed numbers that are neither recorded nor claimed. A run in progress may yet trigger a
+  // stop rule and make them unnecessary. The caller holds the lock.
   private IntStream seedNumbersLeft(SeedBatch batch) {
     PlannedTest test = batch.test();
     OptionalInt first =
@@ -256,8 +256,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   /** Computes and writes the result, using only the files in the submission's folder. */
   SubmissionResult writeResult() throws IOException {
-    if (writer != null) {
-      writer.close();
+    if (journalWriter != null) {
+      journalWriter.close();
     }
     SubmissionResult result = settings.calculator().compute(intake());
     settings.calculator().write(result);
@@ -277,17 +277,17 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   void runRemainingAudits(Auditor auditor) throws IOException, MachineException {
     for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
       String test = missing.getFirst();
-      recordFinding(auditor.audit(settings.lab(test), test, classPaths(test)));
+      recordAudit(auditor.audit(settings.lab(test), test, classPaths(test)));
     }
   }
 
   /**
-   * Audits one test once; a finding is the outcome, pass or fail. A failure is not recorded, so
-   * that it is retried later. Returns true only if this was the last missing audit.
+   * Audits a test once, and records only a pass, so that a failure is retried later. Returns
+   * whether it passed and no audits remain.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
-    Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), 1);
-    return finding.hasPassed() && recordFinding(finding);
+    Finding outcome = auditor.audit(settings.lab(test), test, classPaths(test), 1);
+    return outcome.hasPassed() && recordAudit(outcome);
   }
 
   private List<String> classPaths(String test) {
@@ -298,9 +298,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
   }
 
-  /** Writes the result, then adds one test's audit. Returns whether no audits are missing. */
-  private synchronized boolean recordFinding(Finding finding) throws IOException {
-    settings.calculator().readAudit(writeResult()).withFinding(finding).write(folder);
+  /**
+   * Adds a test's outcome to the audit file, and returns whether no audits remain. The result is
+   * written first, because reading that file needs it.
+   */
+  private synchronized boolean recordAudit(Finding outcome) throws IOException {
+    settings.calculator().readAudit(writeResult()).withFinding(outcome).write(folder);
     return missingAudits().isEmpty();
   }
 }

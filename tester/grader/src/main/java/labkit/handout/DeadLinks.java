@@ -8,10 +8,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * Finds links in a handout's docs to missing files, such as a page that an instructor put in the
- * wrong folder.
- */
+/** Finds links to missing files in a handout's docs, such as to a page put in the wrong folder. */
 final class DeadLinks {
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)[^)]*\\)");

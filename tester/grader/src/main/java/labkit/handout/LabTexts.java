@@ -129,7 +129,7 @@ record LabTexts(
         .toList();
   }
 
-  /** Such as "Lab 3", or a custom lab's name. */
+  /** For example "Lab 3", or a custom lab's name. */
   private static String displayName(String part) {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }

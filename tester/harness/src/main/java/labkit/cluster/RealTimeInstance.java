@@ -19,7 +19,7 @@ final class RealTimeInstance extends ServerInstance {
   /** Null if this instance runs in this process. */
   private volatile @Nullable ProcessControl process;
 
-  /** Set if {@link #detach} called kill() and it failed. */
+  /** Set if {@link #detach} called the solution's kill() method, and it hung or threw. */
   private Optional<CheckFailedError> killFailure = Optional.empty();
 
   RealTimeInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {

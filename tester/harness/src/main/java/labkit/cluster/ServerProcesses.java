@@ -3,7 +3,7 @@ package labkit.cluster;
 import java.util.ServiceLoader;
 import labkit.cluster.ProcessMode.Which;
 
-/** Runs servers in separate processes. It is loaded as a service to avoid a dependency cycle. */
+/** Runs servers in separate processes. Found by ServiceLoader, to avoid a dependency cycle. */
 @FunctionalInterface
 public interface ServerProcesses {
 

@@ -75,6 +75,7 @@ public final class ServersFolder implements SharedFolder {
   public void write(String name, String contents) {
     checkName(name);
     ThreadOwner writer = liveCaller();
+    // The test's own threads, whose owner is the run, write in one piece.
     if (writer == run) {
       try (FileStore.Output file = files.create(name)) {
         file.append(contents);
@@ -145,8 +146,7 @@ public final class ServersFolder implements SharedFolder {
   }
 
   /**
-   * Checks a name against the rules of {@link SharedFolder}, which are the same in memory and on
-   * disk.
+   * Checks a name against the rules of {@link SharedFolder}, the same in memory and on disk.
    *
    * @throws IllegalArgumentException if it is not a valid file name
    */
@@ -164,7 +164,7 @@ public final class ServersFolder implements SharedFolder {
     }
   }
 
-  /** Rejects calls from a crashed server, whose threads may still be running in real time. */
+  /** Rejects calls from a crashed server, whose threads may live on in a real-time test. */
   private static ThreadOwner liveCaller() {
     ThreadOwner caller = ThreadOwner.current();
     if (caller.isGone()) {

@@ -19,10 +19,7 @@ import java.util.regex.Pattern;
 import labkit.Standalone;
 import labkit.simulator.Simulation;
 
-/**
- * The command line of the separate JVM that runs the simulator. With a separate JVM, the user's
- * build needs no Java agent or special flags.
- */
+/** The command for the simulator's own JVM, which spares the user's build an agent and flags. */
 record JvmCommand(List<String> options, String classPath) {
 
   private static final Path SIMULATOR_FOLDER = Path.of("target", "simulated-test");

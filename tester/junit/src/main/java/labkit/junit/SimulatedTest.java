@@ -23,13 +23,13 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith({UnsupportedFeatures.class, SimulationExtension.class})
 public @interface SimulatedTest {
 
-  /** How many seeds to try, starting at 1. The property {@code sim.seeds} overrides this. */
+  /** How many seeds to try, starting at 1. {@code -Dsim.seeds=N} overrides this. */
   int seeds() default 100;
 
-  /** If set, runs only this seed and shows its output. {@code sim.seed} overrides this. */
+  /** If not 0, runs only this seed and shows its output. {@code -Dsim.seed=N} overrides this. */
   long seed() default 0;
 
-  /** Whether a data race fails the test. The property {@code sim.races} overrides this. */
+  /** Whether a data race fails the test. {@code -Dsim.races=true|false} overrides this. */
   boolean races() default false;
 
   /** The virtual time after which a seed fails. */

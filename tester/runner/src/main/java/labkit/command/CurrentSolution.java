@@ -48,7 +48,7 @@ final class CurrentSolution {
     return syntax;
   }
 
-  /** Announces a new version with its compile errors, if any, and wakes up waiting browsers. */
+  /** Announces the end of a compilation, failed or not, and wakes up waiting browsers. */
   synchronized void publishVersion(List<String> compileErrors) {
     errors = List.copyOf(compileErrors);
     version++;

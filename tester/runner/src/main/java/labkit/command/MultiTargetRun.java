@@ -11,7 +11,7 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
 
-/** Runs several labs or commands, each in its own process, since a test run halts its JVM. */
+/** Runs several labs or commands, each in its own process, since a test run ends its JVM. */
 final class MultiTargetRun {
 
   /** Ctrl-C also reaches the child process, which may need this long to print its result. */
@@ -65,7 +65,7 @@ final class MultiTargetRun {
     return worstStatus;
   }
 
-  /** A solution written for an early release may lack the labs that were added later. */
+  /** False, with a note, only if the solution lacks a lab that early kits did not have. */
   private boolean isInSolution(Lab lab) {
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));

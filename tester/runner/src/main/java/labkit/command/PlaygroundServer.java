@@ -39,8 +39,8 @@ final class PlaygroundServer implements AutoCloseable {
   private static final Pattern VERSION_NUMBER = Pattern.compile("[0-9]{1,9}");
 
   /**
-   * The HTML declares the rest of its Content Security Policy (CSP) itself, but this directive
-   * works only in a header.
+   * Browsers honor this Content Security Policy (CSP) directive only in a header. The page sets its
+   * other directives itself.
    */
   private static final String HTML_CSP = "frame-ancestors 'none'";
 
@@ -138,6 +138,7 @@ final class PlaygroundServer implements AutoCloseable {
       case "play.css" -> new Reply(OK, "text/css", resource(name));
       case "play.js", "edit.js", "drafts.js", "files.js", "history.js", "actions.js" ->
           new Reply(OK, "text/javascript", resource(name));
+      // The available scripts, and the kinds of line that this lab's scripts may use.
       case "lesson" -> json(scripts.catalog(solution.syntax()));
       case "solution" -> awaitSolution(request);
       case "drafts" -> json(drafts.recent());
@@ -199,18 +200,18 @@ final class PlaygroundServer implements AutoCloseable {
 
   /** A long poll that returns when the solution's version differs from the browser's. */
   private Reply awaitSolution(HttpExchange request) throws InterruptedException {
-    String known = query(request);
-    return VERSION_NUMBER.matcher(known).matches()
-        ? json(solution.awaitNewVersion(Integer.parseInt(known), LONG_POLL_MILLIS))
+    String version = query(request);
+    return VERSION_NUMBER.matcher(version).matches()
+        ? json(solution.awaitNewVersion(Integer.parseInt(version), LONG_POLL_MILLIS))
         : error(BAD_REQUEST, "The request must include a version number.");
   }
 
   /** Each tab sends back the ETag of its last save, so that it cannot overwrite another tab's. */
   private Reply save(HttpExchange request, String script) {
-    Optional<String> known =
+    Optional<String> etag =
         Optional.ofNullable(request.getRequestHeaders().getFirst("If-Match"))
             .map(tag -> StringUtils.substringBetween(tag, "\""));
-    SaveResult result = scripts.save(query(request), script, known);
+    SaveResult result = scripts.save(query(request), script, etag);
     result.revision().ifPresent(tag -> request.getResponseHeaders().set("ETag", '"' + tag + '"'));
     return json(result.message());
   }

@@ -21,17 +21,17 @@ final class Console {
   private static final int EXIT_BROKEN_PIPE = 141;
 
   private final String packageName;
-  private final @Nullable Gson json; // null for plain text
+  private final @Nullable Gson gson; // null for plain text
 
   // Guarded by this.
   private final OutputStream out;
   private @Nullable String currentTest;
-  private @Nullable Thread onlyWriter;
+  private @Nullable Thread onlyPrintingThread;
 
   Console(OutputStream out, String packageName, Format format) {
     this.out = out;
     this.packageName = packageName;
-    this.json = format == Format.JSON ? new GsonBuilder().disableHtmlEscaping().create() : null;
+    this.gson = format == Format.JSON ? new GsonBuilder().disableHtmlEscaping().create() : null;
   }
 
   enum Format {
@@ -50,7 +50,7 @@ final class Console {
 
   /** Prints a line, attributed to the current test if there is one. */
   synchronized void println(String line) {
-    if (json == null) {
+    if (gson == null) {
       write(line);
     } else {
       writeEvent("output", null, line + "\n");
@@ -61,13 +61,13 @@ final class Console {
     writeEvent("start", null, null);
   }
 
-  /** Starts a test, and attributes further output to it. */
+  /** Reports that a test has started, and attributes further output to it. */
   synchronized void testStarted(String name) {
     currentTest = name;
     writeEvent("run", null, null);
   }
 
-  /** Starts a test whose output will follow later, after {@link #testResumed}. */
+  /** Reports the start of a test whose output follows only after {@link #testResumed}. */
   synchronized void concurrentTestStarted(String name) {
     testStarted(name);
     currentTest = null;
@@ -127,19 +127,19 @@ final class Console {
 
   /** Discards other threads' output from now on, because the process is about to exit. */
   synchronized void silenceOtherThreads() {
-    onlyWriter = Thread.currentThread();
+    onlyPrintingThread = Thread.currentThread();
   }
 
   private void writeEvent(String action, @Nullable Double elapsedSeconds, @Nullable String output) {
-    if (json != null) {
+    if (gson != null) {
       String now = Instant.now().toString();
-      write(json.toJson(new Event(now, action, packageName, currentTest, elapsedSeconds, output)));
+      write(gson.toJson(new Event(now, action, packageName, currentTest, elapsedSeconds, output)));
     }
   }
 
   // Flushes each line, so that users can follow a run and its output survives a crash.
   private void write(String line) {
-    if (onlyWriter != null && onlyWriter != Thread.currentThread()) {
+    if (onlyPrintingThread != null && onlyPrintingThread != Thread.currentThread()) {
       return;
     }
     try {

@@ -136,8 +136,8 @@ public final class Flags {
   int debugServer;
 
   /**
-   * How the command that reruns a failure ends, such as {@code SOLUTION=mine rsm1}: the variables
-   * that select the code under test, then the lab.
+   * The last arguments of the command that reruns a failure, such as {@code SOLUTION=mine rsm1}:
+   * the variables that select the code under test, then the lab.
    */
   @Option(names = "-target", hidden = true)
   @Nullable String target;
@@ -145,7 +145,7 @@ public final class Flags {
   @Parameters(paramLabel = "CLASS")
   String testClass = "";
 
-  /** The variables that supplied the defaults. */
+  /** The {@link Variable} values, such as {@code SEED=5}, that supplied the defaults. */
   final Map<String, String> variables;
 
   final Launch launch;
@@ -168,7 +168,7 @@ public final class Flags {
         .setOverwrittenOptionsAllowed(true);
   }
 
-  /** Whether the next word is the value of this flag. */
+  /** Whether this flag takes the next command-line argument as its value. */
   public static boolean needsValue(String flag) {
     OptionSpec option = OptionSpecs.BY_NAME.get(flag.replaceFirst("^--", "-"));
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
@@ -248,7 +248,7 @@ public final class Flags {
     return flags;
   }
 
-  /** Turns on simulation. Without a seed, no faults are injected, which is easiest to follow. */
+  /** Also turns on simulation. Without a seed, injects no faults, so the run is easy to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = List.copyOf(ScriptFile.find(file, packageName()));
@@ -283,7 +283,7 @@ public final class Flags {
     return options.containsKey(name) ? argument.replaceFirst("^--", "-") : argument;
   }
 
-  // Splits at spaces, except inside quotes.
+  // RUN holds extra flags, as in RUN="-run 3A". Splits at spaces, except inside quotes.
   private static String[] flagsFromRunVariable(Map<String, String> variables) {
     return new StringTokenizer(
             variables.getOrDefault(Variable.RUN.name(), ""),

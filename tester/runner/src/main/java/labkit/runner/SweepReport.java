@@ -18,7 +18,7 @@ import labkit.runner.workers.TaskResult;
  */
 final class SweepReport extends Reporter {
 
-  /** This many failing tests list each kind of failure; later tests list only one kind. */
+  /** How many failing tests list every kind of failure. Later ones list only one kind. */
   private static final int MAX_FULL_REPORTS = 3;
 
   // Guarded by this.
@@ -143,17 +143,17 @@ final class SweepReport extends Reporter {
   }
 
   private void reportRemaining() {
-    List<TestTally> started =
+    List<TestTally> partlyRun =
         unreported.values().stream().filter(tally -> tally.finishedSeeds() > 0).toList();
-    started.forEach(this::report);
+    partlyRun.forEach(this::report);
     for (TestTally tally : unreported.values()) {
       if (tally.finishedSeeds() == 0 && tally.isStarted()) {
         console.testResumed(tally.test.name());
         console.testEnded(tally.jsonAction(), tally.seconds());
       }
     }
-    if (unreported.size() > started.size()) {
-      println("tests not run: " + (unreported.size() - started.size()));
+    if (unreported.size() > partlyRun.size()) {
+      println("tests not run: " + (unreported.size() - partlyRun.size()));
     }
     unreported.clear();
   }

@@ -16,7 +16,7 @@ import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds one worker, which it starts on demand and replaces if it dies.
+ * Holds one worker (the JVM that runs tests), which it starts on demand and replaces if it dies.
  *
  * <p>One thread runs tests; any thread may call {@link #stop} and {@link #close}.
  */
@@ -26,7 +26,7 @@ final class WorkerSlot implements AutoCloseable {
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(60);
 
   private final SuggestedCommands commands;
-  private final List<String> command;
+  private final List<String> command; // starts the worker's JVM
   private final WorkerSetup setup;
   private final Worker.Listener listener;
 
@@ -45,7 +45,7 @@ final class WorkerSlot implements AutoCloseable {
     this.listener = listener;
   }
 
-  /** The slot for the only worker of watch mode or the playground. */
+  /** The slot for the only worker of watch mode (WATCH=1) or the playground. */
   static WorkerSlot interactive(Flags flags, WorkerSetup setup, Worker.Listener listener) {
     List<String> command =
         WorkerCommand.forSingleWorker(flags.workerSetup(), flags.launch.classPath(), List.of());
@@ -85,7 +85,7 @@ final class WorkerSlot implements AutoCloseable {
     return run(run, null);
   }
 
-  /** Runs a test, or a script that is not in the setup. If the worker dies, the run fails. */
+  /** Runs a test, or the script if it is not null. If the worker dies, the run fails. */
   TaskResult run(Run run, @Nullable ScriptFile script) throws NotStartedException {
     Worker current = ensureWorker();
     Task task = new Task(++taskCount, run.test(), run.seed(), commands.replay(run.test()), script);

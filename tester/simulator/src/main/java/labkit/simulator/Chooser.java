@@ -1,9 +1,10 @@
 package labkit.simulator;
 
 /**
- * A thread or host on whose behalf {@link Choices} are made. Its key is stable across runs and
- * seeds: a thread's key derives from its parent's key and its position among the parent's children,
- * and a host's key from its name.
+ * A thread or host (simulated machine) for which the simulator makes seeded {@link Choices}, such
+ * as whether to inject a delay. Its key is stable across runs and seeds: a thread's key derives
+ * from its parent's key and its position among the parent's children, and a host's key from its
+ * name.
  */
 public abstract class Chooser {
 

@@ -75,7 +75,7 @@ public final class Simulation {
    */
   public static final String SEED_PROPERTY = "simulator.seed";
 
-  private static @Nullable StaticState preparedStatics;
+  private static @Nullable StaticState preparedStaticState;
   private static volatile @Nullable Scheduler current;
 
   static final HaltGate HALT_GATE = new HaltGate();
@@ -125,7 +125,7 @@ public final class Simulation {
     if (outcome.failure != null) {
       throw new IllegalStateException("failed to initialize a class", outcome.failure);
     }
-    preparedStatics = state;
+    preparedStaticState = state;
   }
 
   /** Runs the body as the first thread of a new simulation, until it returns or throws. */
@@ -148,7 +148,7 @@ public final class Simulation {
 
   private static Outcome run(
       long seed, SimulationOptions options, RunLog log, List<DataRace> knownRaces, Body body) {
-    StaticState state = preparedStatics;
+    StaticState state = preparedStaticState;
     if (state == null) {
       throw new IllegalStateException("call prepare first");
     }
@@ -216,7 +216,7 @@ public final class Simulation {
 
   // ---- Called from outside the simulation
 
-  /** Runs an inspection while the current simulation, if any, is halted. */
+  /** Pauses the current simulation, if any, so that the inspection can read its state safely. */
   public static <T> T whileHalted(Supplier<T> inspection) {
     return isRunning() ? inspection.get() : HALT_GATE.whileHalted(inspection);
   }
@@ -241,7 +241,7 @@ public final class Simulation {
         : scheduler.threads.alive().map(SimulatedThread::thread);
   }
 
-  /** Creates a host with no threads. */
+  /** Creates a host: a simulated machine, whose threads share a clock and crash together. */
   public static SimulatedHost newHost(String name) {
     return new SimulatedHost(name, OptionalInt.empty(), scheduler());
   }
@@ -278,7 +278,7 @@ public final class Simulation {
     return policy == SchedulingPolicy.WEIGHTS || policy == SchedulingPolicy.THREAD_PRIORITIES;
   }
 
-  /** Describes the parameters and faults that the seed drew. */
+  /** Describes the latency, scheduling policy and faults that the seed selected. */
   public static String describeSchedule() {
     Scheduler scheduler = scheduler();
     String faults =
@@ -290,9 +290,10 @@ public final class Simulation {
   }
 
   /**
-   * Makes a choice on behalf of the calling thread; see {@link Choices}.
+   * Makes a seeded decision for the calling thread, such as whether to inject a fault or delay; see
+   * {@link Choices}.
    *
-   * @param defaultValue the result if {@link AllowedChoices} rules out this choice
+   * @param defaultValue the result if this run turns the decision off; see {@link AllowedChoices}
    * @param draw computes the seeded value from a generator dedicated to this choice
    */
   public static int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
@@ -302,7 +303,7 @@ public final class Simulation {
 
   /**
    * Seeded random numbers for a test, with a sequence per thread. They stay the same when a failure
-   * is minimized.
+   * is minimized, that is, rerun with fewer faults and delays.
    */
   public static Random perThreadRandom() {
     Scheduler scheduler = scheduler();

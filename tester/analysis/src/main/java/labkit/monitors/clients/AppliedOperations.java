@@ -23,10 +23,10 @@ public final class AppliedOperations extends Monitor
 
   private final KvModelState store = new KvModelState();
 
-  /** By log index. An empty string for a command that is not exactly one Get or Put. */
+  /** The correct result by log index; "" for a command that is not exactly one Get or Put. */
   private final List<String> results = new ArrayList<>(List.of(""));
 
-  /** By log index. A service may batch several operations into one entry. */
+  /** The operations by log index. A service may batch several into one entry. */
   private final List<List<KvOperation>> log = new ArrayList<>(List.of(List.of()));
 
   /** The successful Puts, as {@link KvOperation#describe} formats them. */

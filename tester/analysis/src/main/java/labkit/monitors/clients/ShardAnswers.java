@@ -16,9 +16,9 @@ import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
- * A Lab 5 clerk (client) reports that a Put failed only if no group executed it, and returns
- * ErrNoKey only if a group replied with ErrNoKey. Identical or duplicated Puts are not checked.
- * Group 0 is ignored, because it stores only the configuration.
+ * Checks that a Lab 5 clerk (client) reports a Put as failed only if no group executed it, and
+ * returns ErrNoKey only if a group replied with ErrNoKey. Identical or duplicated Puts are not
+ * checked. Group 0 is ignored, because it stores only the configuration.
  */
 final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
@@ -66,7 +66,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
             executionByPutText.put(put.describe(), new Executed(request.server, facts.nowNanos())));
   }
 
-  /** The reply to an unrecognized request might mean ErrNoKey. */
+  /** Any reply to an unrecognized request counts as ErrNoKey, because it might mean that. */
   private void onReplyArrived(ClientExchange request) {
     if (request.operation.isEmpty() || request.replyCode().equals(KvModelState.ERR_NO_KEY)) {
       clientsToldNoKey.add(request.client);
@@ -75,8 +75,8 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
     Executed execution = executionByPutText.get(call.text());
-    boolean isRefused = returned.answer() == Event.Answer.REFUSED;
-    if (isRefused && execution != null && !ambiguousPuts.contains(call.text())) {
+    boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
+    if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.text())) {
       int group = ServerId.groupOf(execution.server);
       reportViolation(
               Evidence.of(

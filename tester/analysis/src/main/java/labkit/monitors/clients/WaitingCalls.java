@@ -44,11 +44,11 @@ public final class WaitingCalls {
 
   private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
   private final RunningServers servers = new RunningServers();
-  private final ShardMoves shards;
-  private long nanos;
+  private final ShardMoves shardMoves;
+  private long nanos; // the time of the latest event
 
-  WaitingCalls(ShardMoves shards) {
-    this.shards = shards;
+  WaitingCalls(ShardMoves shardMoves) {
+    this.shardMoves = shardMoves;
   }
 
   public void onEvent(RecordedEvent recorded) {
@@ -100,7 +100,7 @@ public final class WaitingCalls {
           case 1 -> " (1 other client is also blocked)";
           default -> " (" + otherBlockedCount + " other clients are also blocked)";
         },
-        shards.whyUnserved(call.key).orElseGet(() -> describeCause(call)));
+        shardMoves.whyUnserved(call.key).orElseGet(() -> describeCause(call)));
   }
 
   private String describeCause(Call call) {
@@ -135,6 +135,7 @@ public final class WaitingCalls {
       return "it has sent no requests%s%s"
           .formatted(sinceLastClause(sentDuringCall), whoCouldReply(call));
     }
+    // In Lab 5, group 0 stores the configuration, and the other groups serve the shards.
     boolean usesOnlyConfigStore = recent.stream().allMatch(request -> request.group() == 0);
     if (usesOnlyConfigStore && servers.hasSeveralGroups()) {
       List<ClientExchange> groupRequests =
@@ -167,7 +168,7 @@ public final class WaitingCalls {
   private String whoCouldReply(Call call) {
     List<Integer> groups = servers.groupsWithLeader(nanos);
     if (!groups.isEmpty()) {
-      int group = shards.groupOf(call.key).filter(groups::contains).orElse(groups.getFirst());
+      int group = shardMoves.groupOf(call.key).filter(groups::contains).orElse(groups.getFirst());
       return ", although group %d has a leader".formatted(group);
     }
     return servers

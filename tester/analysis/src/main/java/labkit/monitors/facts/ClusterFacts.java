@@ -18,7 +18,7 @@ import labkit.timeline.ShardStep;
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
 
-  /** Longer gaps between events are capped, because the real machine may have been suspended. */
+  /** Caps a gap in {@link #unpausedNanos}, because the real machine may have been suspended. */
   private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
@@ -149,7 +149,7 @@ public final class ClusterFacts {
     return violationLog.latest();
   }
 
-  /** Certain violations first, then suspicions, each in chronological order. */
+  /** Proven violations first, then suspected ones, each in chronological order. */
   public List<Violation> violations() {
     return violationLog.all();
   }

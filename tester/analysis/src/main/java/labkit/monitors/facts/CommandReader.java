@@ -59,9 +59,9 @@ public final class CommandReader {
     final Set<String> types = new HashSet<>(4);
     final List<KvOperation> operations = new ArrayList<>(1);
 
-    String text(@Nullable Object object, int depth)
+    String text(@Nullable Object object, int depthLeft)
         throws UnreadableException, IllegalAccessException {
-      if (depth == 0) {
+      if (depthLeft == 0) {
         throw new UnreadableException();
       }
       return switch (object) {
@@ -71,29 +71,32 @@ public final class CommandReader {
         case Boolean flag -> flag.toString();
         case Character character -> character.toString();
         case Enum<?> constant -> constant.name();
-        case Optional<?> optional -> "[" + text(optional.orElse(null), depth - 1) + "]";
-        case List<?> list when isJdkClass(list) -> formatElements(list, depth).toString();
-        case Collection<?> set when isJdkClass(set) -> formatSorted(formatElements(set, depth));
-        case Map<?, ?> map when isJdkClass(map) -> formatSorted(formatEntries(map, depth));
+        case Optional<?> optional -> "[" + text(optional.orElse(null), depthLeft - 1) + "]";
+        case List<?> list when isJdkClass(list) -> formatElements(list, depthLeft).toString();
+        case Collection<?> set when isJdkClass(set) -> formatSorted(formatElements(set, depthLeft));
+        case Map<?, ?> map when isJdkClass(map) -> formatSorted(formatEntries(map, depthLeft));
         default ->
-            object.getClass().isArray() ? formatArray(object, depth) : formatFields(object, depth);
+            object.getClass().isArray()
+                ? formatArray(object, depthLeft)
+                : formatFields(object, depthLeft);
       };
     }
 
-    private List<String> formatElements(Collection<?> objects, int depth)
+    private List<String> formatElements(Collection<?> objects, int depthLeft)
         throws UnreadableException, IllegalAccessException {
       List<String> texts = new ArrayList<>();
       for (Object object : objects) {
-        texts.add(text(object, depth - 1));
+        texts.add(text(object, depthLeft - 1));
       }
       return texts;
     }
 
-    private List<String> formatEntries(Map<?, ?> map, int depth)
+    private List<String> formatEntries(Map<?, ?> map, int depthLeft)
         throws UnreadableException, IllegalAccessException {
       List<String> texts = new ArrayList<>();
       for (Map.Entry<?, ?> entry : map.entrySet()) {
-        texts.add(text(entry.getKey(), depth - 1) + "=" + text(entry.getValue(), depth - 1));
+        texts.add(
+            text(entry.getKey(), depthLeft - 1) + "=" + text(entry.getValue(), depthLeft - 1));
       }
       return texts;
     }
@@ -102,44 +105,44 @@ public final class CommandReader {
       return texts.stream().sorted().toList().toString();
     }
 
-    private String formatArray(Object array, int depth)
+    private String formatArray(Object array, int depthLeft)
         throws UnreadableException, IllegalAccessException {
       if (array instanceof byte[] bytes) {
         return Arrays.toString(bytes);
       }
       List<String> texts = new ArrayList<>();
       for (int i = 0; i < Array.getLength(array); i++) {
-        texts.add(text(Array.get(array, i), depth - 1));
+        texts.add(text(Array.get(array, i), depthLeft - 1));
       }
       return texts.toString();
     }
 
-    private String formatFields(Object object, int depth)
+    private String formatFields(Object object, int depthLeft)
         throws UnreadableException, IllegalAccessException {
-      List<Field> ownFields =
+      List<Field> fields =
           fieldsByClass
               .computeIfAbsent(object.getClass(), CommandReader::fieldsOf)
               .orElseThrow(UnreadableException::new);
       String name = object.getClass().getSimpleName();
       types.add(name);
       StringBuilder text = new StringBuilder(name).append('[');
-      for (Field field : ownFields) {
+      for (Field field : fields) {
         text.append(text.charAt(text.length() - 1) == '[' ? "" : ", ")
             .append(field.getName())
             .append('=')
-            .append(text(field.get(object), depth - 1));
+            .append(text(field.get(object), depthLeft - 1));
       }
       // Match by class name, because a solution may declare its own GetArgs and PutArgs.
       if (name.equals("GetArgs") || name.equals("PutArgs")) {
-        collectOperation(name, object, ownFields);
+        collectOperation(name, object, fields);
       }
       return text.append(']').toString();
     }
 
-    private void collectOperation(String type, Object object, List<Field> ownFields)
+    private void collectOperation(String type, Object object, List<Field> fields)
         throws IllegalAccessException {
       Map<String, Object> values = new HashMap<>();
-      for (Field field : ownFields) {
+      for (Field field : fields) {
         values.put(field.getName(), field.get(object));
       }
       if (!(values.get("key") instanceof String key)) {
@@ -158,7 +161,7 @@ public final class CommandReader {
     return object.getClass().getName().startsWith("java.");
   }
 
-  /** Returns empty if the class is or extends a JDK class, whose fields are inaccessible. */
+  /** Includes inherited fields. Empty if the class is or extends an inaccessible JDK class. */
   private static Optional<List<Field>> fieldsOf(Class<?> type) {
     List<Field> all = new ArrayList<>();
     try {

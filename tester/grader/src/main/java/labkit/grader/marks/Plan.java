@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  * A grading plan: which tests run, and what they are worth.
  *
  * @param name the hidden seeds are derived from this name, so renaming the plan changes them
- * @param isolation the weakest isolation that is acceptable
- * @param allowed exceptions for individual submissions, by id; see {@link #allowancesFor(String)}
+ * @param isolation the weakest acceptable sandbox for running submissions
+ * @param allowed waivers for individual submissions, by id; see {@link #allowancesFor(String)}
  * @param given packages that students received precompiled; a submission that lacks one is graded
  *     with the kit's
  */
@@ -39,7 +39,7 @@ public record Plan(
     List<String> given) {
 
   private static final Gson GSON = new Gson();
-  private static final String RAFT = "raft";
+  private static final String RAFT_PACKAGE = "raft";
 
   public Plan {
     parts = List.copyOf(parts);
@@ -47,7 +47,7 @@ public record Plan(
     given = List.copyOf(given);
   }
 
-  /** A plan with no per-student exceptions and no precompiled packages. */
+  /** A plan with no per-student waivers and no precompiled packages. */
   public Plan(
       String name,
       RaftSetting raft,
@@ -143,7 +143,7 @@ public record Plan(
     }
   }
 
-  /** Whether to audit for shared state, which simulation hides because it uses a single JVM. */
+  /** Whether to check that servers share no memory, which the simulator's single JVM hides. */
   public enum AuditMode {
     /** Reruns some tests with each server and clerk in a separate process. */
     @SerializedName("processes")
@@ -202,7 +202,7 @@ public record Plan(
   /** The settings that affect a run's outcome. Points and the number of seeds do not. */
   private record RunSettings(String name, RunLimits limits) {}
 
-  /** Hashes everything that affects grades, except the per-student exceptions ({@code allowed}). */
+  /** Hashes everything that affects grades, except the per-student waivers ({@code allowed}). */
   public String hash() {
     JsonObject json = toJson();
     json.remove("allowed");
@@ -221,10 +221,7 @@ public record Plan(
     return json;
   }
 
-  /**
-   * A submission's allowances, or exceptions to the rules: otherwise forbidden classes and members
-   * that it may use, and waived tests.
-   */
+  /** A submission's waivers: forbidden classes and members that it may use, and waived tests. */
   public List<String> allowancesFor(String id) {
     return allowed.getOrDefault(id, List.of());
   }
@@ -242,10 +239,7 @@ public record Plan(
     return item.matches("Test\\w*");
   }
 
-  /**
-   * Stored runs stay valid while this hash is unchanged, so points, floors and the number of seeds
-   * can be edited freely.
-   */
+  /** Stored runs stay valid while this is unchanged. It omits points, floors and seed counts. */
   public String runSettingsHash() {
     return ShortHash.of(GSON.toJson(new RunSettings(name, limits)));
   }
@@ -271,7 +265,7 @@ public record Plan(
 
   /** Whether the lab uses Raft without being the lab that implements it. */
   public static boolean buildsOnRaft(Lab lab) {
-    return lab.packages().contains(RAFT) && !lab.testPackage().equals(RAFT);
+    return lab.packages().contains(RAFT_PACKAGE) && !lab.testPackage().equals(RAFT_PACKAGE);
   }
 
   /**
@@ -279,7 +273,8 @@ public record Plan(
    * submission's Raft cannot affect a lab that runs on the kit's Raft.
    */
   boolean canAffect(Lab earlier, Lab later) {
-    return !earlier.testPackage().equals(RAFT) || !rafts(later).contains(RaftImplementation.GIVEN);
+    return !earlier.testPackage().equals(RAFT_PACKAGE)
+        || !rafts(later).contains(RaftImplementation.GIVEN);
   }
 
   public List<Lab> labs(TestList testList) {
@@ -295,7 +290,7 @@ public record Plan(
     return new Plan(name, raft, isolation, audit, limits, stops, changed, allowed, given);
   }
 
-  /** A copy with the other plan's allowances, which affect no other students' grades. */
+  /** A copy with the other plan's waivers, each of which affects only one student's grade. */
   public Plan withAllowancesOf(Plan other) {
     return new Plan(name, raft, isolation, audit, limits, stops, parts, other.allowed, given);
   }
@@ -305,16 +300,16 @@ public record Plan(
         name, raft, isolation, audit, limits, stops, parts, allowed, List.copyOf(packages));
   }
 
-  /** A copy with this many seeds for each of the course's tests, and fewer for the kit's own. */
+  /** A copy with this many seeds for each of MIT's tests, and fewer for those the kit adds. */
   public Plan withSeeds(int seeds) {
     return mapParts(part -> part.withSeeds(test -> DefaultPlan.scaledSeeds(test, seeds)));
   }
 
   /**
    * A copy with these floors; tests not in the map keep theirs. In a part that sets {@code
-   * withFailures}, as the default plan's parts do, a floor is never lowered. That is because these
-   * floors are measured on the starter code, which passes fewer seeds than a solution that lacks
-   * only one part.
+   * withFailures}, as the default plan's parts do, a floor is never lowered. The new floors are
+   * measured on the starter code, which passes fewer seeds than a solution that lacks only one
+   * part, so they may be too low.
    */
   public Plan withFloors(Map<String, Double> floors) {
     return mapParts(part ->

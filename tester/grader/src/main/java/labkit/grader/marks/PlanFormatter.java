@@ -20,7 +20,7 @@ final class PlanFormatter {
 
   private PlanFormatter() {}
 
-  /** Formats a plan that has all of its fields. Removes the default values from the argument. */
+  /** Formats a plan with all fields present. Modifies {@code plan}, by removing default values. */
   static String format(JsonObject plan) {
     List<JsonObject> parts = PlanFile.objectsIn(plan, "parts");
     List<JsonObject> tests =

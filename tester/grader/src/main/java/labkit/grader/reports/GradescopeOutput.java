@@ -69,7 +69,7 @@ final class GradescopeOutput {
 
   /**
    * Gradescope stores this with the score, so that a grade can be traced later. The submission, kit
-   * and key are given as hashes.
+   * and secret seed key are given as hashes.
    */
   private static Map<String, String> extraData(SubmissionResult result) {
     Map<String, String> data = new LinkedHashMap<>();

@@ -12,10 +12,7 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 
-/**
- * Formats a submission's result as a JUnit report with one suite. Each test case covers all runs of
- * one test.
- */
+/** Formats a submission's result as a JUnit suite. A test case covers all runs of one test. */
 final class JUnitXml {
 
   private final XMLStreamWriter out;
@@ -37,8 +34,7 @@ final class JUnitXml {
   }
 
   private void write(SubmissionResult result) throws XMLStreamException {
-    // An extra test case reports the status, since a submission can pass every test yet have no
-    // grade.
+    // An extra test case reports the status: a submission can pass every test yet have no grade.
     boolean isGraded = result.status() == Status.GRADED;
     boolean hasStatusCase = result.tests().isEmpty() || !isGraded;
     boolean hasNothingToGrade = isGraded && result.maxPoints() == 0;

@@ -29,10 +29,7 @@ final class BubblewrapSandbox extends Sandbox {
 
   private final Path program;
 
-  /**
-   * The options of this bubblewrap version: 0.4 lacks {@code --perms}, and 0.6 lacks {@code
-   * --size}.
-   */
+  /** The options that this bubblewrap knows: 0.4 lacks --perms, and 0.6 lacks --size. */
   private final Set<String> supportedOptions;
 
   private BubblewrapSandbox(Path program, Set<String> supportedOptions, Optional<SandboxUser> user)

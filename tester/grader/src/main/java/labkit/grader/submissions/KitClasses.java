@@ -45,7 +45,7 @@ public final class KitClasses {
 
   /** Opens the kit in the working directory, compiling the tests if necessary. */
   public static KitClasses open() throws IOException {
-    // Validate the list of classes that submissions may use, or every submission would be blamed.
+    // Validate the list of allowed classes now. Otherwise an error in it fails every submission.
     try {
       AllowList.ofKit();
     } catch (IllegalArgumentException e) {
@@ -84,7 +84,7 @@ public final class KitClasses {
     for (Path test : KitFiles.tests()) {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
-    // Instrument the reference like a submission, so that the tests see exceptions in its tasks.
+    // Instrument the reference like a submission, so tests see what its executor tasks throw.
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
   }
 

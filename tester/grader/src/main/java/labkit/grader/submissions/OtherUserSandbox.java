@@ -24,10 +24,7 @@ final class OtherUserSandbox extends Sandbox {
   private static final List<Path> WORLD_WRITABLE_FOLDERS =
       List.of(Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm"));
 
-  /**
-   * The copy of the kit's folder. Copies of any other files go in a sibling folder named {@code
-   * other}.
-   */
+  /** The copy of the kit's folder. Other files are copied to its sibling, {@code other}. */
   private final Path kitCopy;
 
   private final Map<Path, Path> copies = new LinkedHashMap<>();

@@ -30,7 +30,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
   private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
-  /** What browsers and LMSs append to a duplicate file name. */
+  /** What browsers and learning management systems append to a duplicate file name. */
   private static final Pattern DUPLICATE_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
 
   /** A source root, its files by relative path, and the lab packages that it contains. */
@@ -107,7 +107,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
       merged.putAll(root.files());
     }
     for (String labPackage : content.labPackages().stream().sorted().toList()) {
-      checkVersions(labPackage, oldestFirst);
+      noteGradedVersion(labPackage, oldestFirst);
     }
     return merged;
   }
@@ -116,7 +116,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
    * Notes which version of a package is graded. Throws if one archive or folder contains several
    * versions, because it is then unclear which is the latest.
    */
-  private void checkVersions(String labPackage, List<Root> oldestFirst)
+  private void noteGradedVersion(String labPackage, List<Root> oldestFirst)
       throws SubmissionRejectedException {
     List<Root> candidates =
         oldestFirst.stream().filter(root -> root.labs().contains(labPackage)).toList();
@@ -148,7 +148,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
 
   // ---- Files without folders
 
-  /** Places files by their package declarations, because attachments arrive without folders. */
+  /** Places files by their package declarations, because uploaded files arrive without folders. */
   private SortedMap<String, SourceFile> placeByPackage() throws SubmissionRejectedException {
     SortedMap<String, SourceFile> placed = new TreeMap<>();
     Map<String, String> origins = new HashMap<>();

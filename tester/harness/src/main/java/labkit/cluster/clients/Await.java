@@ -26,9 +26,9 @@ public final class Await {
   }
 
   /**
-   * The same, for a deadline stated in a lab's instructions. Such a deadline applies only to
-   * servers that are up and can communicate, so if the simulator has been injecting faults, the
-   * wait starts over with faults suspended.
+   * Like {@link #until}, for a deadline stated in a lab's instructions. Such a deadline applies
+   * only to servers that are up and can communicate, so if the simulator has been injecting faults,
+   * the wait starts over with faults suspended.
    */
   public static boolean byDeadline(Cluster cluster, Duration deadline, BooleanSupplier condition)
       throws InterruptedException {

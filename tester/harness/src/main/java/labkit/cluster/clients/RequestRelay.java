@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface RequestRelay {
 
-  /** A request to a server, with the names of its types. */
+  /** A serialized request to a server, with the names of its argument and reply types. */
   record Request(String server, String method, String argsType, String replyType, byte[] message) {
 
     /** Sends the request over the given connections, and returns the reply or null. */

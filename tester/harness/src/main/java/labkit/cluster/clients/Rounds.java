@@ -23,7 +23,7 @@ public final class Rounds {
     return TestRun.current().events().nowNanos() < BUDGET.toNanos();
   }
 
-  /** Counts from 0 to at most {@code count - 1}. The first round always runs. */
+  /** Counts from 0 to {@code count - 1}, but stops once time is short. Round 0 always runs. */
   public static Iterable<Integer> upTo(int count) {
     return () ->
         new Iterator<>() {

@@ -4,11 +4,11 @@ import java.util.concurrent.TimeUnit;
 import labkit.simulator.Simulation;
 
 /**
- * Limits a client's operations per simulated second, because simulating each operation costs
- * wall-clock time. A client runs a burst at full speed, then sleeps until its next turn. All
- * clients take their turns at the same moment, so they contend just as they would without a limit.
+ * Limits a client's Puts per simulated second, because simulating each one costs wall-clock time. A
+ * client runs a burst at full speed, then sleeps until its next turn. All clients take their turns
+ * at the same moment, so they contend just as they would without a limit.
  *
- * <p>In real time there is no limit, as in the course.
+ * <p>In real time there is no limit, as in MIT's original tests.
  */
 public final class ClientPace {
 
@@ -31,6 +31,7 @@ public final class ClientPace {
     turnIntervalNanos = clients * PUTS_PER_TURN * TimeUnit.SECONDS.toNanos(1) / putsPerSecond;
   }
 
+  /** Call before each Put. Sleeps if this turn's burst is used up. */
   public void awaitTurn() throws InterruptedException {
     if (!Simulation.isRunning()) {
       return;

@@ -42,7 +42,7 @@ public record FilesOnDisk(Path folder) implements FileStore {
     }
   }
 
-  /** Returns an empty folder, deleting any files left by an earlier test. */
+  /** Creates the folder, or deletes the files that an earlier test left in it. */
   public static FilesOnDisk empty(Path folder) {
     unchecked(() -> Files.createDirectories(folder));
     FilesOnDisk files = new FilesOnDisk(folder);

@@ -36,7 +36,7 @@ public final class NetworkRecorder implements NetworkObserver {
       long rpc, Caller from, int to, String method, byte[] bytes, String endName, String server) {}
 
   /**
-   * @param inFlightRpcs tracks the RPCs in flight, if that is needed
+   * @param crashPoints told when a server sends or replies, so that a test can crash it just then
    * @param onFlood receives a message if a server floods a simulated network
    */
   public NetworkRecorder(
@@ -50,6 +50,7 @@ public final class NetworkRecorder implements NetworkObserver {
     this.crashPoints = crashPoints;
   }
 
+  /** Past requests, which a test can deliver again as late duplicates. */
   public OldRequests oldRequests() {
     return oldRequests;
   }
@@ -137,7 +138,7 @@ public final class NetworkRecorder implements NetworkObserver {
     events.add(new Event.NetworkModeChanged(Event.NetworkMode.valueOf(mode.name()), isOn));
   }
 
-  /** Builds the event lazily, because most runs of a multi-seed sweep record nothing. */
+  /** Builds the event lazily, because most runs record nothing when many seeds are tried. */
   private void record(Supplier<Event> event) {
     if (events.isOn()) {
       events.add(event.get());

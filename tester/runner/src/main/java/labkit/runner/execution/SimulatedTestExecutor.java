@@ -167,7 +167,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
       return new TestOutcome(null, difference, run.virtualTime(), null);
     }
     if (!run.races().isEmpty()) {
-      run = withMoreRaces(settings.seed(), runOptions, run, body);
+      run = withRaceStacks(settings.seed(), runOptions, run, body);
     }
     addNotes(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
@@ -199,8 +199,8 @@ public final class SimulatedTestExecutor implements TestExecutor {
         .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
-  /** Reruns the test, which finds more races now that the racy locations are known. */
-  private Outcome withMoreRaces(long seed, SimulationOptions runOptions, Outcome run, Body body) {
+  /** Reruns the test to capture the stack of each race's first access, now that it is known. */
+  private Outcome withRaceStacks(long seed, SimulationOptions runOptions, Outcome run, Body body) {
     isSilentRerun = true;
     Outcome again = Simulation.rerunForRaceStacks(seed, runOptions, run, body);
     isSilentRerun = false;
@@ -220,7 +220,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
         });
   }
 
-  /** Applies the fault profile that a test class's {@link LabTest} annotation asks for. */
+  /** Switches to the torture tests' mix of faults if the class's {@link LabTest} asks for it. */
   public static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
     LabTest labTest = type.getAnnotation(LabTest.class);
     return labTest != null && labTest.faultProfile() == LabTest.FaultProfile.TORTURE

@@ -53,17 +53,17 @@ final class CpuOverload {
    * exception, a deadlock, wrong data, excessive storage use, or a definite invariant violation.
    */
   static boolean mayBeCausedByLoad(Failure failure, @Nullable EventLog log) {
-    boolean isCheck =
+    boolean isFailedCheck =
         failure.kind() == Failure.Kind.FATAL || failure.kind() == Failure.Kind.ASSERTION;
-    return isCheck
+    return isFailedCheck
         && (log == null
             || (!log.failureDemonstrates(Harm.DATA)
                 && !log.failureDemonstrates(Harm.SPACE)
                 && log.explanation().stream().noneMatch(Violation::isSure)));
   }
 
-  static boolean wasBusy(long nanos, long cpuNanos, double systemLoad) {
-    return cpuNanos >= BUSY_PROCESS_SHARE * nanos || systemLoad >= BUSY_SYSTEM_LOAD;
+  static boolean wasBusy(long wallNanos, long cpuNanos, double systemLoad) {
+    return cpuNanos >= BUSY_PROCESS_SHARE * wallNanos || systemLoad >= BUSY_SYSTEM_LOAD;
   }
 
   static boolean isTooSlow(Cause cause, List<RecordedEvent> events) {

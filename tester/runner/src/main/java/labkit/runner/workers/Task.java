@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number identifies the task, so that its result can be matched to it
  * @param replay the replay command to show in the timeline
- * @param script the script to run, if it was not part of the worker's setup
+ * @param script the script to run; null to use one from the worker's setup, if it has any
  */
 public record Task(
     long number, String test, long seed, ReplayLine replay, @Nullable ScriptFile script) {

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class AccessStacks {
 
-  /** Identifies the thread by its number, which is stable across runs. */
+  /** A source location and a thread. Thread numbers are stable across runs. */
   private record Key(AccessSite site, int thread) {
 
     static Key of(Access access) {
@@ -31,7 +31,7 @@ final class AccessStacks {
     }
   }
 
-  @SuppressWarnings("ReferenceEquality") // variables go by identity
+  @SuppressWarnings("ReferenceEquality") // variables are compared by identity
   void record(Object variable, ThreadState thread, int site) {
     if (captured.isEmpty()) {
       return;

@@ -11,7 +11,7 @@ public final class HappensBeforeHooks {
 
   private HappensBeforeHooks() {}
 
-  /** The caller's state; null if it ignores edges or is a platform thread, so not simulated. */
+  /** The calling thread's state; null if it is ignoring edges or is not simulated (not virtual). */
   private static @Nullable ThreadState edgeRecordingThread() {
     ThreadState thread = RaceDetector.running;
     return thread != null && thread.ignoreEdgesDepth == 0 && Thread.currentThread().isVirtual()
@@ -128,8 +128,8 @@ public final class HappensBeforeHooks {
   }
 
   /**
-   * Recomputes the depth where the two hooks above do not run: after an initializer throws, and in
-   * a class that has no race detection hooks.
+   * Recomputes how many static initializers the thread is in, where the two hooks above do not run:
+   * after an initializer throws, and in a class that has no race detection hooks.
    */
   static void recomputeInitializerDepth() {
     ThreadState thread = RaceDetector.running;

@@ -61,6 +61,7 @@ public abstract class HookHandler {
     monitor.wait(millis);
   }
 
+  /** Replaces {@link Object#notify}. */
   public void signal(Object monitor) {
     if (Thread.holdsLock(monitor)) {
       monitor.notify();
@@ -122,7 +123,7 @@ public abstract class HookHandler {
     return false;
   }
 
-  /** Null if the thread is not simulated or race detection is off. */
+  /** The race detector's state for a thread; null if it is not simulated or detection is off. */
   public @Nullable ThreadState raceStateOf(Thread thread) {
     return null;
   }

@@ -1,9 +1,6 @@
 package labkit.simulator.hooks;
 
-/**
- * The vector clock of something that threads release and acquire, such as a lock or a volatile
- * field.
- */
+/** The vector clock of what threads release and acquire, such as a lock or a volatile field. */
 public final class SyncObject {
 
   /** The value of {@link #slot} before the first release, and after concurrent releases. */

@@ -9,8 +9,8 @@ import java.util.Set;
 import labkit.simulator.rewriting.CollectionMethods.Effect;
 
 /**
- * Emits one call to a collection, with the race detection hooks before and after it. Strings name
- * the hooks; see {@link HookEmitter}.
+ * Emits one call to a collection, with calls to the race detector's hooks before and after it. The
+ * string literals below are the hooks' method names; see {@link HookEmitter}.
  */
 final class CollectionInstrumenter {
 

@@ -9,7 +9,7 @@ record RewrittenClass(
     RaceInstrumentation instrumentation,
     HookLevel hookLevel) {
 
-  /** How many hooks to insert. Later levels are fallbacks for methods that grow too large. */
+  /** How many simulator calls to insert. Later levels are for methods that grow too large. */
   enum HookLevel {
     ALL,
     /** Preemption points come only before synchronization, not after it. */

@@ -29,10 +29,10 @@ final class SolutionJars {
 
   private final boolean isKitJarOnClassPath;
 
-  /** Used if kit.jar is on the class path. */
+  /** The kit's jars; empty unless kit.jar is on the class path. */
   private final Set<Path> kitJars;
 
-  /** Used otherwise. */
+  /** The jars in {@code solution.jars}; empty if kit.jar is on the class path. */
   private final Set<Path> listedSolutionJars;
 
   /** {@code kitJar} is where the build puts kit.jar, with {@code solution.jars} next to it. */
