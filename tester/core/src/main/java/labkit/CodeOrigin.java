@@ -66,7 +66,10 @@ public enum CodeOrigin {
           "picocli.",
           "tools.jackson.");
 
-  /** In {@link Standalone} mode, these test tools are the only libraries left unsimulated. */
+  /**
+   * The only libraries left unsimulated in standalone mode: a {@code @SimulatedTest} in any
+   * project, rather than a lab run.
+   */
   private static final List<String> TEST_TOOLS =
       List.of(
           "net.bytebuddy.",
@@ -89,13 +92,12 @@ public enum CodeOrigin {
   private static final List<String> LOGGING =
       List.of("ch.qos.logback.", "org.apache.log4j.", "org.apache.logging.", "org.slf4j.");
 
-  /** The prefix of the kit's internal packages. */
   private static final String KIT_PREFIX = "labkit.";
 
   private static final List<String> SIMULATED_PACKAGES =
       List.of("labkit.cluster.", "labkit.processes.remote.", "labrpc.");
 
-  /** Helpers for lab tests, which are simulated and reported as part of the tests. */
+  /** Helpers that count as {@link #USER}, so they are simulated and reported like lab tests. */
   private static final String TEST_HELPERS_PACKAGE = "labkit.cluster.clients.";
 
   /** Prefixes that count as {@link #KIT}, even inside a simulated package. */

@@ -43,7 +43,7 @@ public final class KitJar {
     }
   }
 
-  /** The kit's libraries, then kit.jar. In a handout they come from the jar's manifest. */
+  /** In a handout, kit.jar's libraries and then kit.jar. Otherwise this JVM's class path. */
   public static List<Path> classPath() {
     if (!isInHandout()) {
       String classPath = System.getProperty("java.class.path");
@@ -71,7 +71,7 @@ public final class KitJar {
           .filter(file -> !file.getFileName().toString().startsWith("."))
           .filter(file -> !kitJars.contains(file))
           .filter(file -> !OTHER_KIT_JARS.contains(file.getFileName().toString()))
-          .filter(file -> !GivenPackages.isGiven(file))
+          .filter(file -> !GivenPackages.isGiven(file)) // a lab that the course precompiled
           .sorted()
           .toList();
     } catch (IOException e) {

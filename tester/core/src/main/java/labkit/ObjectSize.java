@@ -49,7 +49,7 @@ public final class ObjectSize {
     }
   }
 
-  /** Whether an object belongs to the JVM, the network or the test. */
+  /** Whether an object belongs to the JVM, the kit or one of its libraries. */
   private static boolean isOutsideSolution(Object object) {
     return switch (CodeOrigin.of(object.getClass().getName())) {
       case KIT, SIMULATED_KIT, LIBRARY -> true;

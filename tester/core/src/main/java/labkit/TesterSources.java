@@ -13,7 +13,7 @@ public final class TesterSources {
 
   private TesterSources() {}
 
-  /** Each module's source and resource folder. Empty in a handout or an autograder export. */
+  /** Each module's source and resource folders. Empty in a handout or an autograder export. */
   public static List<Path> roots() throws IOException {
     if (!Files.isDirectory(MODULES)) {
       return List.of();

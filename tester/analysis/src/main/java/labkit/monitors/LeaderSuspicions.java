@@ -48,14 +48,14 @@ final class LeaderSuspicions {
     }
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      DueCommit known = dueByLeader.get(sender.id);
-      if (rpc.term == sender.leadership().term
-          && sender.leadership().isCurrentTermReplicated()
+    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+      DueCommit known = dueByLeader.get(requester.id);
+      if (rpc.term == requester.leadership().term
+          && requester.leadership().isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
         dueByLeader.put(
-            sender.id,
-            new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nowNanos(), 0));
+            requester.id,
+            new DueCommit(rpc.term, requester.leadership().majorityIndex(), facts.nowNanos(), 0));
       }
     }
 
@@ -109,7 +109,7 @@ final class LeaderSuspicions {
     private final Set<Integer> reportedLeaders = new HashSet<>();
 
     /** Each server's side of the current partition. A missing server can reach everyone. */
-    private final Map<Integer, List<Integer>> sides = new HashMap<>();
+    private final Map<Integer, List<Integer>> sideByServer = new HashMap<>();
 
     private long partitionChangedNanos;
 
@@ -125,10 +125,10 @@ final class LeaderSuspicions {
           }
         }
         case Event.Crashed(int server) -> stopTracking(server);
-        case Event.PartitionChanged(List<List<Integer>> all) -> {
+        case Event.PartitionChanged(List<List<Integer>> sides) -> {
           partitionChangedNanos = facts.nowNanos();
-          sides.clear();
-          all.forEach(side -> side.forEach(server -> sides.put(server, side)));
+          sideByServer.clear();
+          sides.forEach(side -> side.forEach(server -> sideByServer.put(server, side)));
         }
         default -> {}
       }
@@ -143,7 +143,7 @@ final class LeaderSuspicions {
 
     /** A leader in a minority cannot make progress anyway. */
     private boolean reachesMajority(int server) {
-      List<Integer> side = sides.get(server);
+      List<Integer> side = sideByServer.get(server);
       return side == null || side.size() >= facts.majority();
     }
 
@@ -200,7 +200,7 @@ final class LeaderSuspicions {
 
     /** Reports the leader if its silence, rather than a partition, caused this election. */
     private void diagnoseElection(ServerFacts leader, long sinceNanos, ServerFacts follower) {
-      List<Integer> side = sides.get(leader.id);
+      List<Integer> side = sideByServer.get(leader.id);
       if (partitionChangedNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
         return;
       }
@@ -243,7 +243,7 @@ final class LeaderSuspicions {
 
     /** A leader may retry immediately after a rejection. */
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
       if (rpc.isRejectedForLogMismatch()) {
         heartbeats.end(rpc.link());
       }

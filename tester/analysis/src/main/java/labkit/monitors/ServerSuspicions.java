@@ -85,7 +85,7 @@ final class ServerSuspicions {
       }
     }
 
-    /** The exception's message comes from the solution, so the number may overflow an int. */
+    /** Clamps, because a message from the solution may hold a number that overflows an int. */
     private static int parseClamped(String digits) {
       return (int) Double.parseDouble(digits);
     }
@@ -186,6 +186,7 @@ final class ServerSuspicions {
      *
      * @param maxLastIndex an upper bound on its last log index
      * @param snapshotIndex its snapshot's last index, or negative if that is uncertain
+     * @param leaderRpcCount how many requests it had received from leaders
      */
     private record StateAtCrash(
         int maxLastIndex, boolean hasLed, int snapshotIndex, int leaderRpcCount) {}

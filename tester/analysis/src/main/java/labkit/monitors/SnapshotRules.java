@@ -26,7 +26,7 @@ final class SnapshotRules {
    *
    * <p>It is also suspicious to trim the log before persisting the snapshot, or to send the wrong
    * lastIncludedIndex. These checks need to know what each snapshot covers, so they skip services
-   * that take snapshots in the background. Misses an older snapshot that replaces a newer one.
+   * that take snapshots in the background. They miss an older snapshot replacing a newer one.
    */
   static final class SnapshotsKept extends Monitor
       implements Listener.RequestSent, Listener.Applied, Listener.AnyEvent {
@@ -75,7 +75,7 @@ final class SnapshotRules {
             .because(
                 "a crash between the two saves would lose those entries; persist both atomically")
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> true);
+            .lastsWhile(() -> true); // never ends
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
       if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && shrinkBytes > 0)) {

@@ -50,7 +50,7 @@ final class ProblemMarks {
     FirstViolation.fromMonitors(timeline)
         .ifPresent(violation ->
             violation.servers().stream()
-                .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's lane
+                .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row
                 .map(server -> mark(server, violation))
                 .forEach(marks::add));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
@@ -76,7 +76,7 @@ final class ProblemMarks {
   }
 
   /**
-   * Puts each sentence in the lane of the first server that it mentions. A server that is still
+   * Puts each sentence in the row of the first server that it mentions. A server that is still
    * unmarked then gets the first sentence that mentions it at all.
    */
   private static List<Mark> sentenceMarks(

@@ -26,7 +26,7 @@ public final class RunFiles {
   /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */
   public record Destination(Path folder, Optional<Path> pageFile) {}
 
-  /** Names the files after the test and seed. The timeline also shows the similar run, if any. */
+  /** Names the files after the test and seed. The timeline also shows any similar passing run. */
   public static WrittenFiles write(
       RecordedRun recording,
       RunSummary summary,

@@ -18,7 +18,7 @@ public final class RpcCounts {
   /** To find the busiest period, time is divided into slots of a tenth of a second. */
   private static final long SLOT_NANOS = 100_000_000;
 
-  /** How many sender-receiver pairs to list for each kind of RPC. */
+  /** How many links (sender-receiver pairs) to list for each kind of RPC. */
   private static final int MAX_LINKS = 4;
 
   private final List<RecordedRpc> rpcs;

@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * Builds the shell commands that run a playground script on the solution under test.
  *
  * @param program the command's first word, such as make
- * @param variables the variables that select the solution, with a trailing space; may be empty
+ * @param variables make variables for the solution and races, with a trailing space; may be empty
  * @param lab the lab's make target
  */
 public record ScriptCommand(String program, String variables, String lab) {

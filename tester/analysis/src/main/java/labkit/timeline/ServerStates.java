@@ -21,12 +21,12 @@ public final class ServerStates {
   private final boolean areLogsReadable;
   private final Map<Integer, ServerStateBuilder> builders = new HashMap<>();
 
-  /** By server, the time before which its events were evicted from the event log. */
+  /** By server, when its retained events begin; the event log evicted earlier ones. */
   private final Map<Integer, Long> keptFromNanos = new HashMap<>();
 
   private final Set<Integer> removedGroups = new HashSet<>();
 
-  /** By size in bytes, the last index of each snapshot that the tester's own service took. */
+  /** By size in bytes, the last index of each snapshot that the test's stand-in service took. */
   private final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
   public ServerStates(Timeline timeline) {

@@ -51,8 +51,8 @@ public record Timeline(
 
   public static Timeline of(RecordedRun recording) {
     List<RecordedEvent> entries = new ArrayList<>(recording.log().entries());
-    // An event gets its number before its time, so concurrent events may have them in different
-    // orders. Sort by time, because that is what reports show.
+    // An event is numbered first and timestamped afterward, so the two orders can differ. Sort by
+    // time, because that is what reports show.
     entries.sort(
         Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number));
     RecordedRpcs rpcs = new RecordedRpcs(entries, recording.log().gaps());
@@ -109,22 +109,22 @@ public record Timeline(
   }
 
   /**
-   * The indexes, in call order, of the operations that were called shortly before {@code endNanos}
-   * and were still pending at the failure.
+   * The operations that were called shortly before {@code cutoffNanos} and were still pending at
+   * the failure, as positions in call order rather than operation numbers.
    */
-  public List<Integer> recentPendingCalls(long endNanos, long failureNanos) {
+  public List<Integer> recentPendingCalls(long cutoffNanos, long failureNanos) {
     List<ClientCall> calls = List.copyOf(operations.values());
     return IntStream.range(0, calls.size())
         .filter(i -> calls.get(i).isPendingAt(failureNanos))
-        .filter(i -> calls.get(i).entry().nanos() <= endNanos)
-        .filter(i -> calls.get(i).entry().nanos() >= endNanos - RECENT_CALL_NANOS)
+        .filter(i -> calls.get(i).entry().nanos() <= cutoffNanos)
+        .filter(i -> calls.get(i).entry().nanos() >= cutoffNanos - RECENT_CALL_NANOS)
         .boxed()
         .toList();
   }
 
   /**
-   * The groups that run no Raft. Such a group serves clients, exits or has only one server, and
-   * none of its servers receives a Raft RPC, persists state or applies a command.
+   * The groups that run no Raft. None of their servers receives a Raft RPC, persists state or
+   * applies a command, and they serve clients, have one server, or run a program that returns.
    */
   Set<Integer> groupsWithoutLog() {
     Set<Integer> candidates = new HashSet<>();

@@ -14,7 +14,7 @@ final class FieldTypes {
 
   private FieldTypes() {}
 
-  /** Describes the first value whose type is wrong; empty if the text is not an object. */
+  /** Describes the first wrongly typed value; empty if none, or if the text is not an object. */
   static Optional<String> firstMismatch(Gson gson, String text, Class<?> type) {
     JsonObject object = parse(gson, text);
     for (Field field : type.getDeclaredFields()) {
@@ -31,7 +31,6 @@ final class FieldTypes {
     return Optional.empty();
   }
 
-  /** Whether the object has this field with the value null. */
   static boolean isNull(Gson gson, String text, String field) {
     JsonElement value = parse(gson, text).get(field);
     return value != null && value.isJsonNull();

@@ -29,7 +29,7 @@ final class PairProof {
     for (Version version : facts.versions()) {
       reader = KeyOperation.laterCalled(reader, version.previousVersionReader);
       creator = KeyOperation.laterCalled(creator, version.firstCandidatePut);
-      KeyOperation evidence = version.evidence;
+      KeyOperation evidence = version.evidence; // the first to return that proves it existed
       if (evidence == null) {
         continue;
       }

@@ -41,6 +41,7 @@ final class Proof {
     return this;
   }
 
+  /** Formats an operation, without adding it to {@link #lines}. */
   String line(KeyOperation operation) {
     Operation<KvInput, KvOutput> original = operation.operation();
     return formatter.line(original, original.input().describe(original.output()));

@@ -3,14 +3,14 @@ package labkit.solution;
 import java.util.Comparator;
 
 /**
- * A verifier finding: a solution uses something that is not allowed, or state that servers would
- * share. Not every finding rejects the solution; some are only printed as notes. Findings sort by
- * location.
+ * A problem found in a solution's bytecode: it uses something that is not allowed, or state that
+ * servers would share. Not every finding rejects the solution; some are only printed as notes.
+ * Findings sort by location.
  *
  * @param file relative to the source root, such as {@code raft/Raft.java}
  * @param line 0 if unknown
  * @param rule why the construct is a problem
- * @param sourceName the class or member as written in source code; empty for a lock
+ * @param sourceName the class or member as written in source code; empty for a SHARED_LOCK
  */
 public record Finding(String file, int line, Rule rule, Kind kind, String sourceName)
     implements Comparable<Finding> {

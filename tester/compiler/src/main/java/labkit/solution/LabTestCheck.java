@@ -52,8 +52,8 @@ public final class LabTestCheck {
     if (!Files.isDirectory(folder) || !Lab.PACKAGES_ADDED_LATER.contains(name)) {
       return Files.isDirectory(folder);
     }
-    // An older solution may use this name for its own package. The lab's package is the one that
-    // refers to the kit's classes in it.
+    // A solution that predates this lab may use the name for a package of its own. Only the lab's
+    // package refers to the classes that the kit provides under that name.
     try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*.class")) {
       for (Path file : files) {
         for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {
@@ -81,7 +81,7 @@ public final class LabTestCheck {
     }
   }
 
-  /** Returns one message per distinct reason, naming the labs it affects. */
+  /** Turns reasons by test class into one message per distinct reason, naming its labs. */
   public static List<String> describeProblems(Map<String, String> problems, List<Lab> labs) {
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     problems.forEach((testClass, reason) ->
@@ -97,26 +97,21 @@ public final class LabTestCheck {
         .toList();
   }
 
-  /**
-   * Maps each test class that does not compile to the reason.
-   *
-   * @param sources the tests' source root
-   * @param classes the solution's classes and libraries
-   */
+  /** Maps each test class under {@code sources} that does not compile to the reason. */
   private static Map<String, String> problems(
-      List<String> tests, Path sources, List<Path> classes) {
+      List<String> tests, Path sources, List<Path> classPath) {
     Map<String, String> problems = new LinkedHashMap<>();
     // Compiling the tests together is faster, so compile each one alone only if that fails.
-    if (!tests.isEmpty() && errors(tests, sources, classes).isPresent()) {
+    if (!tests.isEmpty() && errors(tests, sources, classPath).isPresent()) {
       for (String test : new LinkedHashSet<>(tests)) {
-        errors(List.of(test), sources, classes).ifPresent(reason -> problems.put(test, reason));
+        errors(List.of(test), sources, classPath).ifPresent(reason -> problems.put(test, reason));
       }
     }
     return problems;
   }
 
   /** Why these test classes do not compile; empty if they do. */
-  private static Optional<String> errors(List<String> tests, Path sources, List<Path> classes) {
+  private static Optional<String> errors(List<String> tests, Path sources, List<Path> classPath) {
     List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
     options.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
     options.addAll(List.of("-sourcepath", sources.toString()));
@@ -124,7 +119,7 @@ public final class LabTestCheck {
         tests.stream().map(test -> sources.resolve(test.replace('.', '/') + ".java")).toList();
     Locale userLocale = Locale.getDefault();
     Locale.setDefault(Locale.ENGLISH); // CompilerErrors parses only English
-    Optional<String> errors = Compilation.compileSilently(files, classes, options);
+    Optional<String> errors = Compilation.compileSilently(files, classPath, options);
     Locale.setDefault(userLocale);
     return errors.map(
         text -> CompilerErrors.summarizeForTests(text.replace(sources + File.separator, "")));

@@ -40,7 +40,7 @@ final class SolutionLibraries {
     return libraries.notes;
   }
 
-  /** Extracts the classes of all precompiled packages into the folder, and returns notes. */
+  /** Extracts all precompiled packages into the folder, and returns notes on the Raft jar. */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
     SolutionLibraries libraries = new SolutionLibraries();
@@ -50,8 +50,8 @@ final class SolutionLibraries {
       // The jar may hold a whole solution, so leave out Lab 4.
       extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES);
     }
-    for (Path given : request.givenJars()) {
-      extract(given, folder, List.of());
+    for (Path courseJar : request.givenJars()) {
+      extract(courseJar, folder, List.of());
     }
     return libraries.notes;
   }

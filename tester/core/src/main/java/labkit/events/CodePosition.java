@@ -50,8 +50,8 @@ public record CodePosition(String thread, List<String> lines) {
   }
 
   /** Whether a result of {@link #describeThrown} is about an RPC handler's thread. */
-  public static boolean isThrownByHandler(String thrown) {
-    return thrown.contains(TEXT_BEFORE_THREAD_NAME + HANDLER_THREAD);
+  public static boolean isThrownByHandler(String description) {
+    return description.contains(TEXT_BEFORE_THREAD_NAME + HANDLER_THREAD);
   }
 
   /** The innermost line of the student's code in the stack trace; empty if there is none. */
@@ -70,7 +70,7 @@ public record CodePosition(String thread, List<String> lines) {
         .toList();
   }
 
-  /** The lines that the student has source for, or else the innermost line in a library. */
+  /** The lines that the student has source for, or else the innermost line in a solution's jar. */
   private static List<String> userLines(Stream<StackFrame> frames) {
     List<String> lines = new ArrayList<>();
     String libraryLine = "";

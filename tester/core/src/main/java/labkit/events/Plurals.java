@@ -5,7 +5,6 @@ public final class Plurals {
 
   private Plurals() {}
 
-  /** For example {@code 1 entry} or {@code 3 entries}. */
   public static String of(int number, String singular, String plural) {
     return number + " " + (number == 1 ? singular : plural);
   }
@@ -14,7 +13,6 @@ public final class Plurals {
     return of(number, "entry", "entries");
   }
 
-  /** For example {@code once} or {@code 3 times}. */
   public static String times(int number) {
     return switch (number) {
       case 1 -> "once";

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Every kind of violation that the invariant monitors report, with the wording of its headline.
- * Code, tests and the mutant catalog refer to a violation by its constant, so to reword a headline,
- * edit it here and run {@code make golden}.
+ * Code, tests and the catalog of mutants (solutions with planted bugs) refer to a violation by its
+ * constant, so to reword a headline, edit it here and run {@code make golden}.
  *
  * <p>A headline says what happened, in the paper's terms. It should contain only values that are
  * numbers, server names or short words, because the failures of different seeds are grouped by
@@ -369,12 +369,10 @@ public enum ViolationKind {
     return compareTo(MOVED_BEFORE_STORING_CONFIG) >= 0 && this != CUSTOM;
   }
 
-  /** The headline as a format string. */
   public String format() {
     return format;
   }
 
-  /** The headline with these values filled in. */
   public String headline(@Nullable Object... values) {
     return String.format(Locale.ROOT, format, values);
   }

@@ -48,7 +48,7 @@ public sealed interface Action {
   /** Releases all held messages. */
   record DeliverHeld() implements OfNetwork {}
 
-  /** The sender has sent the server a request since the script's last action. */
+  /** {@code from} has sent server {@code to} a request since the script's last action. */
   record ExpectCalled(Party from, int to) implements OfNetwork {}
 
   /** A client or server that sends requests. */

@@ -16,8 +16,8 @@ import labkit.grader.marks.RunJournal;
 import labkit.grader.submissions.Submission;
 
 /**
- * Runs identical submissions only once. An LMS exports a group's submission once per member, so the
- * first copy is graded and the others share its runs.
+ * Runs identical submissions only once. A learning management system exports a team's submission
+ * once per member, so the first is graded and its copies share its runs.
  */
 final class DuplicateSubmissions {
 
@@ -34,7 +34,7 @@ final class DuplicateSubmissions {
     }
   }
 
-  /** The first of each set of identical submissions, and all refused ones. */
+  /** The first of each set of identical submissions, and all that cannot be graded. */
   List<Submission> originals() {
     return originals;
   }
@@ -43,9 +43,9 @@ final class DuplicateSubmissions {
     return copies;
   }
 
-  /** Copies each original's recorded runs and audit findings to its duplicates. */
+  /** Gives the copies their original's runs and audit (its tests in separate processes). */
   void shareRuns() throws IOException {
-    // An existing journal may have other runs, so keep it.
+    // A copy's existing journal (file of recorded runs) may have other runs, so keep it.
     copyToDuplicates(RunJournal.FILE_GLOB, /* overwrite= */ false);
     copyToDuplicates(AuditFile.NAME, /* overwrite= */ true);
   }

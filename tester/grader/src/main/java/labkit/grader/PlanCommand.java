@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a default plan for the instructor to edit. */
+/** Writes a default grading plan for the instructor to edit. */
 @Command(
     name = "plan",
     description = "Creates a grading plan with default tests, points and seeds for you to edit.",
@@ -68,7 +68,7 @@ final class PlanCommand implements Callable<Integer> {
         "Use this if the handout provided the other labs' packages in compiled form.",
         "A submission that lacks one of those packages is graded with the kit's version."
       })
-  private boolean otherLabsAreGiven;
+  private boolean areOtherLabsPrecompiled;
 
   @Option(
       names = "--update",
@@ -94,7 +94,7 @@ final class PlanCommand implements Callable<Integer> {
     }
     TestList testList = TestList.read();
     Plan plan = createPlan(testList);
-    if (otherLabsAreGiven) {
+    if (areOtherLabsPrecompiled) {
       plan = plan.withGivenPackages(testList.precompiledPackagesFor(plan.labs(testList)));
     }
     DefaultFiles.hideFromGit(file);

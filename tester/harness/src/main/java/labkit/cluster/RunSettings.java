@@ -58,7 +58,6 @@ public record RunSettings(
     this(seed, topics, traces, processes, processes.timeoutAllowingDebugger(LIMIT));
   }
 
-  /** Creates settings that run everything in this process. */
   public RunSettings(long seed, Set<String> topics, TraceLevel traces) {
     this(seed, topics, traces, ProcessMode.NONE);
   }
@@ -67,7 +66,7 @@ public record RunSettings(
     return new RunSettings(seed, topics, newTraces, processes, limit, attack, script);
   }
 
-  /** Returns a copy with the test class's time limit, if that is longer than the default. */
+  /** Returns a copy whose limit is extended by as much as the test class's exceeds the default. */
   RunSettings withTimeLimitOf(Class<?> testClass) {
     LabTest annotation = testClass.getAnnotation(LabTest.class);
     Duration extra =
@@ -102,15 +101,14 @@ public record RunSettings(
     return withSeed(new Random().nextInt(SEED_BOUND));
   }
 
-  /** Parses a comma-separated list of topics. */
-  public static Set<String> parseTopics(String list) {
-    return Stream.of(list.split(","))
+  public static Set<String> parseTopics(String commaSeparated) {
+    return Stream.of(commaSeparated.split(","))
         .map(String::strip)
         .filter(topic -> !topic.isEmpty())
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** Encodes these settings as JUnit configuration parameters. */
+  /** Encodes the seed, topics and process mode as JUnit configuration parameters. */
   public Map<String, String> asParameters() {
     return Map.of(
         SEED, Long.toString(seed), TOPICS, String.join(",", topics), PROCESSES, processes.encode());

@@ -37,7 +37,7 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
 
   /** Ignores exceptions, because the test also calls getState() and reports them. */
   private @Nullable RaftState sample() {
-    UncaughtExceptions.install();
+    UncaughtExceptions.install(); // again, in case the solution has replaced the handler
     try {
       return raft.getState();
     } catch (RuntimeException _) {

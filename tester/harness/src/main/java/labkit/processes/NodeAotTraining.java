@@ -63,10 +63,10 @@ public final class NodeAotTraining {
               "S0",
               NodeAotTraining.class.getName(),
               ServerFactory.class.getName(),
-              new byte[0],
-              List.of(),
-              Set.of(),
-              false);
+              new byte[0], // no serialized factory, so the node calls servers()
+              List.of(), // classes to initialize
+              Set.of(), // log topics
+              false); // whether to report applied commands
       Replica echo =
           proxy(ServerFactory.class, node.load(program))
               .start(List.of(ClientEnd.over(this)), 0, new Persister());
@@ -77,7 +77,8 @@ public final class NodeAotTraining {
     }
 
     @Override
-    public byte @Nullable [] exchange(String method, String args, String reply, byte[] request) {
+    public byte @Nullable [] exchange(
+        String method, String argsType, String replyType, byte[] request) {
       try {
         return Objects.requireNonNull(service).handle("echo", request);
       } catch (Exception e) {

@@ -12,7 +12,7 @@ import labkit.KitJar;
 import labkit.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
-/** Builds the command that starts a {@link Node}, by default on this JVM and class path. */
+/** Builds the command that starts a {@link Node}: a server's or clerk's own process. */
 public final class NodeCommand {
 
   /** Names a file that holds a replacement command; see {@link #write}. */
@@ -71,7 +71,7 @@ public final class NodeCommand {
 
   private NodeCommand() {}
 
-  /** Returns the command for a node with these extra JVM flags. */
+  /** A node's command with these extra JVM flags, unless a replacement command is set. */
   static List<String> withFlags(List<String> moreFlags) {
     if (OVERRIDE_FILE != null) {
       return read(Path.of(OVERRIDE_FILE));
@@ -81,7 +81,6 @@ public final class NodeCommand {
         flags, orderForStartup(System.getProperty("java.class.path")), NodeMain.class);
   }
 
-  /** Returns the command for a node with a different class path. */
   public static List<String> withClassPath(String classPath) {
     return javaCommand(cacheFlags(), orderForStartup(classPath), NodeMain.class);
   }

@@ -5,7 +5,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a {@link Job}.
+ * The result of a {@link Job}, a test that runs in a separate JVM from JUnit's.
  *
  * @param thrown what the test method should throw in JUnit's JVM; null if it passed
  * @param isJvmReusable false if a stuck thread or a full heap would affect the next job

@@ -27,7 +27,7 @@ final class Playground {
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
-  /** The lab's test class must be the one that runs scripts. */
+  /** {@code labRun} must select the lab's ScriptTest class, as {@code Lab.forScripts()} does. */
   Playground(LabRun labRun) {
     this.labRun = labRun;
     project = labRun.lab().project();
@@ -68,20 +68,19 @@ final class Playground {
     try {
       SolutionBuild build = labRun.newBuild().inNewFolder();
       ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
-      String problems = Watch.compile(build);
-      if (problems.isEmpty()) {
+      String buildErrors = Watch.compile(build);
+      if (buildErrors.isEmpty()) {
         player.open();
         solution.replacePlayer(player);
       } else {
         player.close();
-        solution.publishVersion(problems.lines().toList());
+        solution.publishVersion(buildErrors.lines().toList());
       }
     } catch (SolutionRejectedException | Worker.NotStartedException e) {
       solution.publishVersion(List.of(String.valueOf(e.getMessage())));
     }
   }
 
-  /** Opens the user's browser, if this computer has one. */
   private void openBrowser(URI address) {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
     boolean isWindows = system.startsWith("windows");

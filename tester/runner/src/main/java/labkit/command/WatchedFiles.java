@@ -50,7 +50,6 @@ final class WatchedFiles {
     }
   }
 
-  /** Like {@link #awaitChange}, but also returns when the thread ends. */
   void awaitChangeOrThreadEnd(Thread thread) throws InterruptedException {
     while (thread.isAlive() && scan().equals(snapshot)) {
       thread.join(POLL_MILLIS);

@@ -78,21 +78,21 @@ public final class Main {
         reporter instanceof PerRunReport perRun && flags.isParallel()
             ? new ParallelPool(project, flags, perRun)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
-    WorkerSlot first = pool.firstSlot();
+    WorkerSlot firstWorker = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
       shutdown.installHandlers();
-      first.startInThisProcess();
+      firstWorker.startInThisProcess();
     } else {
-      first.prestart();
+      firstWorker.prestart();
       int status = hooks.compile();
       if (status != 0) {
         return status;
       }
       shutdown.installHandlers();
     }
-    Suite suite = Suite.inProject(project, flags, first.ensureWorker().tests());
+    Suite suite = Suite.inProject(project, flags, firstWorker.ensureWorker().tests());
     if (flags.listFilter != null) {
       reporter.printList(
           suite.selected().stream()

@@ -26,17 +26,17 @@ final class ParallelPool implements TestPool {
 
   private final Flags flags;
   private final PerRunReport reporter;
-  private final List<String> command;
+  private final List<String> workerCommand;
   private final WorkerSlot first;
 
   // Guarded by this. Lock order: this, then the reporter.
   private final OrderedOutput output;
   private final MachineLoad load;
   private final TestTimes times;
-  private final Deque<Lane> idle = new ArrayDeque<>();
+  private final Deque<PoolWorker> idle = new ArrayDeque<>();
 
-  /** The lanes (workers) that are running a test, in the order in which those tests started. */
-  private final List<Lane> busy = new ArrayList<>();
+  /** The workers that are running a test, in the order in which those tests started. */
+  private final List<PoolWorker> busy = new ArrayList<>();
 
   private boolean isStopped;
   private long finishedRuns;
@@ -45,11 +45,11 @@ final class ParallelPool implements TestPool {
   ParallelPool(ProjectLayout project, Flags flags, PerRunReport reporter) {
     this.flags = flags;
     this.reporter = reporter;
-    command = flags.workerCommand();
+    workerCommand = flags.workerCommand();
     output = new OrderedOutput(reporter);
     load = new MachineLoad(flags.maxWorkers(), flags.realTimeCapacity());
     times = new TestTimes(project.target().resolve("test-times.properties"), flags.packageName());
-    idle.add(new Lane());
+    idle.add(new PoolWorker());
     first = idle.getFirst().slot;
   }
 
@@ -79,49 +79,49 @@ final class ParallelPool implements TestPool {
         showProgress(runs.size(), Reporter.secondsSince(startNanos));
       }
     }
-    idle.forEach(lane -> lane.slot.close());
+    idle.forEach(worker -> worker.slot.close());
     times.save();
   }
 
   private boolean tryAdmit(StartOrder.Entry next) {
-    if (next.runsAlone() || busy.stream().anyMatch(lane -> lane.runsAlone)) {
+    if (next.runsAlone() || busy.stream().anyMatch(worker -> worker.runsAlone)) {
       return busy.isEmpty();
     }
     return load.tryAdmit(busy.size());
   }
 
   private void start(StartOrder.Entry entry, long total) {
-    Lane lane = idle.isEmpty() ? new Lane() : idle.removeLast();
+    PoolWorker worker = idle.isEmpty() ? new PoolWorker() : idle.removeLast();
     PendingRun pending = new PendingRun(entry.index(), entry.run());
-    lane.pending = pending;
-    lane.runsAlone = entry.runsAlone();
-    busy.add(lane);
+    worker.pending = pending;
+    worker.runsAlone = entry.runsAlone();
+    busy.add(worker);
     if (total == 1) { // a single run has no other output to interleave with
       output.printLive(pending);
     }
-    Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(lane, pending));
+    Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(worker, pending));
   }
 
-  // Reports any exception as a failure, or the command would look as if every test had run.
-  private void work(Lane lane, PendingRun pending) {
+  // Reports any exception as a failure. Otherwise a test that never ran would go unnoticed.
+  private void work(PoolWorker worker, PendingRun pending) {
     TaskResult result;
     try {
-      result = lane.slot.run(pending.run);
+      result = worker.slot.run(pending.run);
     } catch (Worker.NotStartedException e) {
       Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage()));
       result = TaskResult.workerExited(0, failure);
     } catch (Throwable e) {
       result = TaskResult.workerExited(0, FailureText.of(e));
     }
-    ended(lane, pending, result);
+    onRunEnded(worker, pending, result);
   }
 
-  private synchronized void ended(Lane lane, PendingRun pending, TaskResult result) {
-    if (!busy.remove(lane)) {
+  private synchronized void onRunEnded(PoolWorker worker, PendingRun pending, TaskResult result) {
+    if (!busy.remove(worker)) {
       return; // it was abandoned
     }
-    lane.pending = null;
-    idle.add(lane);
+    worker.pending = null;
+    idle.add(worker);
     finishedRuns++;
     failedRuns += result.isFailure() ? 1 : 0;
     if (result.kind() == TaskResult.Kind.PASSED) {
@@ -143,11 +143,12 @@ final class ParallelPool implements TestPool {
 
   /**
    * Stops all tests, but asks only the longest-running test for a report. It is the likeliest to be
-   * stuck, and thread dumps of all tests would not fit on a screen.
+   * stuck, and thread dumps of all tests would not fit on a screen. Returns whether to wait for
+   * that report.
    */
   @Override
   public synchronized boolean stop(Failure reason, boolean wantsThreadDump) {
-    Lane oldest = busy.isEmpty() ? null : busy.getFirst();
+    PoolWorker oldest = busy.isEmpty() ? null : busy.getFirst();
     abandonAllBut(oldest);
     if (oldest == null || oldest.pending == null) {
       return false;
@@ -156,11 +157,11 @@ final class ParallelPool implements TestPool {
     return oldest.slot.stop(reason, wantsThreadDump);
   }
 
-  /** Starts no more tests, kills those that are running, and prints all finished ones. */
-  private void abandonAllBut(@Nullable Lane kept) {
+  /** Starts no more tests, kills the other running ones, and prints all finished ones. */
+  private void abandonAllBut(@Nullable PoolWorker kept) {
     isStopped = true;
-    List<Lane> abandoned = busy.stream().filter(lane -> lane != kept).toList();
-    abandoned.forEach(lane -> lane.slot.close());
+    List<PoolWorker> abandoned = busy.stream().filter(worker -> worker != kept).toList();
+    abandoned.forEach(worker -> worker.slot.close());
     busy.removeAll(abandoned);
     output.printFinished();
     if (!abandoned.isEmpty()) {
@@ -189,9 +190,9 @@ final class ParallelPool implements TestPool {
   }
 
   /** A worker and the test that it is running. Guarded by the pool. */
-  private final class Lane implements Worker.Listener {
+  private final class PoolWorker implements Worker.Listener {
 
-    final WorkerSlot slot = new WorkerSlot(flags, command, flags.workerSetup(), this);
+    final WorkerSlot slot = new WorkerSlot(flags, workerCommand, flags.workerSetup(), this);
     @Nullable PendingRun pending;
     boolean runsAlone;
 

@@ -6,7 +6,7 @@ import labkit.runner.execution.TestMethod;
 
 /**
  * All runs of a command, in order: each test with each of its seeds. With {@code -count}, the list
- * repeats with the seeds increased by one.
+ * repeats, and each repetition adds one to every seed.
  */
 record RunList(List<SeededTest> tests, int repetitions) {
 

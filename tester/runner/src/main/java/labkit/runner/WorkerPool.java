@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class WorkerPool implements TestPool {
 
   private final Flags flags;
-  private final List<String> command;
+  private final List<String> workerCommand;
   private final Reporter reporter;
   private final WorkerSlot first;
 
@@ -29,11 +29,11 @@ final class WorkerPool implements TestPool {
   private long startedRuns;
   private boolean isStopped;
 
-  WorkerPool(Flags flags, List<String> command, Reporter reporter) {
+  WorkerPool(Flags flags, List<String> workerCommand, Reporter reporter) {
     this.flags = flags;
-    this.command = command;
+    this.workerCommand = workerCommand;
     this.reporter = reporter;
-    first = new WorkerSlot(flags, command, flags.workerSetup(), reporter);
+    first = new WorkerSlot(flags, workerCommand, flags.workerSetup(), reporter);
   }
 
   @Override
@@ -54,7 +54,7 @@ final class WorkerPool implements TestPool {
     if (!isFirstReused) {
       first.close();
     }
-    List<String> tunedCommand = WorkerCommand.withJit(jit, command);
+    List<String> tunedCommand = WorkerCommand.withJit(jit, workerCommand);
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.maxWorkers()); i++) {
       WorkerSlot slot =
@@ -69,13 +69,13 @@ final class WorkerPool implements TestPool {
     for (Thread thread : threads) {
       thread.join();
     }
-    stop();
+    stopAndCloseWorkers();
     if (!flags.isSweep() && !flags.launch.workerOptions().isEmpty()) {
       first.awaitExit(); // a clean exit lets its JVM write files, such as an AOT cache
     }
   }
 
-  // Aborts on any exception, or the command would look as if every test had run.
+  // Aborts on any exception. Otherwise a test that never ran would go unnoticed.
   private void work(WorkerSlot slot, RunList runs) {
     try {
       WorkerSlot comparisonSlot = flags.simulation.twice ? slotForComparison() : null;
@@ -84,7 +84,8 @@ final class WorkerPool implements TestPool {
         if (flags.isSweep() && slot.mayHaveDiedFromEarlierRun()) {
           result = slot.run(run); // in a fresh worker
         }
-        ended(run, comparisonSlot == null ? result : checkDeterminism(run, result, comparisonSlot));
+        onRunEnded(
+            run, comparisonSlot == null ? result : checkDeterminism(run, result, comparisonSlot));
       }
     } catch (Worker.NotStartedException e) {
       abort(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
@@ -131,11 +132,11 @@ final class WorkerPool implements TestPool {
   }
 
   /** Ignores runs that finish after a stop. */
-  private synchronized void ended(Run run, TaskResult result) {
+  private synchronized void onRunEnded(Run run, TaskResult result) {
     if (!isStopped) {
       reporter.runEnded(run, result);
       if (reporter.shouldStopAfter(result)) {
-        stop();
+        stopAndCloseWorkers();
       }
     }
   }
@@ -143,7 +144,7 @@ final class WorkerPool implements TestPool {
   private synchronized void abort(Failure reason) {
     if (!isStopped) {
       reporter.infrastructureFailed(reason);
-      stop();
+      stopAndCloseWorkers();
     }
   }
 
@@ -151,7 +152,7 @@ final class WorkerPool implements TestPool {
     closedOnStop.add(slot);
   }
 
-  private synchronized void stop() {
+  private synchronized void stopAndCloseWorkers() {
     isStopped = true;
     closedOnStop.forEach(WorkerSlot::close);
   }

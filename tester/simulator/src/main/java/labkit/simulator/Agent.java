@@ -93,7 +93,7 @@ public final class Agent {
     }
   }
 
-  /** Returns a failure instead of throwing it, because simulation works without race detection. */
+  /** Returns the reason instead of throwing, because simulation works without race detection. */
   private static Optional<String> findRaceDetectionOffReason() {
     if (!Boolean.getBoolean(Simulation.RACES_PROPERTY)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES_PROPERTY + "=true");

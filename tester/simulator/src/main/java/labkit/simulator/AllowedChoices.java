@@ -36,7 +36,7 @@ public sealed interface AllowedChoices {
   AllowedChoices ALL = new All();
   AllowedChoices NONE = new None();
 
-  /** Whether a choice may be adverse. The parameters are as in {@link AdverseChoice}. */
+  /** Whether a choice may be adverse. {@code drawIndex} is the number of earlier adverse draws. */
   default boolean allows(long drawIndex, long id, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;

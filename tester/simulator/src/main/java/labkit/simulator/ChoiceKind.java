@@ -3,8 +3,8 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * What one of a run's {@link Choices} decides. A choice takes its default unless the seed overrides
- * it; for a fault, the default is that it does not happen.
+ * What one of a run's {@link Choices} decides. Its value is drawn from the seed, but minimizing a
+ * failure may reset it to its default. For a fault, the default is that it does not happen.
  */
 public enum ChoiceKind {
   /** A runnable thread jumps the run queue. Default: it joins the back. */
@@ -23,7 +23,7 @@ public enum ChoiceKind {
   REQUEST_DELAY(Unit.MILLIS),
   LOST_REQUEST(Unit.NONE),
   LOST_REPLY(Unit.NONE),
-  /** A reply's extra delay, in tests that reorder replies. Not a script's "hold reply". */
+  /** A reply's random extra delay, in tests that reorder replies. */
   HELD_REPLY(Unit.MILLIS),
   DUPLICATE(Unit.NONE),
   /** How long a call to an unreachable server takes to fail. Default: the mean. */

@@ -39,7 +39,7 @@ public final class Choices {
     this.timers = timers;
   }
 
-  /** Derives a new host's key from its name and the number of earlier hosts with that name. */
+  /** The key for a new host's (simulated machine's) choice IDs. A reused name gets a new key. */
   long hostKey(String name) {
     int instance = hostCounts.merge(name, 1, Integer::sum);
     return HashRandom.mix(HashRandom.mix(HOST_SALT, name.hashCode()), instance);

@@ -39,7 +39,7 @@ public final class Watchdog {
   private long cpuNanosAtLastSwitch = cpuNanos();
 
   /** The real time since the last context switch during which no thread was runnable. */
-  private Duration blocked = Duration.ZERO;
+  private Duration blockedTime = Duration.ZERO;
 
   private Watchdog(Duration timeout, Consumer<Throwable> onHang) {
     this.timeout = timeout;
@@ -57,7 +57,7 @@ public final class Watchdog {
    */
   public static void start(Duration timeout, Consumer<Throwable> onHang) {
     Watchdog watchdog = new Watchdog(timeout, onHang);
-    watchdog.check(Duration.ZERO);
+    watchdog.checkForHang(Duration.ZERO);
     Thread.ofPlatform().daemon().name("simulation-watchdog").start(watchdog::watch);
   }
 
@@ -70,7 +70,7 @@ public final class Watchdog {
       Duration interval = timeout.dividedBy(CHECKS_PER_TIMEOUT);
       do {
         Thread.sleep(interval);
-      } while (!check(interval));
+      } while (!checkForHang(interval));
     } catch (InterruptedException _) {
       return;
     }
@@ -81,8 +81,8 @@ public final class Watchdog {
   }
 
   /** Accounts for the time since the previous check, and returns whether a thread is stuck. */
-  private boolean check(Duration interval) {
-    blocked = isProcessRunnable() ? blocked : blocked.plus(interval);
+  private boolean checkForHang(Duration interval) {
+    blockedTime = isProcessRunnable() ? blockedTime : blockedTime.plus(interval);
     Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
     long switches = scheduler == null ? 0 : scheduler.log.switches();
@@ -91,9 +91,9 @@ public final class Watchdog {
       lastSwitchCount = switches;
       lastSwitchNanos = System.nanoTime();
       cpuNanosAtLastSwitch = cpuNanos();
-      blocked = Duration.ZERO;
+      blockedTime = Duration.ZERO;
     }
-    return running != null && (isLooping() || blocked.compareTo(timeout) > 0);
+    return running != null && (isLooping() || blockedTime.compareTo(timeout) > 0);
   }
 
   private static boolean isDebugged() {
@@ -121,7 +121,7 @@ public final class Watchdog {
                     isLooping()
                         ? "been running for %d s".formatted(timeout.toSeconds())
                         : "been blocked%s for %d s"
-                            .formatted(blockedIn(stack), blocked.toSeconds()),
+                            .formatted(blockedIn(stack), blockedTime.toSeconds()),
                     hanging.place()));
     hang.setStackTrace(stack);
     return hang;
@@ -134,7 +134,7 @@ public final class Watchdog {
         : " in %s.%s".formatted(stack[0].getClassName(), stack[0].getMethodName());
   }
 
-  /** The CPU time of all threads, nearly all of which is the scheduler's. */
+  /** The CPU time of all threads. The simulation accounts for nearly all of it. */
   private static long cpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     return Arrays.stream(threads.getAllThreadIds()).map(threads::getThreadCpuTime).sum();

@@ -43,6 +43,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     /** The client whose write this client read just before its last Put, or NOBODY. */
     private int writerSeen = NOBODY;
 
+    /** The last Put in the client's most recent release(); it outlasts that call. */
     @Nullable Put releasePut;
 
     private Client(long firstCallEventNumber) {
@@ -86,7 +87,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   private final Map<String, Evidence> unsafeAcquisitions = new HashMap<>();
 
   private final Map<String, Write> lastWriteByKey = new HashMap<>();
-  private final Map<String, ForeignRelease> foreignReleases = new HashMap<>();
+  private final Map<String, ForeignRelease> foreignReleaseByLock = new HashMap<>();
 
   @Override
   public void onEvent(Event event) {
@@ -167,7 +168,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       Evidence earlierCause = unsafeAcquisitions.get(client.lock);
       reportViolation(earlierCause != null ? earlierCause : twoHolders(client, clientId, other));
     }
-    foreignReleases.remove(client.lock);
+    foreignReleaseByLock.remove(client.lock);
     Put last = client.lastPut;
     if (last != null && last.answer == Event.Answer.MAYBE && !last.isExecuted) {
       unsafeAcquisitions.put(
@@ -177,7 +178,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     }
   }
 
-  private Evidence acquiredAfterFailedPut(Put last, int clientId, String suffix) {
+  private Evidence acquiredAfterFailedPut(Put last, int clientId, String extraDetails) {
     return lastWriteByKey.values().stream()
         .filter(other -> other.matchesPutByOther(last, clientId))
         .findFirst()
@@ -186,11 +187,11 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, clientId))
         .because(
             "%s returned %s%s",
-            last.text, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", suffix);
+            last.text, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", extraDetails);
   }
 
   private Evidence twoHolders(Client client, int clientId, int other) {
-    ForeignRelease release = foreignReleases.get(client.lock);
+    ForeignRelease release = foreignReleaseByLock.get(client.lock);
     Put last = client.lastPut;
     if (release != null) {
       return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, release.client, other)
@@ -236,7 +237,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && before.lock.equals(client.lock)
             && Objects.equals(holderByLock.get(client.lock), before.client);
     if (overwritesHolder && !client.isAcquiring) {
-      foreignReleases.put(
+      foreignReleaseByLock.put(
           client.lock, new ForeignRelease(clientId, put.describe(), facts.nowNanos()));
     }
   }

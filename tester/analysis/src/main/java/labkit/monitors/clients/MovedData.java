@@ -27,9 +27,9 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
   private static final class FrozenShard {
     private final int configNum;
     private final int bytes;
-    private int newGroup = -1;
+    private int newGroup = -1; // until another group has installed the shard
     private long movedNanos;
-    private boolean isDeleteSent;
+    private boolean isDeleteSentOrReported;
 
     private FrozenShard(int configNum, int bytes) {
       this.configNum = configNum;
@@ -40,7 +40,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
   private final StoredConfigs configs;
   private final CustomShardRequests customRequests;
   private final Map<GroupShard, FrozenShard> frozenShards = new HashMap<>();
-  private final Map<Integer, Integer> snapshotBytes = new HashMap<>();
+  private final Map<Integer, Integer> snapshotBytesByServer = new HashMap<>();
   private final Map<Integer, Integer> lastApplied = new HashMap<>();
 
   /**
@@ -82,7 +82,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     GroupShard place = new GroupShard(step.group(), step.shard());
     FrozenShard frozen = frozenShards.get(place);
     if (frozen != null && step.kind() == ShardStep.Kind.DELETE) {
-      frozen.isDeleteSent = true;
+      frozen.isDeleteSentOrReported = true;
     } else if (frozen != null && configs.isPublished(frozen.configNum)) {
       // The change is over, so this step comes from a test that is probing for leftover data.
       checkDeleted(place, frozen, 0);
@@ -112,7 +112,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
         FrozenShard frozen = frozenShards.remove(place);
         int index = lastApplied.getOrDefault(request.server, 0);
         if (frozen != null) {
-          snapshotBytes.forEach((server, bytes) -> {
+          snapshotBytesByServer.forEach((server, bytes) -> {
             if (ServerId.groupOf(server) == step.group()) {
               ExpectedSnapshot before =
                   expectedSnapshots.getOrDefault(server, new ExpectedSnapshot(bytes, 0));
@@ -127,9 +127,9 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
 
   private void checkDeleted(GroupShard place, FrozenShard frozen, long timeoutNanos) {
     if (frozen.newGroup >= 0
-        && !frozen.isDeleteSent
+        && !frozen.isDeleteSentOrReported
         && facts.nowNanos() - frozen.movedNanos > timeoutNanos) {
-      frozen.isDeleteSent = true; // report it only once
+      frozen.isDeleteSentOrReported = true;
       reportSuspicion(
               Evidence.of(
                   ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, frozen.newGroup))
@@ -154,8 +154,8 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
       return; // the snapshot was made before the delete
     }
     expectedSnapshots.remove(server);
-    int before = snapshotBytes.getOrDefault(server, 0);
-    snapshotBytes.put(server, saved.snapshotBytes());
+    int before = snapshotBytesByServer.getOrDefault(server, 0);
+    snapshotBytesByServer.put(server, saved.snapshotBytes());
     // Tolerate new data that replaces up to half of what was deleted.
     if (expected != null && saved.snapshotBytes() > (before + expected.bytes) / 2) {
       reportSuspicion(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))

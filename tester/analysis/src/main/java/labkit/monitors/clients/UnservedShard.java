@@ -18,25 +18,25 @@ final class UnservedShard {
 
   /** Blames a controller if the stored configurations point to one, and otherwise the group. */
   static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
-    return controllerFault(shard, configs).orElseGet(() -> diagnoseRefusal(shard, askedGroup));
+    return controllerFault(shard, configs).orElseGet(() -> groupFaultOf(shard, askedGroup));
   }
 
-  /** Like {@link #diagnose}, but adds details about an outage that has lasted 10 s. */
+  /** Like {@link #diagnose}, for a 10 s outage. {@code server} sent the last ErrWrongGroup. */
   static Evidence explain(ShardFacts shard, int server, StoredConfigs configs) {
     int askedGroup = ServerId.groupOf(server);
     Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
     boolean usesWrongOwner =
         lastMove.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
     Optional<Evidence> fault = controllerFault(shard, configs);
-    Evidence refusal = diagnoseRefusal(shard, askedGroup);
+    Evidence groupFault = groupFaultOf(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
-    boolean addsRefusal =
+    boolean addsGroupFault =
         fault.filter(it -> it.kind != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
     return fault
-        .orElse(refusal)
+        .orElse(groupFault)
         .because(
             "%srequests for the shard have gone unanswered for 10 s%s",
-            addsRefusal ? refusal.headline + "; " : "",
+            addsGroupFault ? groupFault.headline + "; " : "",
             usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
         .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
@@ -93,7 +93,7 @@ final class UnservedShard {
         || (lastMove.kind() == ShardStep.Kind.INSTALL && assigned == lastMove.group());
   }
 
-  private static Evidence diagnoseRefusal(ShardFacts shard, int askedGroup) {
+  private static Evidence groupFaultOf(ShardFacts shard, int askedGroup) {
     Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
     int shardNumber = shard.number;
     if (lastMove.isEmpty()) {

@@ -60,7 +60,7 @@ public final class Evidence {
     return details;
   }
 
-  /** Sets the details that support the headline. */
+  /** Sets the details that support the headline, replacing any earlier ones. */
   public Evidence because(String format, @Nullable Object... args) {
     details = String.format(Locale.ROOT, format, args);
     return this;

@@ -10,11 +10,11 @@ import labkit.monitors.facts.Monitor.ServerTerm;
  */
 final class FactsFromMessages {
 
-  /** Stands in for an unknown snapshot index. One can be added to it without overflow. */
+  /** Stands in for an unknown snapshot index. Adding 1 to it does not overflow. */
   private static final int ANY_INDEX = Integer.MAX_VALUE - 1;
 
   private final ClusterFacts facts;
-  private boolean hasSeenIndices;
+  private boolean hasSeenPrevLogIndex;
 
   FactsFromMessages(ClusterFacts facts) {
     this.facts = facts;
@@ -25,8 +25,8 @@ final class FactsFromMessages {
   /** Learns a leader's log from its request. Runs before the monitors see the request. */
   void learnLeaderLog(RaftExchange rpc, ServerFacts leader) {
     leader.becomeLeader(rpc.term);
-    if (rpc.prevLogIndex >= 0 && !hasSeenIndices) {
-      hasSeenIndices = true;
+    if (rpc.prevLogIndex >= 0 && !hasSeenPrevLogIndex) {
+      hasSeenPrevLogIndex = true;
       facts.areIndicesOneBased = rpc.prevLogIndex == 0; // the first index is 1, as in the paper
     }
     if (rpc.term == leader.leadership.term && rpc.hasKnownEntries()) {
@@ -217,6 +217,7 @@ final class FactsFromMessages {
         receiver.log.onAcknowledged(rpc, facts.eventNumber());
       }
       if (rpc.endsBeforeReceiverLog) {
+        // A buggy server truncates its log after such a short AppendEntries.
         receiver.shortAppendEventNumber = facts.eventNumber() + 1; // after this acknowledgment
         receiver.shortAppendLastIndex = rpc.lastCoveredIndex();
       }

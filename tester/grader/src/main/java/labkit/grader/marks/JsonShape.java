@@ -50,9 +50,9 @@ final class JsonShape {
     return problems(json, type, "");
   }
 
-  static List<String> problems(JsonElement json, Type type, String field) {
+  static List<String> problems(JsonElement json, Type type, String rootPath) {
     JsonShape shape = new JsonShape();
-    shape.check(json, type, field);
+    shape.check(json, type, rootPath);
     return shape.problems;
   }
 
@@ -156,7 +156,6 @@ final class JsonShape {
     }
   }
 
-  /** The JSON names of an enum's constants, sorted. */
   private static Set<String> jsonNames(Class<?> enumType) {
     return Arrays.stream(enumType.getEnumConstants())
         .map(choice -> GSON.toJsonTree(choice).getAsString())

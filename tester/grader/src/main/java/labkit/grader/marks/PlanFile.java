@@ -139,12 +139,12 @@ public final class PlanFile {
       require(seen.add(test.name()), "%s is listed twice", test.name());
     }
     require(!seen.isEmpty(), "the plan contains no tests");
-    for (String id : plan.allowed().keySet()) {
+    for (String id : plan.allowed().keySet()) { // submissions with individual exemptions
       for (String test : plan.waivedTests(id)) {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
-    for (String name : plan.given()) {
+    for (String name : plan.given()) { // packages that students received precompiled
       boolean isLabPackage = testList.packages().contains(name);
       require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }
@@ -213,6 +213,6 @@ public final class PlanFile {
         name,
         test.seeds(),
         MAX_SEEDS);
-    requireFraction(name, "floor", test.floor());
+    requireFraction(name, "floor", test.floor()); // the share of seeds that pass without the part
   }
 }

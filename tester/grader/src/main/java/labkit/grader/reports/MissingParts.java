@@ -54,12 +54,12 @@ public final class MissingParts {
   /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
-  public MissingParts(ClassResults all) throws IOException {
-    plan = readPlan(all.resultsFolder().resolve(PlanFile.NAME));
+  public MissingParts(ClassResults classResults) throws IOException {
+    plan = readPlan(classResults.resultsFolder().resolve(PlanFile.NAME));
     UnimplementedParts detector = new UnimplementedParts();
-    for (SubmissionResult result : all.results()) {
+    for (SubmissionResult result : classResults.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
-        Path sources = all.folder(result).resolve("src");
+        Path sources = classResults.folder(result).resolve("src");
         SortedSet<String> missing = detector.notSubmitted(sources);
         notSubmittedById.put(result.id(), missing);
         SortedSet<String> parts = detector.unchangedIn(sources);

@@ -29,7 +29,10 @@ final class FileSelection {
 
   private final SubmissionContent content;
   private final SortedMap<String, byte[]> selected = new TreeMap<>();
-  private final List<String> refusals = new ArrayList<>();
+
+  /** Problems with single files. Any one keeps the whole submission from being graded. */
+  private final List<String> rejectionReasons = new ArrayList<>();
+
   private final List<String> notes = new ArrayList<>();
 
   FileSelection(SubmissionContent content) {
@@ -52,7 +55,7 @@ final class FileSelection {
     });
     addNote(unused, "ignored these files, because no lab package refers to them");
     checkLimits();
-    return new Submission(id, name, origin, selected, refusals, notes);
+    return new Submission(id, name, origin, selected, rejectionReasons, notes);
   }
 
   private void removeKitCopies(SortedMap<String, SourceFile> files) {
@@ -76,7 +79,7 @@ final class FileSelection {
         edited, "ignored your changes to these files, because grading uses the kit's originals");
   }
 
-  /** Outside the graded labs, a file that has a kit file's path may be the student's own. */
+  /** In other packages, a file with a kit file's path may be the student's own, so it is kept. */
   private boolean isKitFileInGradedPackage(Path file) {
     return content.labPackages().contains(file.getName(0).toString()) && KitFiles.isKitFile(file);
   }
@@ -96,7 +99,7 @@ final class FileSelection {
     Map<String, List<byte[]>> byPackage = new HashMap<>();
     files.forEach((path, file) ->
         byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
-    // The search may stop at the size limit, because larger submissions are refused anyway.
+    // The search may stop at the size limit, because larger submissions are rejected anyway.
     return UsedPackages.reachableFrom(content.labPackages(), byPackage, SourceText::of, MAX_BYTES);
   }
 
@@ -104,14 +107,14 @@ final class FileSelection {
     return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
   }
 
-  /** Adds the file to those that are graded, or records why it is refused. */
+  /** Adds the file to those that are graded, or records why it cannot be. */
   private void select(String path, SourceFile source) {
     if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
-      refuse(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));
+      reject(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));
     } else if (!SourceNames.isSafePath(path)) {
-      refuse(path, "file names may contain only letters, digits, _ and $");
+      reject(path, "file names may contain only letters, digits, _ and $");
     } else if (source.isTooLarge()) {
-      refuse(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
+      reject(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
     } else {
       SourceText decoded = SourceText.of(source.bytes());
       if (!decoded.isUnicode()) {
@@ -125,8 +128,8 @@ final class FileSelection {
     }
   }
 
-  private void refuse(String path, String why) {
-    refusals.add(SubmissionNames.quoted(path) + ": " + why);
+  private void reject(String path, String why) {
+    rejectionReasons.add(SubmissionNames.quoted(path) + ": " + why);
   }
 
   private void checkLimits() throws SubmissionRejectedException {
@@ -137,7 +140,7 @@ final class FileSelection {
       throw new SubmissionRejectedException(
           "has more than " + (MAX_BYTES >> 20) + " MB of source files");
     }
-    if (selected.isEmpty() && refusals.isEmpty()) {
+    if (selected.isEmpty() && rejectionReasons.isEmpty()) {
       throw new SubmissionRejectedException("contains only the kit's own files");
     }
   }

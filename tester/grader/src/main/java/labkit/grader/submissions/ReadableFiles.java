@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.FileTree;
 
-/** Makes files readable by a sandbox's user. Symbolic links are not followed. */
+/** Makes files world-readable, for a sandbox's user. It never descends into a linked folder. */
 public final class ReadableFiles {
 
   private static final Set<PosixFilePermission> FILE_PERMISSIONS =
@@ -60,7 +60,6 @@ public final class ReadableFiles {
     }
   }
 
-  /** Creates a world-readable folder. */
   public static void createFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
     Files.setPosixFilePermissions(folder, FOLDER_PERMISSIONS);

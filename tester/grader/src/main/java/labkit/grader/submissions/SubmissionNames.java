@@ -27,7 +27,7 @@ final class SubmissionNames {
   private static final int MAX_PATH_LENGTH = 1_000;
   private static final int MAX_SHOWN_LENGTH = 80;
   private static final int MAX_SHOWN_NAMES = 5;
-  private static final int MAX_ID_LENGTH = 40;
+  private static final int MAX_NAME_PART_LENGTH = 40;
   private static final int HASH_LENGTH = 8;
 
   private SubmissionNames() {}
@@ -40,7 +40,7 @@ final class SubmissionNames {
     return isValidId(name) ? name : asciiId(name) + "-" + hash(name);
   }
 
-  /** The id of a student whose number is unique in the class. */
+  /** The id of a student who has a unique number, such as a user ID. */
   static String id(String name, String number) {
     String id = asciiId(name) + "_" + number;
     return isValidId(id) ? id : asciiId(name) + "-" + hash(name + number);
@@ -78,7 +78,7 @@ final class SubmissionNames {
   }
 
   private static String truncate(String id) {
-    return StringUtils.left(id, MAX_ID_LENGTH);
+    return StringUtils.left(id, MAX_NAME_PART_LENGTH);
   }
 
   private static String hash(String name) {

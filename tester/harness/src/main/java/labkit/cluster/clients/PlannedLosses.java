@@ -17,7 +17,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PlannedLosses implements RequestRelay {
 
-  /** Which message of an RPC is lost. */
   public enum Loss {
     REQUEST,
     REPLY
@@ -30,7 +29,7 @@ public final class PlannedLosses implements RequestRelay {
   private final RelaySteps steps = new RelaySteps();
 
   // Guarded by this.
-  private final Deque<Loss> plan = new ArrayDeque<>();
+  private final Deque<Loss> remainingLosses = new ArrayDeque<>();
   private @Nullable Runnable beforeRetry;
   private int requests;
   private int repliesReceived;
@@ -38,7 +37,6 @@ public final class PlannedLosses implements RequestRelay {
   private boolean mayHaveMissedReply;
   private String lastAnswered = "";
 
-  /** Relays the requests that a client sends over these connections. */
   public PlannedLosses(ClientConnections connections) {
     this.connections = connections;
   }
@@ -51,8 +49,8 @@ public final class PlannedLosses implements RequestRelay {
    *     second is sent
    */
   public synchronized void begin(List<Loss> losses, Runnable beforeRetry) {
-    plan.clear();
-    plan.addAll(losses);
+    remainingLosses.clear();
+    remainingLosses.addAll(losses);
     this.beforeRetry = beforeRetry;
     requests = 0;
     repliesReceived = 0;
@@ -62,7 +60,7 @@ public final class PlannedLosses implements RequestRelay {
   /** Ends the plan once the operation has returned, and waits for the relay to finish its work. */
   public void end() {
     synchronized (this) {
-      plan.clear();
+      remainingLosses.clear();
       beforeRetry = null;
     }
     steps.all().join();
@@ -113,7 +111,7 @@ public final class PlannedLosses implements RequestRelay {
       requests++;
       mayHaveMissedReply |= inFlight > 0;
       inFlight++;
-      loss = plan.poll();
+      loss = remainingLosses.poll();
       if (requests == 2 && beforeRetry != null) {
         steps.add(Executors.callable(beforeRetry));
       }
@@ -132,7 +130,7 @@ public final class PlannedLosses implements RequestRelay {
   private Loss sendAndLose(Request request, Loss loss) throws InterruptedException {
     connections.lose(request.server(), loss == Loss.REQUEST, loss == Loss.REPLY);
     request.sendBy(connections);
-    connections.lose(request.server(), false, false);
+    connections.lose(request.server(), false, false); // stops losing messages
     return loss;
   }
 

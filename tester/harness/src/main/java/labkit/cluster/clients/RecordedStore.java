@@ -23,7 +23,6 @@ public class RecordedStore implements VersionedStore {
   private final VersionedStore clerk;
   private final KvHistoryRecorder history;
 
-  /** Starts recording a clerk's calls as those of the numbered client. */
   public RecordedStore(int client, Cluster cluster, VersionedStore clerk, ClientHistory history) {
     this.client = client;
     this.cluster = cluster;
@@ -125,17 +124,15 @@ public class RecordedStore implements VersionedStore {
     }
   }
 
-  /** Fails the test because the described call returned an error that it must not. */
+  /** Fails the test for a forbidden error. It never returns; callers may write {@code throw}. */
   public final CheckFailedError failOnWrongError(Err err, String call) {
     throw CheckFailedError.fatal("Wrong error %s, returned by %s to client %d", err, call, client);
   }
 
-  /** Formats a call for display. */
   public static String shown(KvInput input) {
     return KvHistoryRecorder.shown(input);
   }
 
-  /** Formats a reply for display. */
   public static String shown(GetReply reply) {
     return reply.err() == Err.OK
         ? "%s, version %d".formatted(quoted(reply.value()), reply.version())

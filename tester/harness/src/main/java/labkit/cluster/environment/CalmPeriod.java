@@ -3,7 +3,7 @@ package labkit.cluster.environment;
 import labkit.simulator.Simulation;
 
 /**
- * A period during which the simulator injects no pauses, slow writes or one-way cuts.
+ * A period during which the simulator injects no pauses, slow writes or one-way partitions.
  *
  * <p>The labs' deadlines apply only to a majority that is up and can communicate. Injected faults
  * can spoil any number of elections in a row, so a test may fail a solution for missing a deadline

@@ -17,21 +17,21 @@ public final class InFlightRpcs {
   private final Map<Long, Thread> handlers = new ConcurrentHashMap<>();
 
   /** Must run on the caller's thread. */
-  public void onCalled(long rpc) {
-    callers.put(rpc, Thread.currentThread());
+  public void onCalled(long rpcNumber) {
+    callers.put(rpcNumber, Thread.currentThread());
   }
 
   /** Must run on the handler's thread. */
-  public void onHandlerStarted(long rpc) {
-    handlers.put(rpc, Thread.currentThread());
+  public void onHandlerStarted(long rpcNumber) {
+    handlers.put(rpcNumber, Thread.currentThread());
   }
 
-  public void onHandlerReturned(long rpc) {
-    handlers.remove(rpc);
+  public void onHandlerReturned(long rpcNumber) {
+    handlers.remove(rpcNumber);
   }
 
-  public void onCallEnded(long rpc) {
-    callers.remove(rpc);
+  public void onCallEnded(long rpcNumber) {
+    callers.remove(rpcNumber);
   }
 
   @Nullable Thread handlerFor(Thread caller) {

@@ -42,12 +42,12 @@ final class LockWaits {
 
   /** Builds the wait-for graph of the threads that are waiting without a timeout. */
   static WaitGraph<OwnedThread> of(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
-    LockWaits all = new LockWaits(threads, rpcs);
+    LockWaits finder = new LockWaits(threads, rpcs);
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {
       switch (owned.thread().getState()) {
-        case WAITING -> waits.put(owned, all.waitOfParked(owned));
-        case BLOCKED -> waits.put(owned, all.waitOfBlocked(owned));
+        case WAITING -> waits.put(owned, finder.waitOfParked(owned));
+        case BLOCKED -> waits.put(owned, finder.waitOfBlocked(owned));
         case NEW, RUNNABLE, TIMED_WAITING, TERMINATED -> {}
       }
     }
@@ -63,7 +63,7 @@ final class LockWaits {
     }
     StackTraceElement[] stack = thread.getStackTrace();
     if (KitMethod.AWAIT_REPLY.isOnStack(stack)) {
-      Thread handler = rpcs.map(open -> open.handlerFor(thread)).orElse(null);
+      Thread handler = rpcs.map(calls -> calls.handlerFor(thread)).orElse(null);
       return new Wait<>(owned, Resource.REPLY, blocker, find(other -> other == handler));
     }
     // SEND is ApplyChannel.send(), which waits for the service to receive.

@@ -19,10 +19,11 @@ public interface AttackTarget extends RaftGroup {
   }
 
   /**
-   * Submits commands to a server, if it accepts them, and waits at most {@code time} until the
-   * given number of servers have executed them.
+   * Submits commands to a server, if it accepts them, and waits until they are executed or the
+   * timeout passes. Only Lab 3 uses {@code replicaCount}, the number of servers to wait for.
    */
-  void execute(int server, int commands, int servers, Duration time) throws InterruptedException;
+  void execute(int server, int commandCount, int replicaCount, Duration timeout)
+      throws InterruptedException;
 
   /** Checks that all servers can agree on a new command, and ends the test. */
   default void endInAgreement() throws InterruptedException {

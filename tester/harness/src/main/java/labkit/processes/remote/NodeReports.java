@@ -14,7 +14,7 @@ import labkit.processes.Reports;
 import trace.Probe;
 
 /**
- * Handles the reports and misbehavior of a node, a server's or clerk's process. The first fault
+ * Handles the reports and misbehavior of a node (a server's or clerk's process). The first fault
  * fails the test with a message that names the node, and later faults are ignored as consequences.
  *
  * <p>Threading: any thread.
@@ -57,7 +57,7 @@ final class NodeReports implements Reports {
   @Override
   public boolean startsProcess() {
     process.onChildStarted();
-    return true;
+    return true; // unused, but having a result makes the node wait for this call
   }
 
   @Override

@@ -18,13 +18,13 @@ public final class ServerNodes implements ServerProcesses {
 
   @Override
   public ServerFactory servers(ServerFactory local, int count) {
-    ByteArrayOutputStream lambda = new ByteArrayOutputStream();
-    try (LambdaOutput out = new LambdaOutput(lambda)) {
+    ByteArrayOutputStream serialized = new ByteArrayOutputStream();
+    try (LambdaOutput out = new LambdaOutput(serialized)) {
       out.writeObject(local);
     } catch (IOException _) {
       return local;
     }
-    return ServerPrograms.inProcesses(ServerFactory.class, lambda.toByteArray(), count);
+    return ServerPrograms.inProcesses(ServerFactory.class, serialized.toByteArray(), count);
   }
 
   /** Serializes a lambda that captures only numbers, strings, enums and other such lambdas. */
@@ -36,12 +36,12 @@ public final class ServerNodes implements ServerProcesses {
     }
 
     @Override
-    protected Object replaceObject(Object used) throws NotSerializableException {
-      Class<?> type = used.getClass();
+    protected Object replaceObject(Object object) throws NotSerializableException {
+      Class<?> type = object.getClass();
       if (type == SerializedLambda.class
           || type == Object[].class // a lambda's captured arguments
-          || used instanceof Constable) { // immutable, so a copy behaves like the original
-        return used;
+          || object instanceof Constable) { // immutable, so a copy behaves like the original
+        return object;
       }
       throw new NotSerializableException(type.getName());
     }

@@ -63,7 +63,7 @@ public final class JUnitTestExecutor implements TestExecutor {
     return collector.outcome(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /** A test in a {@code @Nested} class is selected through its owner, and then filtered by name. */
+  /** A {@code @Nested} test is selected through its outer class, and then filtered by name. */
   private static DiscoverySelector selector(LoadedTest test) {
     return test.method().getDeclaringClass().isAssignableFrom(test.owner())
         ? DiscoverySelectors.selectMethod(test.owner(), test.method())

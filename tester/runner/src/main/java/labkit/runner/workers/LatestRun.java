@@ -12,7 +12,7 @@ import labkit.runner.execution.FailureText;
 /**
  * A snapshot of the global state that the last test run left behind. The next run overwrites that
  * state, so code that reruns a test saves it first, and restores it if the report should still
- * describe the original run.
+ * describe the original run. The static methods read the current state, not a snapshot.
  *
  * @param notes the kit's notes about the run's failure
  */

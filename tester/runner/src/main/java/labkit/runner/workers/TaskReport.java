@@ -47,7 +47,6 @@ final class TaskReport {
   private Optional<SimilarRun> similarRun = Optional.empty();
   private volatile @Nullable SavedFailure saved;
 
-  /** The original failure, kept in case the user interrupts the reruns that analyze it. */
   private record SavedFailure(Failure failure, LatestRun run) {}
 
   TaskReport(WorkerSetup setup, Task task) {
@@ -73,7 +72,7 @@ final class TaskReport {
     failure = cause;
   }
 
-  /** Keeps the latest run's failure, in case the task is aborted during a rerun. */
+  /** Keeps the latest run's failure, in case the user interrupts the reruns that analyze it. */
   void saveFailure(Failure cause) {
     saved = new SavedFailure(cause, LatestRun.save());
   }
@@ -119,11 +118,12 @@ final class TaskReport {
     List<String> notes = TestOutput.explanation();
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
-    boolean isSlow = overload != null && overload.explains(cause);
-    boolean mayBeLoad =
+    boolean wasSlowedByLoad = overload != null && overload.explains(cause);
+    boolean mayBeCausedByLoad =
         setup.simulation() == null
             && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
-    return new Details(notes, minimized, serverStateLines(lines), files, isSlow, mayBeLoad);
+    return new Details(
+        notes, minimized, serverStateLines(lines), files, wasSlowedByLoad, mayBeCausedByLoad);
   }
 
   // ---- Aborted tasks
@@ -213,8 +213,8 @@ final class TaskReport {
   }
 
   private String replay() {
-    String only = setup.simulation() == null ? "" : setup.simulation().only();
-    return task.replay().forSeed(task.seed(), only);
+    String allowedFaults = setup.simulation() == null ? "" : setup.simulation().only();
+    return task.replay().forSeed(task.seed(), allowedFaults);
   }
 
   /** Such as {@code TestBasic4A (1.20s)}. */

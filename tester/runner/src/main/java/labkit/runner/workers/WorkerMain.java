@@ -46,7 +46,7 @@ public final class WorkerMain implements ExitDetector.Listener {
 
   private final BoundedLineReader in;
   private final OutputStream out;
-  private final String token;
+  private final String linePrefix;
   private final WorkerSetup setup;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
@@ -54,10 +54,10 @@ public final class WorkerMain implements ExitDetector.Listener {
   /** Once set, only the final result may be sent. Guarded by this. */
   private boolean isEnding;
 
-  private WorkerMain(BoundedLineReader in, OutputStream out, String token, WorkerSetup setup) {
+  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix, WorkerSetup setup) {
     this.in = in;
     this.out = out;
-    this.token = token;
+    this.linePrefix = linePrefix;
     this.setup = setup;
   }
 
@@ -65,13 +65,13 @@ public final class WorkerMain implements ExitDetector.Listener {
     serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
   }
 
-  /** Reads the token and the setup, then serves requests until the process ends. */
+  /** Reads the prefix for its messages and the setup, then serves until the process ends. */
   static void serve(InputStream from, OutputStream to) throws IOException, InterruptedException {
     BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
-    String token = in.readLine();
+    String linePrefix = in.readLine();
     String setup = in.readLine();
-    if (token != null && setup != null) {
-      new WorkerMain(in, to, token, GSON.fromJson(setup, WorkerSetup.class)).serve();
+    if (linePrefix != null && setup != null) {
+      new WorkerMain(in, to, linePrefix, GSON.fromJson(setup, WorkerSetup.class)).serve();
     }
   }
 
@@ -195,7 +195,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   /** Writes and flushes a whole message, so that it survives a crash. */
   private synchronized void send(WorkerMessage message) {
     try {
-      out.write((token + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
+      out.write((linePrefix + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
     } catch (IOException _) { // the parent has exited
       Runtime.getRuntime().halt(EXIT_ABORTED);
@@ -222,7 +222,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   }
 
   private void abort(Failure reason) {
-    abort(new Worker.Stop(reason, false));
+    abort(new Worker.Stop(reason, /* wantsThreadDump= */ false));
   }
 
   private void abort(Worker.Stop stop) {

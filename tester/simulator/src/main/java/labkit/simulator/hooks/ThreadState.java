@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadState {
 
-  /** From high bits to low, an epoch holds the run's number, a slot and a time. */
+  /** From high bits to low, an {@link #epoch} holds the run's number, a slot and a time. */
   private static final int SLOT_SHIFT = 32;
 
   /** The run's number ensures that accesses left over from earlier runs never match. */
@@ -45,7 +45,7 @@ public final class ThreadState {
   /** Whether the thread is in an optimistic read of a StampedLock. */
   boolean isInOptimisticRead;
 
-  /** The concurrent map that the thread is calling, if any. */
+  /** The concurrent map (or view of one) that the thread is reading, if any. */
   @Nullable Object currentMap;
 
   @Nullable Object currentMapKey;
@@ -84,7 +84,7 @@ public final class ThreadState {
     return Access.of(kind, site, heldLocks.context());
   }
 
-  /** Notes an access, which the next release must publish. */
+  /** Notes an access, which the next release must publish. {@code site} is its code location. */
   void onAccess(Object variable, int site) {
     hasUnreleasedWork = true;
     detector.stacks.record(variable, this, site);

@@ -4,7 +4,7 @@ import java.util.Arrays;
 
 /**
  * Operations on vector clocks, which are arrays of times indexed by slot (one per thread); missing
- * entries are zero. The arrays are immutable, so threads with equal clocks can share one.
+ * entries are zero. The arrays are never modified, so threads with equal clocks can share one.
  */
 final class VectorClock {
 
