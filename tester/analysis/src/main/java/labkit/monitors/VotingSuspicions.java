@@ -92,7 +92,7 @@ final class VotingSuspicions {
 
     /** Whether the candidate's log is certainly at least as up to date as the voter's. */
     private static boolean isUpToDate(RaftExchange rpc, ServerFacts voter) {
-      int term = voter.log.termAt(voter.logLengthBound());
+      int term = voter.log.termAt(voter.logLengthBound()); // negative if unknown
       return voter.isLogLengthBounded()
           && (voter.logLengthBound() == 0
               || (rpc.lastIndex >= voter.logLengthBound()
@@ -117,16 +117,16 @@ final class VotingSuspicions {
     /** Shorter than any election timeout, so the server cannot have stepped down and timed out. */
     private static final long RECENT_NANOS = 120_000_000;
 
-    private final Map<Integer, Long> lastSentAsLeader = new HashMap<>();
+    private final Map<Integer, Long> lastLeaderRpcNanos = new HashMap<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isFromLeader()) {
-        lastSentAsLeader.put(from.id, facts.nowNanos());
+        lastLeaderRpcNanos.put(from.id, facts.nowNanos());
       } else if (from.isNewElection(rpc)
           && from.leadership().term == rpc.term - 1
           && from.maxTermSent() < rpc.term
-          && facts.nowNanos() - lastSentAsLeader.getOrDefault(from.id, 0L) < RECENT_NANOS) {
+          && facts.nowNanos() - lastLeaderRpcNanos.getOrDefault(from.id, 0L) < RECENT_NANOS) {
         reportSuspicion(from, ViolationKind.LEADER_STARTED_ELECTION, from.leadership().term);
       }
     }
@@ -141,7 +141,7 @@ final class VotingSuspicions {
     private static final int MAX_IGNORED_REPLIES = 10;
     private static final long MAX_STEP_DOWN_NANOS = 1_500_000_000;
 
-    /** Each streak's value is the leader's term. */
+    /** By leader and follower, consecutive replies from a later term, with the leader's term. */
     private final Streaks<Integer> laterTermReplies = new Streaks<>();
 
     @Override

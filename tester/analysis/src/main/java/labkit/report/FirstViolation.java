@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
  * @param sinceNanos when it began
  * @param detectedNanos when it was detected, which is later for a liveness problem
  * @param isSure whether it is certainly a bug, rather than only suspicious
- * @param label a short description for the servers' lanes (their rows in the timeline)
+ * @param label a short description for the servers' lanes (timeline rows); empty for a deadlock
+ * @param evidence the supporting details; may be empty
  * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
@@ -36,7 +37,7 @@ record FirstViolation(
     @Nullable Integer shard,
     Set<RecordedRpc> messages) {
 
-  /** The violation that best explains the failure, if the monitors found any. */
+  /** The violation that best explains the failure, if the invariant monitors found any. */
   static Optional<FirstViolation> fromMonitors(Timeline timeline) {
     return timeline.topViolation().map(violation -> of(timeline, violation));
   }
@@ -147,8 +148,8 @@ record FirstViolation(
   static Optional<FirstViolation> fromDeadlock(Timeline timeline) {
     return timeline
         .deadlock()
-        .map(warned -> {
-          Set<Integer> cycle = new HashSet<>(warned.servers());
+        .map(deadlock -> {
+          Set<Integer> cycle = new HashSet<>(deadlock.servers());
           Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
           long cycleNanos =
               calls.stream()
@@ -156,7 +157,7 @@ record FirstViolation(
                   .max()
                   .orElseGet(() -> lastActivityNanos(timeline, cycle));
           return new FirstViolation(
-              cycleNanos, cycleNanos, true, "", "", warned.servers(), null, calls);
+              cycleNanos, cycleNanos, true, "", "", deadlock.servers(), null, calls);
         });
   }
 

@@ -24,7 +24,7 @@ import shardkv.ShardConfig;
 
 /**
  * Selects the last events before a failure that are likely to matter, formatted as in the text log.
- * Messages are omitted, and a series of similar events is collapsed to its first and last.
+ * Most RPCs are omitted, and a series of similar events is collapsed to its first and last.
  */
 final class LastEvents {
 
@@ -234,14 +234,14 @@ final class LastEvents {
   private static List<String> newest(List<Line> lines, int maxLines) {
     long priorityLines = lines.stream().filter(LastEvents::hasPriority).count();
     long reserved = Math.min(priorityLines, maxLines / 2);
-    long free = maxLines - reserved;
+    long unreserved = maxLines - reserved;
     Deque<String> newest = new ArrayDeque<>();
     for (Line line : lines.reversed()) {
       if (hasPriority(line) && reserved > 0) {
         reserved--;
         newest.addFirst(line.text());
-      } else if (free > 0) {
-        free--;
+      } else if (unreserved > 0) {
+        unreserved--;
         newest.addFirst(line.text());
       }
     }

@@ -23,7 +23,7 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
 
-/** Converts RPCs to the columns of {@link PageData.Messages}. */
+/** Converts RPCs for the timeline page, to the columns of {@link PageData.Messages}. */
 final class PageMessages {
 
   private static final long NEVER = -1;
@@ -130,7 +130,7 @@ final class PageMessages {
 
   private static int encodeResult(RaftReply reply) {
     return switch (reply.result()) {
-      case YES -> 1;
+      case YES -> 1; // granted or accepted
       case NO -> 0;
       case PARTLY, UNKNOWN -> UNKNOWN;
     };

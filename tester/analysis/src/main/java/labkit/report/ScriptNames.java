@@ -65,20 +65,20 @@ final class ScriptNames {
         : Optional.of("S" + ServerId.of(position + 1, ServerId.numberOf(id)));
   }
 
-  /** Gives a client a name such as {@code C0} if it has none. Empty if all names are in use. */
-  Optional<String> assignClient(int number, long nanos) {
-    if (number < 0) {
+  /** The client's name, such as {@code C0}, assigned on first use; empty if none is free then. */
+  Optional<String> assignClient(int client, long atNanos) {
+    if (client < 0) {
       return Optional.empty();
     }
-    if (!scriptNumberByClient.containsKey(number)) {
-      Optional<Integer> free = findUnusedNumber(nanos);
+    if (!scriptNumberByClient.containsKey(client)) {
+      Optional<Integer> free = findUnusedNumber(atNanos);
       if (free.isEmpty()) {
         return Optional.empty();
       }
       scriptNumberByClient.values().remove(free.get());
-      scriptNumberByClient.put(number, free.get());
+      scriptNumberByClient.put(client, free.get());
     }
-    return Optional.of("C" + scriptNumberByClient.get(number));
+    return Optional.of("C" + scriptNumberByClient.get(client));
   }
 
   private Optional<Integer> findUnusedNumber(long nanos) {

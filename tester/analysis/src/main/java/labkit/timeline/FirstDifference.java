@@ -37,7 +37,7 @@ public record FirstDifference(long atMicros, String here, String there) {
     return Optional.empty();
   }
 
-  /** What happened in the other run to an RPC that was lost in the first. */
+  /** If the event is the loss of an RPC, describes the reply that it got in the other run. */
   private static Optional<String> outcomeIn(Timeline other, Event event) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();

@@ -32,7 +32,7 @@ public final class ShardOwners {
    *
    * @param serving the groups that serve it; more than one is a bug
    * @param frozen if none serves it, the groups that have frozen it
-   * @param missing if it stays unserved for long, why no group has installed it; otherwise empty
+   * @param missing why no group has installed it, if it stays unserved for long; otherwise empty
    */
   public record Phase(long atMicros, List<Integer> serving, List<Integer> frozen, String missing) {}
 
@@ -42,7 +42,7 @@ public final class ShardOwners {
 
   private record StepRequest(ShardStep step, RecordedRpc rpc) {
 
-    /** Empty if the group has not replied. */
+    /** The reply's outcome field, such as OK; empty if the group has not replied. */
     Optional<String> outcome() {
       return rpc.replyPayload().flatMap(reply -> MessageFields.of(reply).text("outcome"));
     }
@@ -71,14 +71,14 @@ public final class ShardOwners {
       ShardStep.of(rpc.sent()).ifPresent(step -> owners.requests.add(new StepRequest(step, rpc)));
     }
     Map<Long, StepRequest> confirmedByEvent = owners.confirmed();
-    boolean areAllRecognized = UnrecognizedMessages.shardNote(timeline).isEmpty();
-    if (!areAllRecognized && confirmedByEvent.values().stream().noneMatch(StepRequest::isInstall)) {
+    boolean hasOnlyKnownRpcs = UnrecognizedMessages.shardNote(timeline).isEmpty();
+    if (!hasOnlyKnownRpcs && confirmedByEvent.values().stream().noneMatch(StepRequest::isInstall)) {
       return Collections.emptySortedMap(); // the solution moves shards with its own RPCs
     }
     IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : count).forEach(owners::getOrCreateShard);
     confirmedByEvent.values().forEach(request -> owners.getOrCreateShard(request.step.shard()));
-    // If migration steps may have been evicted, the first group may no longer own every shard at
-    // the start of the log, so assume no owner. Monitors (the log's listener) keep those events.
+    // If the log has dropped old migration steps, the initial owner is unknown. A listener (the
+    // monitors) retains them for the log. Buffers with negative IDs hold no server's events.
     EventLog log = timeline.recording().log();
     boolean hasAllSteps =
         log.hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
@@ -92,8 +92,8 @@ public final class ShardOwners {
         default -> {}
       }
     }
-    if (areAllRecognized) {
-      owners.shards.keySet().forEach(shard -> owners.addMissingSteps(shard, timeline.endMicros()));
+    if (hasOnlyKnownRpcs) {
+      owners.shards.keySet().forEach(shard -> owners.explainUnserved(shard, timeline.endMicros()));
     }
     return Collections.unmodifiableSortedMap(owners.shards);
   }
@@ -106,20 +106,20 @@ public final class ShardOwners {
         .collect(Collectors.toMap(it -> it.rpc.answered().orElseThrow().number(), it -> it));
   }
 
-  /** Finds the missing step for each long phase in which no group serves the shard. */
-  private void addMissingSteps(int shard, long endMicros) {
+  /** Adds the reason to each long phase in which no group serves the shard. */
+  private void explainUnserved(int shard, long endMicros) {
     List<Phase> phases = getOrCreateShard(shard).phases;
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);
       long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : endMicros;
       if (phase.serving.isEmpty() && untilMicros - phase.atMicros >= STUCK_MICROS) {
-        String missing = describeMissingStep(shard, phase.atMicros, untilMicros);
-        phases.set(i, new Phase(phase.atMicros, phase.serving, phase.frozen, missing));
+        String reason = whyNotInstalled(shard, phase.atMicros, untilMicros);
+        phases.set(i, new Phase(phase.atMicros, phase.serving, phase.frozen, reason));
       }
     }
   }
 
-  private String describeMissingStep(int shard, long fromMicros, long untilMicros) {
+  private String whyNotInstalled(int shard, long fromMicros, long untilMicros) {
     return requests.reversed().stream()
         .filter(it -> it.isInstall() && it.step.shard() == shard)
         .filter(it -> fromMicros <= it.rpc.sentMicros() && it.rpc.sentMicros() < untilMicros)

@@ -38,23 +38,23 @@ final class KeyExplainer {
 
   /** Uses binary search, which works because later replies cannot make an illegal history legal. */
   private long findFirstIllegalStamp() {
-    long[] ends =
+    long[] returnStamps =
         history.stream()
             .mapToLong(KeyOperation::returnStamp)
-            .filter(end -> end != Operation.NEVER)
+            .filter(stamp -> stamp != Operation.NEVER)
             .sorted()
             .toArray();
     int low = 0;
-    int high = ends.length - 1;
+    int high = returnStamps.length - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (factsUpTo(ends[middle]).isLinearizable()) {
+      if (factsUpTo(returnStamps[middle]).isLinearizable()) {
         low = middle + 1;
       } else {
         high = middle;
       }
     }
-    return ends[low];
+    return returnStamps[low];
   }
 
   private VersionFacts factsUpTo(long stamp) {

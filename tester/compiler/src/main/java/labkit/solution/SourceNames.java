@@ -11,8 +11,8 @@ public final class SourceNames {
   private SourceNames() {}
 
   /**
-   * Whether a path consists only of Java identifier characters, dots, hyphens and separators, so
-   * that every shell and compiler treats it the same way.
+   * Whether a path consists only of Java identifier characters, dots, hyphens and separators. It
+   * then has no spaces, quotes or control characters, but it may contain {@code $}.
    */
   public static boolean isSafePath(String path) {
     return path.replace(File.separatorChar, '/')

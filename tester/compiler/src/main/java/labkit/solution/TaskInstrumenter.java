@@ -37,7 +37,7 @@ public final class TaskInstrumenter {
 
   private TaskInstrumenter() {}
 
-  /** Instruments all classes in a folder, except the labs' tests. */
+  /** Instruments a folder's classes in place, except the kit's own, such as the labs' tests. */
   public static void instrumentFolder(Path folder, Collection<Path> libraries) throws IOException {
     List<URL> urls = new ArrayList<>();
     urls.add(folder.toUri().toURL());
@@ -68,10 +68,10 @@ public final class TaskInstrumenter {
 
   /** Returns the instrumented class, or empty if it needs no change. */
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
-    Optional<byte[]> afterFirstPass = TaskSubclassInstrumenter.instrument(classFile, bytes);
-    ClassModel model = classFile.parse(afterFirstPass.orElse(bytes));
+    Optional<byte[]> afterSubclassPass = TaskSubclassInstrumenter.instrument(classFile, bytes);
+    ClassModel model = classFile.parse(afterSubclassPass.orElse(bytes));
     if (model.methods().stream().noneMatch(TaskInstrumenter::submitsTasks)) {
-      return afterFirstPass;
+      return afterSubclassPass;
     }
     MethodReferenceRewriter references = new MethodReferenceRewriter(model, "watched$");
     return Optional.of(

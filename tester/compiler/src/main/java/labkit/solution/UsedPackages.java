@@ -54,8 +54,8 @@ public final class UsedPackages {
   }
 
   /**
-   * The packages that the text may refer to. {@code a.b.C} could mean a, b or a.b, but it is not a
-   * mention of a if a.b belongs to the kit, as kvraft.rpc does.
+   * The packages that the text may refer to. {@code x.y.C} counts for x, y and x.y, except that it
+   * does not count for x if x.y is one of the kit's packages, such as kvraft.rpc.
    */
   private static Set<String> mentioned(String text, Set<String> packages) {
     Set<String> mentioned = new HashSet<>();

@@ -34,13 +34,13 @@ public final class OneLine {
     return line.toString();
   }
 
-  /** Truncates a string if it is too long, appending {@code bytes} as its full size. */
-  public static String abbreviate(String text, int maxLength, int bytes) {
+  /** Truncates long text and appends its full size. Does not escape anything. */
+  public static String abbreviate(String text, int maxLength, int fullBytes) {
     if (text.length() <= maxLength) {
       return text;
     }
     return text.substring(0, safeLength(text, maxLength))
-        + String.format(Locale.ROOT, "%s (%,d bytes)", ELLIPSIS, bytes);
+        + String.format(Locale.ROOT, "%s (%,d bytes)", ELLIPSIS, fullBytes);
   }
 
   // Shortens the length by one if cutting there would split a surrogate pair.

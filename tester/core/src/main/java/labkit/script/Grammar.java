@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * The kinds of line that a lab's scripts may contain.
+ * The kinds of line that a lab's scenario scripts may contain.
  *
  * @param lab the lab's name in error messages; empty for {@link #ALL_LABS}
  * @param all the syntax of each kind of line
@@ -37,7 +37,7 @@ public record Grammar(String lab, List<Syntax> all) {
             .toList());
   }
 
-  /** Keeps only one verb's forms, under a new verb. This derives await from expect. */
+  /** Keeps the lines that start with one verb, and renames it: "expect ..." gives "await ...". */
   Grammar onlyVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,
@@ -58,8 +58,7 @@ public record Grammar(String lab, List<Syntax> all) {
     return isConfigurable ? DEFAULT_SERVERS : 1;
   }
 
-  /** Parses a line that has been split into words. */
-  Action parse(List<String> words, int servers, int groups) throws ScriptException {
+  Action parse(List<String> words, int serverCount, int groupCount) throws ScriptException {
     for (String word : words) {
       if (word.startsWith("\"")) { // quotes are reserved for a future script format
         throw new ScriptException("remove the quotation marks; an argument must be a single word");
@@ -67,7 +66,7 @@ public record Grammar(String lab, List<Syntax> all) {
     }
     for (Syntax syntax : all) {
       if (syntax.matches(words)) {
-        return syntax.parse(words, servers, groups);
+        return syntax.parse(words, serverCount, groupCount);
       }
     }
     for (Syntax syntax : Syntax.ALL) {

@@ -15,9 +15,9 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 
 /**
- * Selects the tests to audit, and applies the findings to a result. An audit reruns a test with
- * each server in its own process, to catch servers that share memory. Only tests that passed on
- * every seed are audited, since the others have already failed.
+ * Selects the tests to audit, and applies the findings (pass or fail) to a result. An audit reruns
+ * a test with each server in its own process, to catch servers that share memory. Only tests that
+ * passed on every seed are audited, since the others have already failed.
  *
  * @param raft whether Lab 4 runs on the student's Raft, the kit's or both
  */
@@ -56,8 +56,8 @@ public record Audits(RaftSetting raft) {
           "TestContractVersions4C", Set.of("TestSnapshotRecover4C"));
 
   /**
-   * Also applies if Lab 4 runs on the submission's own Raft: TestContractVersions4C crashes every
-   * server, so it covers Raft's persistence too.
+   * Added to SUBSUMED if Lab 4 runs on the submission's own Raft: TestContractVersions4C crashes
+   * every server, so it covers Raft's persistence too.
    */
   private static final Map<String, Set<String>> SUBSUMED_WITH_OWN_RAFT =
       Map.of("TestContractVersions4C", Set.of("TestPersist13C"));
@@ -75,10 +75,7 @@ public record Audits(RaftSetting raft) {
             .toList();
   }
 
-  /**
-   * The tests still to be audited; none once an audit has failed, since a person must then review
-   * the submission.
-   */
+  /** The tests still to audit; none once an audit has failed, since a person must then review. */
   public List<String> pendingTests(SubmissionResult result, AuditFile audit) {
     List<String> passed = auditableTests(result);
     return failedAudits(result, audit).isEmpty()
@@ -103,7 +100,7 @@ public record Audits(RaftSetting raft) {
         .anyMatch(narrower -> narrower.equals(test) || subsumes(narrower, test));
   }
 
-  /** Whether the tests that this test subsumes were audited instead, as earlier kits did. */
+  /** Whether the tests that this test subsumes were audited instead, as in earlier releases. */
   private boolean areSubsumedTestsAudited(String test, List<String> passed, AuditFile audit) {
     List<String> subsumed = passed.stream().filter(subsumedBy(test)::contains).toList();
     return !subsumed.isEmpty()

@@ -47,12 +47,9 @@ record GradingSettings(
     return plan.labs(testList);
   }
 
-  /**
-   * A compiled submission's class path for each Raft implementation (the student's or the kit's);
-   * empty if classes are missing.
-   */
-  Map<RaftImplementation, String> classPaths(String id) {
-    return kit.classPaths(resultsFolder.submissionFolder(id), rafts());
+  /** The submission's class path with each Raft (its own or the kit's); empty if not compiled. */
+  Map<RaftImplementation, String> classPaths(String submissionId) {
+    return kit.classPaths(resultsFolder.submissionFolder(submissionId), rafts());
   }
 
   Set<RaftImplementation> rafts() {

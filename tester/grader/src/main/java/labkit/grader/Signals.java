@@ -26,14 +26,14 @@ final class Signals {
    */
   static boolean runInterruptibly(Runnable stop, Work work)
       throws IOException, InterruptedException {
-    Thread worker = Thread.currentThread();
+    Thread workThread = Thread.currentThread();
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
               isShuttingDown = true;
               stop.run();
               try {
-                worker.join(SHUTDOWN_TIMEOUT_MS);
+                workThread.join(SHUTDOWN_TIMEOUT_MS);
               } catch (InterruptedException _) {
                 // Exit without waiting.
               }

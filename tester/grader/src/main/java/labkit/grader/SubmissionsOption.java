@@ -22,10 +22,7 @@ final class SubmissionsOption {
       description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /**
-   * The class's submission ids; throws if there are none. A student who already has results keeps
-   * the same id.
-   */
+  /** The submissions' ids; throws if there are none. A student with results keeps the same id. */
   List<String> ids(ResultsFolder out) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
@@ -42,7 +39,7 @@ final class SubmissionsOption {
     return all;
   }
 
-  /** Reads these submissions, limited to the packages that the plan's labs need. */
+  /** Reads the packages that the plan's labs need, adding any that students got precompiled. */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
     Map<String, Submission> all =
         Submission.readAll(folder, settings.resultsFolder()::hasSubmission, settings.labs())

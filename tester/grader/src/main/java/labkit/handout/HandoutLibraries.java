@@ -26,7 +26,7 @@ import labkit.ProjectLayout;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
 
-/** The folder {@code lib} of a handout: the compiled kit, its sources, and its libraries. */
+/** The {@code lib} folder of the students' starter project: the kit, its sources and libraries. */
 final class HandoutLibraries {
 
   /**
@@ -85,10 +85,10 @@ final class HandoutLibraries {
   /**
    * Writes the jars, and their third-party notices beside the folder.
    *
-   * @param classes has a folder of classes for each precompiled package
+   * @param classesRoot has a subfolder of classes for each precompiled package
    * @param precompiled the packages that students receive precompiled
    */
-  void write(Path classes, Set<String> precompiled) throws IOException {
+  void write(Path classesRoot, Set<String> precompiled) throws IOException {
     Files.createDirectories(folder);
     for (Path library : libraries) {
       Files.copy(library, folder.resolve(library.getFileName()));
@@ -100,7 +100,7 @@ final class HandoutLibraries {
     writeSources();
     for (String name : precompiled) {
       Path jar = folder.resolve(GivenPackages.jar(name).getFileName());
-      Archive.write(jar, classes.resolve(name), classes.resolve(name));
+      Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
       kitJars.add(jar);
     }
   }
@@ -145,7 +145,7 @@ final class HandoutLibraries {
     for (Path root : TesterSources.roots()) {
       addSources(root, _ -> true, entries);
     }
-    addSources(project.mainSources(), KitFiles::isContract, entries);
+    addSources(project.mainSources(), KitFiles::isContract, entries); // what students code against
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }
 

@@ -22,15 +22,15 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** The network lets a delayed reply survive its server's crash, however short the delay. */
+  /** Holding a reply back, however briefly, makes the network deliver it after a crash. */
   private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;
   private final NetworkRecorder recorder;
   private final TestRun run;
-  private final int client; // its number in the history
+  private final int client; // its number in the history of operations
 
-  private record Connection(String name, ClientEnd end) {}
+  private record Connection(String endName, ClientEnd end) {}
 
   // Guarded by this.
   private final Map<String, Connection> byServer = new HashMap<>();
@@ -84,7 +84,6 @@ public final class ClientConnections implements Servers {
     setConnected(false);
   }
 
-  /** Reconnects the client to all servers. */
   public void connect() {
     run.events().add(new Event.ClientReachChanged(client, List.of(), true));
     setConnected(true);
@@ -93,17 +92,17 @@ public final class ClientConnections implements Servers {
   private synchronized void setConnected(boolean isEnabled) {
     isConnected = isEnabled;
     if (!isClosed) {
-      byServer.values().forEach(connection -> network.enable(connection.name, isEnabled));
+      byServer.values().forEach(connection -> network.enable(connection.endName, isEnabled));
     }
   }
 
   void enable(String server, boolean isEnabled) {
-    network.enable(connection(server).name, isEnabled);
+    network.enable(connection(server).endName, isEnabled);
   }
 
   /** Sets whether the client's future requests to a server, or their replies, are lost. */
   public synchronized void lose(String server, boolean areRequestsLost, boolean areRepliesLost) {
-    String end = connection(server).name;
+    String end = connection(server).endName;
     if (!isClosed) {
       network.loseRequests(end, areRequestsLost);
       network.loseReplies(end, areRepliesLost);
@@ -115,7 +114,7 @@ public final class ClientConnections implements Servers {
     serversAboutToCrash.add(server);
     Connection known = byServer.get(server);
     if (known != null && !isClosed) {
-      network.holdReplies(known.name, REPLY_DELAY);
+      network.holdReplies(known.endName, REPLY_DELAY);
     }
   }
 
@@ -127,6 +126,6 @@ public final class ClientConnections implements Servers {
   /** Closes the connections in the given order, which is the order in which waiting calls fail. */
   synchronized void close(Collection<String> servers) {
     isClosed = true;
-    servers.forEach(server -> network.deleteEnd(connection(server).name));
+    servers.forEach(server -> network.deleteEnd(connection(server).endName));
   }
 }

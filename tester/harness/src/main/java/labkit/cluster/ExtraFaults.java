@@ -7,7 +7,7 @@ import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
 import labrpc.Network;
 
-/** Injects the network faults that FAULTS= asks for. The simulator injects the server faults. */
+/** Injects the network faults that the FAULTS= option asks for; the simulator injects the rest. */
 final class ExtraFaults {
 
   private static final int MAX_CUT_INTERVAL_MS = 3_000;
@@ -42,10 +42,10 @@ final class ExtraFaults {
       int from = random.nextInt(servers.size());
       int to = (from + 1 + random.nextInt(servers.size() - 1)) % servers.size();
       int cutMs = Simulation.choose(ChoiceKind.ONE_WAY, 0, source -> source.nextInt(1, MAX_CUT_MS));
-      if (cutMs > 0) { // 0, the default choice, means no cut
-        servers.cutOneWay(from, to, true);
+      if (cutMs > 0) { // 0 if this fault is ruled out, as when minimizing a failure
+        servers.cutOneWay(from, to, /* isCut= */ true);
         Thread.sleep(cutMs);
-        servers.cutOneWay(from, to, false);
+        servers.cutOneWay(from, to, /* isCut= */ false);
       }
     }
   }

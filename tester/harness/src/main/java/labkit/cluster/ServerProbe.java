@@ -15,7 +15,8 @@ import trace.Probe;
 
 /**
  * Records what servers report as events, and prints the requested topics of their logs. Reports are
- * attributed to the calling thread's server, unless the probe is bound to one instance.
+ * attributed to the calling thread's server, unless the probe is bound to one server instance (a
+ * server from one start to its crash).
  */
 final class ServerProbe extends Probe {
 
@@ -93,40 +94,40 @@ final class ServerProbe extends Probe {
   public void applied(int index, Object command) {
     recordReceived(index);
     addAtSendPosition(new Event.Applied(server(), index, events.commandOrItsText(command)));
-    reportMoment(Moment.APPLIED);
+    offerCrashPoint(Moment.APPLIED);
   }
 
   @Override
   public void snapshotApplied(int index) {
     recordReceived(index);
     addAtSendPosition(new Event.SnapshotApplied(server(), index));
-    reportMoment(Moment.APPLIED);
+    offerCrashPoint(Moment.APPLIED);
   }
 
   @Override
-  public void saved(int newBytes, int snapshotBytes, boolean isNewSnapshot, byte[] written) {
-    boolean hasStateShrunk = newBytes < stateBytes;
-    stateBytes = newBytes;
+  public void saved(int raftBytes, int snapshotBytes, boolean isNewSnapshot, byte[] written) {
+    boolean hasStateShrunk = raftBytes < stateBytes;
+    stateBytes = raftBytes;
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
       MessageJson prefix =
           events.hasListener()
               ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
-      // A shrinking log reveals a new snapshot that is empty or equal to the previous one.
-      boolean mayBeNew = isNewSnapshot || hasStateShrunk;
+      // isNewSnapshot misses an empty or unchanged snapshot, but a shrinking log reveals it.
+      boolean mayBeNewSnapshot = isNewSnapshot || hasStateShrunk;
       add(
           new Event.Saved(
               server(),
-              newBytes,
+              raftBytes,
               snapshotBytes,
               isNewSnapshot,
-              mayBeNew
+              mayBeNewSnapshot
                   ? snapshotIndexInProgress(snapshotBytes == 0)
                   : Event.Saved.NO_SNAPSHOT_INDEX,
               prefix));
     }
-    reportMoment(Moment.SAVED);
+    offerCrashPoint(Moment.SAVED);
   }
 
   private void recordReceived(int index) {
@@ -145,7 +146,7 @@ final class ServerProbe extends Probe {
         : Event.Saved.NO_SNAPSHOT_INDEX;
   }
 
-  /** Adds an event, unless the server has crashed. */
+  /** Adds an event, unless the server has crashed or the test has ended. */
   private void add(Event event) {
     if (!isGone()) {
       events.add(event);
@@ -159,7 +160,7 @@ final class ServerProbe extends Probe {
     }
   }
 
-  private void reportMoment(Moment moment) {
+  private void offerCrashPoint(Moment moment) {
     if (owner() instanceof ServerInstance instance && !instance.isGone()) {
       instance.testRun().crashPoints().onMoment(moment, instance.server());
     }

@@ -14,10 +14,11 @@ public interface Node {
    *
    * @param name the name for its threads
    * @param factory the name of the interface that creates the code under test
-   * @param lambda the serialized factory, or empty to get it from a method of the test class
+   * @param lambda the serialized lambda that implements it, or empty if the test class supplies one
    * @param initialized classes to initialize first, because they may register types with the codec
    * @param topics the solution's log topics to forward
-   * @param reportsApplied whether to report applied commands, if the test cannot see them itself
+   * @param reportsApplied whether to report each command that Raft applies, as the test cannot see
+   *     it
    */
   record Program(
       String name,
@@ -31,7 +32,7 @@ public interface Node {
   /** Exports the factory for the code under test, and returns its object ID. */
   int load(Program program);
 
-  /** Describes where the threads of the code under test are. */
+  /** Describes the source location of each thread of the code under test. */
   String places();
 
   /** The size of the live heap, in bytes. */

@@ -104,7 +104,7 @@ final class Values {
     }
     if (isPassedByReference(declared)) {
       int remoteId = connection.remoteIdOf(value);
-      // A negative number (~id) refers to one of the receiver's own objects.
+      // A proxy goes back to its own process as ~id, which is negative.
       return encodeInt(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
     }
     return Json.encodeAs(declared, value);
@@ -145,7 +145,7 @@ final class Values {
     return decodeJson(declared, bytes);
   }
 
-  /** True for the contracts' interfaces, whose objects stay in their own process. */
+  /** True for a contract (see the class comment), whose objects stay in their own process. */
   private static boolean isPassedByReference(Type declared) {
     return declared instanceof Class<?> type
         && type.isInterface()
@@ -279,15 +279,15 @@ final class Values {
         export(Kill.class, replica.kill()::run));
   }
 
-  private Replica toReplica(ReplicaIds parts) {
+  private Replica toReplica(ReplicaIds ids) {
     List<Service> services =
-        parts.services.entrySet().stream()
+        ids.services.entrySet().stream()
             .map(service ->
                 Service.of(service.getKey(), proxy(RemoteService.class, service.getValue())))
             .toList();
     return new Replica(
         services,
-        parts.raft < 0 ? Optional.empty() : Optional.of(proxy(RaftPeer.class, parts.raft)),
-        proxy(Kill.class, parts.kill)::kill);
+        ids.raft < 0 ? Optional.empty() : Optional.of(proxy(RaftPeer.class, ids.raft)),
+        proxy(Kill.class, ids.kill)::kill);
   }
 }

@@ -16,8 +16,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A JVM that runs one job at a time, and is kept for later tests. It exits when its standard input
- * closes, so it does not outlive this JVM even if this one is killed.
+ * A child JVM that simulates one job (a test method) at a time, and is kept for later tests. It
+ * exits when its standard input closes, so it does not outlive this JVM even if this one is killed.
  */
 final class SimulatorJvm {
 

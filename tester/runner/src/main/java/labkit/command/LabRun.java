@@ -27,8 +27,7 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * Compiles a solution for one lab and runs the lab's tests.
  *
- * @param minimizesThoroughly whether to search thoroughly for the fewest injected faults that cause
- *     a failure
+ * @param minimizesThoroughly whether {@code make why} asked for the faults that a failure needs
  */
 record LabRun(
     Lab lab,

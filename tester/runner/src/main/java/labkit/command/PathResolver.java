@@ -24,7 +24,7 @@ record PathResolver(Path userFolder) {
   CommandLineArgs resolve(CommandLineArgs original) {
     Map<String, String> variables = new LinkedHashMap<>(original.variables());
     variables.replaceAll(
-        (name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
+        (name, value) -> holdsPaths(Variable.named(name)) ? resolveList(value) : value);
     // Unlike other path variables, FOLDER is never a list, so it must not be split at colons.
     variables.computeIfPresent(
         LabRun.FOLDER_VARIABLE, (_, folder) -> resolveOne(expandHome(folder).toString()));
@@ -34,9 +34,9 @@ record PathResolver(Path userFolder) {
       String flag = parts[0].replaceFirst("^--", "-");
       if (flag.equals("-xml") || holdsPaths(Variable.forFlag(flag))) {
         if (parts.length > 1) {
-          flags.set(i, parts[0] + "=" + resolve(parts[1]));
+          flags.set(i, parts[0] + "=" + resolveList(parts[1]));
         } else if (i + 1 < flags.size()) {
-          flags.set(i + 1, resolve(flags.get(i + 1)));
+          flags.set(i + 1, resolveList(flags.get(i + 1)));
         }
       }
     }
@@ -54,13 +54,13 @@ record PathResolver(Path userFolder) {
         : Path.of(original);
   }
 
-  private String resolve(String value) {
+  private String resolveList(String value) {
     return Arrays.stream(value.split(File.pathSeparator))
         .map(this::resolveOne)
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Keeps a path that exists only in the project folder, where earlier releases looked. */
+  /** Leaves a path as is if it exists only in the project folder, where earlier releases looked. */
   private String resolveOne(String original) {
     Path resolved = userFolder.resolve(original);
     return original.isEmpty() || (Files.exists(Path.of(original)) && !Files.exists(resolved))

@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class MachineLoad {
 
-  /** This share of the capacity is used at any load, so that a busy machine makes progress. */
+  /** This share of {@code capacity} may run at any load, so that a busy machine makes progress. */
   private static final double GUARANTEED_SHARE = 0.25;
 
   /** Above this load, more tests would only take CPU time from the running ones. */
@@ -91,7 +91,7 @@ final class MachineLoad {
     return true;
   }
 
-  /** Whether the last test was refused only because the CPU is busy. */
+  /** Whether the last {@link #tryAdmit} returned false only because the CPU is busy. */
   boolean isHoldingBack() {
     return isHoldingBack && !samples.isEmpty() && samples.getLast().load >= BUSY_LOAD;
   }

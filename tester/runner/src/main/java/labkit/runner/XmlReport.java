@@ -51,17 +51,17 @@ final class XmlReport {
   private Map<String, TaskResult> results = new LinkedHashMap<>();
 
   /**
-   * The results of each {@code -count} repetition, by seed. They are all kept, because after Ctrl-C
-   * a parallel test can report a result for an earlier seed.
+   * Results by seed; the {@code -count} flag repeats the tests with consecutive seeds. All are
+   * kept, because after Ctrl-C a parallel test can report a result for an earlier seed.
    */
   private final Map<Long, Map<String, TaskResult>> repetitions = new HashMap<>();
 
   /** Each repetition gets its own file, such as {@code report-2.xml} for the second. */
-  XmlReport(Path file, Suite suite, long seed) {
+  XmlReport(Path file, Suite suite, long firstSeed) {
     this.firstFile = file;
     this.suite = suite;
-    this.firstSeed = seed;
-    beginRepetition(seed);
+    this.firstSeed = firstSeed;
+    beginRepetition(firstSeed);
     write();
   }
 

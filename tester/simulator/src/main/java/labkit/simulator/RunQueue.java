@@ -5,14 +5,16 @@ import java.util.List;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
- * The runnable threads, in the order they will run. A thread that becomes runnable either joins the
- * back of the queue or jumps ahead; that choice does not depend on other threads' choices.
+ * The runnable threads, in the order they will run. Each random decision is a "choice", with its
+ * own ID and random number, so changing one does not shift the others. A choice that departs from
+ * first-in, first-out order is "adverse", and takes effect only if {@link Choices#tryAdverse}
+ * allows it; forbidding choices is how a failure is minimized.
  */
 final class RunQueue {
 
   static final long NOT_PREEMPTED = -1;
 
-  /** With more, a run would take minutes, because each thread waits for all the others to run. */
+  /** With more runnable threads, a run would take minutes, as each waits for all the others. */
   private static final int MAX_RUNNABLE_THREADS = 3000;
 
   /** The middle of the range [0, 1) from which ranks are drawn. */
@@ -42,7 +44,7 @@ final class RunQueue {
     double weight = 1;
 
     /** The ID of the choice that decides what happens when the current time slice ends. */
-    long sliceId;
+    long sliceEndId;
 
     /** Steps (preemption points) left in the current time slice. */
     int stepsLeft;
@@ -50,8 +52,8 @@ final class RunQueue {
     /** Starts small, or short-lived threads would never be preempted. */
     double meanSliceSteps = 1;
 
-    Entry(long key) {
-      super(key);
+    Entry(long choiceIdSeed) {
+      super(choiceIdSeed);
     }
   }
 
@@ -62,7 +64,7 @@ final class RunQueue {
 
   private int pollingCount;
 
-  /** The rank of the most recently demoted thread, which is above every randomly drawn rank. */
+  /** The last demoted thread's rank. It exceeds every drawn rank, so that thread runs last. */
   private double maxRank = 1;
 
   RunQueue(Choices choices, ScheduleParameters parameters, Timers timers) {
@@ -75,11 +77,12 @@ final class RunQueue {
     return threads.isEmpty();
   }
 
-  /** Whether every runnable thread is spinning in a loop; see {@link PollingDetector}. */
+  /** Whether every runnable thread is spinning instead of blocking; see {@link PollingDetector}. */
   boolean areAllPolling() {
     return pollingCount == threads.size();
   }
 
+  /** Whether they have all been spinning for so long that they are probably stuck. */
   boolean areAllInBusyLoops() {
     return threads.stream().allMatch(thread -> thread.polling.isInBusyLoop());
   }
@@ -92,7 +95,7 @@ final class RunQueue {
     return thread;
   }
 
-  /** Draws a new thread's first time slice and its priority. */
+  /** Draws a new thread's first time slice and its priority. Does not queue it. */
   void register(SimulatedThread thread) {
     if (threads.size() >= MAX_RUNNABLE_THREADS) {
       throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_RUNNABLE_THREADS));
@@ -117,37 +120,34 @@ final class RunQueue {
     }
     long id = thread.nextChoiceId(ChoiceKind.ORDER);
     switch (parameters.policy()) {
-      case UNIFORM -> addAtOrLast(thread, id, uniformPosition(thread, id));
-      case WEIGHTS -> addAtOrLast(thread, id, weightedPosition(thread, id));
+      case UNIFORM -> jumpOrAppend(thread, id, uniformPosition(thread, id));
+      case WEIGHTS -> jumpOrAppend(thread, id, weightedPosition(thread, id));
       case THREAD_PRIORITIES -> threads.add(rankPosition(thread), thread);
       case EVENT_PRIORITIES -> addByRank(thread, id);
     }
   }
 
-  private void addAtOrLast(SimulatedThread thread, long id, int position) {
+  private void jumpOrAppend(SimulatedThread thread, long id, int position) {
     boolean overtakes =
         position < threads.size() && choices.tryAdverse(thread, id, ChoiceKind.ORDER, position);
     threads.add(overtakes ? position : threads.size(), thread);
   }
 
   private int uniformPosition(SimulatedThread thread, long id) {
-    int first = takeMinPosition(thread);
+    int first = consumeMinPosition(thread);
     return first + HashRandom.below(choices.hashFor(id), threads.size() + 1 - first);
   }
 
   /** Consumes {@code wasPreempted}: a preempted thread must not run next if another one can. */
-  private int takeMinPosition(SimulatedThread thread) {
+  private int consumeMinPosition(SimulatedThread thread) {
     boolean mustWait = thread.wasPreempted && !threads.isEmpty();
     thread.wasPreempted = false;
     return mustWait ? 1 : 0;
   }
 
-  /**
-   * Walks the queue, and stops at each position with a probability equal to the thread's share of
-   * the weight from there on.
-   */
+  /** Stops at each position with probability equal to the thread's share of the weight left. */
   private int weightedPosition(SimulatedThread thread, long id) {
-    int first = takeMinPosition(thread);
+    int first = consumeMinPosition(thread);
     double remainingWeight = 0;
     for (int position = first; position < threads.size(); position++) {
       remainingWeight += threads.get(position).weight;
@@ -188,7 +188,7 @@ final class RunQueue {
     return position;
   }
 
-  /** Sends a thread that yielded without blocking to the back, so that it cannot starve others. */
+  /** Ranks a yielding thread last, so it cannot starve others. Only priority policies use ranks. */
   void demote(SimulatedThread thread) {
     thread.rank = ++maxRank;
     thread.isRankPreset = true;
@@ -205,7 +205,7 @@ final class RunQueue {
     if (--thread.stepsLeft > 0) {
       return NOT_PREEMPTED;
     }
-    long id = thread.sliceId;
+    long id = thread.sliceEndId;
     // Mixing this hash with 1, 2 and 3 below yields three independent random numbers.
     long hash = choices.hashFor(id);
     double stallProbability = thread.meanSliceSteps / parameters.stepsPerStall();
@@ -219,17 +219,17 @@ final class RunQueue {
       case THREAD_PRIORITIES ->
           preemptByPriority(thread, id, HashRandom.toUnitInterval(HashRandom.mix(hash, 3)));
       case EVENT_PRIORITIES ->
-          preemptByEvent(thread, id, HashRandom.toUnitInterval(HashRandom.mix(hash, 3)));
+          preemptByFreshRank(thread, id, HashRandom.toUnitInterval(HashRandom.mix(hash, 3)));
     };
   }
 
   private void drawTimeSlice(SimulatedThread thread) {
-    thread.sliceId = thread.nextChoiceId(ChoiceKind.YIELD);
+    thread.sliceEndId = thread.nextChoiceId(ChoiceKind.YIELD);
     thread.meanSliceSteps =
         Math.min(parameters.stepsPerTimeSlice(), thread.meanSliceSteps * parameters.sliceGrowth());
     // The mean is reduced by 0.5 because the next statement rounds up.
     double steps =
-        HashRandom.exponential(choices.hashFor(thread.sliceId)) * (thread.meanSliceSteps - 0.5);
+        HashRandom.exponential(choices.hashFor(thread.sliceEndId)) * (thread.meanSliceSteps - 0.5);
     thread.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
   }
 
@@ -257,8 +257,8 @@ final class RunQueue {
     return isPreempted ? 0 : NOT_PREEMPTED;
   }
 
-  /** Gives the thread's next step a random rank, and preempts the thread if another ranks lower. */
-  private long preemptByEvent(SimulatedThread thread, long id, double rank) {
+  /** Under EVENT_PRIORITIES each step has a new rank. Preempts if another thread's is lower. */
+  private long preemptByFreshRank(SimulatedThread thread, long id, double rank) {
     boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)
             || (timers.hasDueTimer() && rank > DEFAULT_RANK);

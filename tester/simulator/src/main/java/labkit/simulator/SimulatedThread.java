@@ -53,7 +53,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   private @Nullable Runnable continuation;
   private boolean isTakingStackTrace;
 
-  /** Whether the JVM has told the thread to retry entering a real monitor. */
+  /** Whether the JVM has woken the thread to retry a real (not simulated) monitor. */
   private volatile boolean isUnblocked;
 
   /** How long {@link #tryYield} asked to pause. {@link #execute} consumes the request. */
@@ -110,7 +110,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     scheduler.queue.add(this);
   }
 
-  /** The host whose clock times the thread's current wait; null if it is waiting for a message. */
+  /** The machine whose clock times the current wait; null for a network delay or a test thread. */
   @Nullable SimulatedHost clockHost() {
     return kitCalls.isInNetwork() ? null : host;
   }
@@ -190,7 +190,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     return !wasPinned;
   }
 
-  /** Lets virtual time pass for this thread while others run. */
+  /** Lets virtual time pass while other threads run, or just advances it if pinned. */
   void pause(long nanos) {
     if (!tryYield(nanos)) {
       scheduler.timers.advance(nanos);
@@ -252,7 +252,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   @Override
   String sourceLocation() {
     return scheduler.runningOrNull() == this
-        ? UserCode.innermostLine(stackTrace()).orElse("") // empty if the kit makes the choice
+        ? UserCode.innermostLine(stackTrace()).orElse("") // empty if only kit code is running
         : place();
   }
 
@@ -288,7 +288,6 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
     return number;
   }
 
-  /** The underlying virtual thread. */
   Thread thread() {
     return thread;
   }

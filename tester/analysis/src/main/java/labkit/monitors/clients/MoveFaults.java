@@ -80,20 +80,20 @@ final class MoveFaults {
             .because("no group has confirmed an install for configuration %d", step.configNum()));
   }
 
-  /** A group that has installed a shard must hand it over, not reply that it has Moved. */
+  /** A group that owns a shard must freeze it, not reply Moved ("its data has already left"). */
   static Optional<Evidence> checkMovedReply(
-      ShardFacts shard, StepRecord refused, Optional<Moment> restart) {
-    ShardStep step = refused.step();
+      ShardFacts shard, StepRecord freeze, Optional<Moment> lastRestart) {
+    ShardStep step = freeze.step();
     return shard
         .lastStep(step.group())
         .filter(last -> last.step().kind() == ShardStep.Kind.INSTALL)
         .filter(last -> last.step().configNum() < step.configNum())
         .map(last -> {
           ViolationKind kind =
-              restart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent()
+              lastRestart.filter(it -> it.eventNumber() > last.at().eventNumber()).isPresent()
                   ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
                   : ViolationKind.OWNERSHIP_FORGOTTEN;
-          return refused
+          return freeze
               .evidence(kind)
               .because(
                   "it installed the shard for configuration %d but rejects a request for configuration %d with Moved",

@@ -59,7 +59,7 @@ final class ShardFacts {
   /** By controller and group, the newest configuration for which a freeze was requested. */
   private final Map<Integer, Map<Integer, Integer>> newestFreezes = new TreeMap<>();
 
-  final Map<String, ConfirmedPut> latestPuts = new HashMap<>();
+  final Map<String, ConfirmedPut> latestPuts = new HashMap<>(); // by key
 
   /** The last group to serve the shard, or -1. */
   int servingGroup = -1;
@@ -68,7 +68,7 @@ final class ShardFacts {
   long lastServedRequestEventNumber;
   long lastServedReplyEventNumber;
 
-  /** When groups began refusing the shard's keys. */
+  /** When groups began refusing the shard's keys, by replying ErrWrongGroup. */
   long refusedSinceNanos = NOT_REFUSED;
 
   int refusingGroup; // the last group to refuse a key
@@ -89,7 +89,10 @@ final class ShardFacts {
     }
   }
 
-  /** A group that a controller asked, instead of the owner, to freeze the shard after this step. */
+  /**
+   * A group that a controller asked to freeze the shard after {@code lastMove}, although the shard
+   * belongs to that move's group.
+   */
   Optional<Integer> wronglyPresumedOwner(ShardStep lastMove) {
     return newestFreezes.values().stream()
         .filter(freezes -> freezes.getOrDefault(lastMove.group(), 0) <= lastMove.configNum())
@@ -118,7 +121,7 @@ final class ShardFacts {
     return confirmedSteps.stream().filter(it -> it.step.group() == group);
   }
 
-  /** The latest freeze or install, which determines the current owner. */
+  /** The last move: the latest confirmed freeze or install, which determines the owner. */
   Optional<StepRecord> lastMove() {
     return lastMove(confirmedSteps.stream());
   }

@@ -8,7 +8,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.Subscribers;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
-/** The monitors that see the requests to all groups of Lab 5. */
+/** The monitors (invariant checks) that see the requests to all of Lab 5's groups. */
 public final class ShardMonitors {
 
   private final ClusterFacts facts;

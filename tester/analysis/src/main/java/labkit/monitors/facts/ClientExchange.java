@@ -33,7 +33,7 @@ public final class ClientExchange {
   public final long sentEventNumber;
   public final long sentNanos;
   private long deliveryEventNumber = -1;
-  private boolean isDeliveredLate;
+  private boolean isDeliveredAfterLoss;
   private Event.@Nullable Loss loss;
   private boolean isAnswered;
   private MessageJson reply = MessageJson.NONE;
@@ -61,7 +61,7 @@ public final class ClientExchange {
 
   /** Whether the request arrived while the client was still waiting for the reply. */
   public boolean isDeliveredWhileAwaited() {
-    return deliveryEventNumber >= 0 && !isDeliveredLate;
+    return deliveryEventNumber >= 0 && !isDeliveredAfterLoss;
   }
 
   /** Why no reply will reach the client, or empty if one has or still can. */
@@ -69,6 +69,7 @@ public final class ClientExchange {
     return Optional.ofNullable(loss);
   }
 
+  /** Whether the server has sent a reply, which may never reach the client. */
   public boolean isAnswered() {
     return isAnswered;
   }
@@ -81,7 +82,7 @@ public final class ClientExchange {
     return replyFields;
   }
 
-  /** The reply's error code, which may be OK, or empty if it is missing or unreadable. */
+  /** The reply's err field, such as "OK"; empty if it is missing or unreadable. */
   public String replyCode() {
     return replyCode;
   }
@@ -123,7 +124,7 @@ public final class ClientExchange {
     switch (event) {
       case Event.Delivered _ -> {
         deliveryEventNumber = eventNumber;
-        isDeliveredLate = loss != null;
+        isDeliveredAfterLoss = loss != null;
       }
       case Event.Answered answered -> {
         isAnswered = true;

@@ -11,10 +11,10 @@ import labkit.grader.marks.SubmissionResult.Status;
  * it, results can be recomputed without the submission's files.
  *
  * @param source the path of the folder or archive that was submitted
- * @param submission the hash of its files; empty if they could not be read
+ * @param submission the hash of the submitted files; empty if they could not be read
  * @param kit the hash of the kit that compiled it
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise
- *     REFUSED or NOT_COMPILED
+ *     NOT_COMPILED, or REFUSED if it is unreadable or breaks a rule
  * @param why the reasons for rejecting the submission
  */
 public record IntakeFile(

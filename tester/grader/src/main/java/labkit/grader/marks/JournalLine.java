@@ -11,8 +11,8 @@ import java.util.regex.Pattern;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 
 /**
- * Formats and parses a journal line: a format number, a checksum and a run. Lines from the earliest
- * kits have no format number.
+ * Formats and parses a line of the grader's journal of completed runs: a format number, a checksum
+ * and a run. Lines from the earliest releases have no format number.
  */
 final class JournalLine {
 
@@ -44,7 +44,7 @@ final class JournalLine {
     return JsonFile.convert(location, JsonParser.parseString(matcher.group(2)), CompletedRun.class);
   }
 
-  /** Checks the format first, so that a newer kit's line is not reported as corrupt. */
+  /** Checks the format first, so that a newer release's line is not reported as corrupt. */
   private static String describeCorruption(String location, String line)
       throws UnknownFormatException {
     if (!(JsonFile.parseOrJsonNull(line) instanceof JsonObject object)) {

@@ -36,8 +36,7 @@ public final class TestList {
     Set<Found<Path>> found =
         testsByLab.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     Set<Found<Path>> seen = new HashSet<>();
-    // Each test belongs to the first lab that runs its class, or else to the first that inherits
-    // it.
+    // A test belongs to the first lab that runs its declaring class, or else a subclass.
     testsByLab.forEach((lab, tests) -> {
       for (Found<Path> test : tests) {
         Found<Path> original = new Found<>(test.declaredIn(), test.declaredIn(), test.name());
@@ -68,7 +67,7 @@ public final class TestList {
   }
 
   /**
-   * A part that a plan can grade.
+   * A part of a lab, which a grading plan can award points for.
    *
    * @param lab the lab's number, such as 3, or a custom lab's name
    * @param name such as 3A, or the lab's name if its tests name no parts
@@ -124,10 +123,7 @@ public final class TestList {
     return test;
   }
 
-  /**
-   * A key that sorts tests by lab, with each lab's script tests first because they are quick and
-   * catch many bugs.
-   */
+  /** A sort key: by lab, with script tests first because they are quick and catch many bugs. */
   public int sortIndex(String test) {
     return 2 * labs.indexOf(lab(test)) + (isScript(test) ? 0 : 1);
   }

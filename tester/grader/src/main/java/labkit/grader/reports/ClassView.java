@@ -25,7 +25,7 @@ import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.reports.FailureCause.Occurrence;
 import org.jspecify.annotations.Nullable;
 
-/** The contents of the class report, for {@code report.ftlh}. */
+/** The contents of the instructor's report on all students, for {@code report.ftlh}. */
 public final class ClassView {
 
   private static final int MAX_MESSAGE_LENGTH = 300;
@@ -50,7 +50,7 @@ public final class ClassView {
 
   // ---- Overview
 
-  /** The plan's name and hash, or a list if the results come from several plans. */
+  /** The grading plan's name and hash, or a list if the results come from several plans. */
   public String plan() {
     String plans =
         all.results().stream()
@@ -101,10 +101,7 @@ public final class ClassView {
 
   // ---- Failures
 
-  /**
-   * The submissions that have not implemented some lab parts, grouped by those parts, such as
-   * {@code 3C to 3D}.
-   */
+  /** The submissions with unimplemented lab parts, keyed by those parts: {@code 3C to 3D}. */
   public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
         .filter(result -> !missingParts.unimplementedRanges(result).isEmpty())
@@ -129,7 +126,7 @@ public final class ClassView {
       String replay,
       List<SubmissionLink> submissions) {}
 
-  /** The class's bugs, starting with those that affect the most submissions. */
+  /** The students' bugs, starting with those that affect the most submissions. */
   public List<Bug> bugs() {
     return FailureCause.groupIntoBugs(allFailures(), missingParts)
         .map(this::bug)
@@ -189,9 +186,7 @@ public final class ClassView {
       int neverPassing,
       double passPercent) {}
 
-  /**
-   * The tests, starting with those that the most submissions fail. Ties go to the lower pass rate.
-   */
+  /** The tests, with those that the most submissions fail first; then by lowest pass rate. */
   public List<TestRow> tests() {
     return all.results().stream()
         .flatMap(result -> result.tests().stream())
@@ -218,7 +213,6 @@ public final class ClassView {
 
   // ---- Scores
 
-  /** A column of the score table. */
   public record PartColumn(String name, double maxPoints) {}
 
   public List<PartColumn> parts() {

@@ -21,14 +21,11 @@ import org.apache.commons.lang3.Strings;
 
 /**
  * The contents of one student's feedback page, for {@code feedback.ftlh}. It must reveal nothing
- * about other students, and no secret seed.
+ * about other students, and none of the secret seeds used for grading.
  */
 public final class FeedbackView {
 
-  /**
-   * A phrase in the score explanations that earlier kits stored. The page rewords the phrase, which
-   * claims that a test failed even if the test passed.
-   */
+  /** Wording in results from earlier releases. It is replaced, as it implies that a test failed. */
   private static final Pattern LEGACY_WORDING =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
 
@@ -207,6 +204,7 @@ public final class FeedbackView {
 
   // ---- Tests
 
+  /** {@code runs} includes {@code notRun}, the seeds dropped after too many failures. */
   public record FailedTest(
       String name, String part, int passed, int runs, int notRun, String points) {}
 

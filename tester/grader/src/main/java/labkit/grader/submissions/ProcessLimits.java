@@ -34,8 +34,8 @@ public record ProcessLimits(
   }
 
   /**
-   * For one server or clerk when a test is rerun with each of them in its own process. The process
-   * limit is high because they all run as one user.
+   * For one server or clerk when a test is rerun with each of them in its own process. {@code
+   * maxProcesses} is high because they all run as one user, and so share that limit.
    */
   public static ProcessLimits forServerOrClerk() {
     return new ProcessLimits(128, 4096, 64, 600, 64);

@@ -12,7 +12,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 /**
  * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
- * @param name as the instructor or the LMS wrote it
+ * @param name as the instructor or the learning management system (LMS) wrote it
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
  * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
  *     a zip. It orders a student's attempts if the file names contain no time.
@@ -26,7 +26,6 @@ record SubmissionEntry(
     void readInto(SubmissionContent content, String path) throws IOException;
   }
 
-  /** An entry on disk. */
   static SubmissionEntry of(Path file) throws IOException {
     String name = FileNames.fileName(file);
     Kind kind = Kind.of(file);
@@ -54,7 +53,7 @@ record SubmissionEntry(
    * @param files the entry itself or the files below it, keyed by paths that start with its name
    */
   static SubmissionEntry of(
-      String name, Path source, ZipFile zip, Map<String, ZipArchiveEntry> files) {
+      String name, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files) {
     boolean isFolder = !files.containsKey(name);
     Reader reader =
         (content, path) -> {
@@ -65,7 +64,7 @@ record SubmissionEntry(
                 content, target.isEmpty() ? file.getKey() : target, zip, file.getValue());
           }
         };
-    return new SubmissionEntry(name, isFolder, source, "", reader);
+    return new SubmissionEntry(name, isFolder, zipPath, "", reader);
   }
 
   String nameWithoutArchiveExtension() {

@@ -22,7 +22,10 @@ import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.solution.TaskInstrumenter;
 
-/** Compiles and verifies submissions. Not thread-safe, and needs exclusive use of its sandbox. */
+/**
+ * Compiles submissions and checks that they use only allowed classes. Not thread-safe, and needs
+ * exclusive use of its sandbox.
+ */
 public final class SubmissionPreparation {
 
   private static final int MAX_MESSAGES = 20;
@@ -72,10 +75,10 @@ public final class SubmissionPreparation {
     Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
     job.submission.writeTo(job.folder.resolve("src"));
     for (RaftImplementation raft : rafts) {
-      Optional<IntakeFile> refusal = compileAndVerify(job, raft);
-      if (refusal.isPresent()) {
+      Optional<IntakeFile> rejection = compileAndVerify(job, raft);
+      if (rejection.isPresent()) {
         FileTree.delete(job.folder.resolve("classes"));
-        return refusal.get();
+        return rejection.get();
       }
     }
     Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
@@ -95,10 +98,7 @@ public final class SubmissionPreparation {
     return hash.toString();
   }
 
-  /**
-   * Prepares the classes to run on the student's own Raft or on the kit's (the given one). Returns
-   * empty on success, and otherwise the refusal.
-   */
+  /** Builds against one Raft: OWN (the student's) or GIVEN (the kit's). Empty on success. */
   private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
       throws IOException {
     Path classes = KitClasses.classesFolder(job.folder, raft);
@@ -120,17 +120,17 @@ public final class SubmissionPreparation {
     } else {
       Optional<String> error = compiler.compile(sources, classes);
       if (error.isPresent()) {
-        return refusalIfAny(
+        return rejectIfAny(
             job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
       }
     }
     VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
     job.notes.addAll(verified.notes());
-    List<String> why =
+    List<String> problems =
         verified.refusals().isEmpty() ? instrumentTasks(classes) : verified.refusals();
-    return why.isEmpty()
-        ? refusalIfAny(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
-        : refusalIfAny(job, Status.REFUSED, truncated(why));
+    return problems.isEmpty()
+        ? rejectIfAny(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
+        : rejectIfAny(job, Status.REFUSED, truncated(problems));
   }
 
   private static void noteMissingPackages(Job job) {
@@ -153,8 +153,8 @@ public final class SubmissionPreparation {
         && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();
   }
 
-  /** A refusal for these reasons; empty if there are none. */
-  private Optional<IntakeFile> refusalIfAny(Job job, Status status, List<String> why) {
+  /** A result that rejects the whole submission for these reasons; empty if there are none. */
+  private Optional<IntakeFile> rejectIfAny(Job job, Status status, List<String> why) {
     return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
   }
 

@@ -18,8 +18,9 @@ import labkit.cluster.clients.PlannedLosses.Loss;
 import labkit.events.Plurals;
 
 /**
- * Checks what a clerk returns when messages are lost. A second client finds out whether each Put
- * was really executed, so the checks work whatever messages the clerk and the servers exchange.
+ * Checks what a clerk (a client stub) returns when messages are lost. A second client finds out
+ * whether each Put was really executed, so the checks work whatever messages the clerk and the
+ * servers exchange.
  */
 public final class ClerkTrials {
 
@@ -119,7 +120,7 @@ public final class ClerkTrials {
     AtomicBoolean isExecuted = new AtomicBoolean();
     relay.begin(trial.losses, () -> interfere(trial.interference, put, isExecuted));
     Err err = clerk.put(put.key(), put.value(), put.version());
-    boolean isAnswered = relay.repliesReceived() > 0;
+    boolean gotReply = relay.repliesReceived() > 0;
     relay.end();
     // hasRetried() waits for a retry that another thread may still send. Only ErrMaybe needs a
     // retry to justify it, so other results skip that wait.
@@ -133,7 +134,7 @@ public final class ClerkTrials {
       return false;
     }
     String shown = RecordedStore.shown(put);
-    expect(isAnswered, "%s returned %s before the clerk had received a reply", shown, err);
+    expect(gotReply, "%s returned %s before the clerk had received a reply", shown, err);
     expect(
         allowedResults.contains(err),
         "%s %s; %s; the clerk returned %s, expected %s",

@@ -33,12 +33,12 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
   private final List<String> keys;
   private final Random random;
 
-  /** Creates the loop for each of the given number of clients. */
+  /** Creates one loop that this many clients share; the count sets how fast each may go. */
   public PutLoop(int clients, List<String> keys, Random random) {
     this(() -> new ClientPace(clients), keys, random);
   }
 
-  /** The same, at a custom pace. */
+  /** Each client that runs the loop gets its own rate limiter from {@code pace}. */
   public PutLoop(Supplier<ClientPace> pace, List<String> keys, Random random) {
     this.pace = pace;
     this.keys = keys;
@@ -52,7 +52,7 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
     PutCounts counts = PutCounts.NONE;
     while (!stop.get()) {
       String key = keys.get(random.nextInt(keys.size()));
-      Outcome outcome = putOnce(clerk, ownPace, key, versions.getOrDefault(key, 0L));
+      Outcome outcome = putAndCheck(clerk, ownPace, key, versions.getOrDefault(key, 0L));
       versions.put(key, outcome.version);
       counts = counts.plus(outcome.err);
     }
@@ -63,7 +63,7 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
   private record Outcome(Err err, long version) {}
 
   /** Retries until a Put has been executed, or may have been. */
-  private static Outcome putOnce(RecordedStore clerk, ClientPace pace, String key, long version)
+  private static Outcome putAndCheck(RecordedStore clerk, ClientPace pace, String key, long version)
       throws InterruptedException {
     while (true) {
       pace.awaitTurn();

@@ -52,7 +52,6 @@ public final class RecordedLocks {
     run.fork("watch of the locks", this::watch);
   }
 
-  /** Creates a client's lock. */
   public DistributedLock make(RecordedStore clerk, String name) {
     int client = clerk.client();
     // answered() fails the test if the result is null.
@@ -102,7 +101,7 @@ public final class RecordedLocks {
     LockState lock = state(name);
     lock.waiting.remove(client);
     if (lock.holder >= 0) {
-      // The course's wording. The second number is the client that holds the lock.
+      // MIT's wording. The second number is not a lock, but the client that holds it.
       throw CheckFailedError.unsafe("%d: two clients acquired lock %d", client, lock.holder);
     }
     lock.holder = client;

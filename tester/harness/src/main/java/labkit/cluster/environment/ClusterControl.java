@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides which threads may act on a test's cluster. Once targeted fault injection takes over, each
- * of the test's original threads stops at its next action.
+ * Decides which threads may act on a test's cluster. When a test is rerun to inject a fault where
+ * an invariant broke, the injector takes over, and the test's threads stop at their next action.
  *
  * <p>Threading: any thread.
  */

@@ -10,7 +10,7 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
   /** A test or one of its servers. {@code toString()} returns its name. */
   public interface Owner {
 
-    /** The ID that identifies the owner in events. */
+    /** The server's ID, or {@link Caller#TESTER} if the owner is the test. */
     int server();
   }
 

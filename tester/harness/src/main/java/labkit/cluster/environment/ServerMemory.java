@@ -10,6 +10,6 @@ public interface ServerMemory {
 
   /** Measures either an object in this process or a proxy for a server in another process. */
   static long of(Object server) {
-    return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofReachable(server);
+    return server instanceof ServerMemory proxy ? proxy.bytes() : ObjectSize.ofReachable(server);
   }
 }

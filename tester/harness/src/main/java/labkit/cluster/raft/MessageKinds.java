@@ -41,7 +41,7 @@ final class MessageKinds {
   /** The methods that clients have called, in lower case. */
   private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
 
-  /** The method of the first request between servers, which must have been a vote request. */
+  /** The method of the first request between servers, since Raft begins with an election. */
   private volatile String voteMethod = "";
 
   static RaftMessage parse(Request request) {

@@ -11,23 +11,23 @@ import java.util.concurrent.ConcurrentLinkedQueue;
  */
 public final class RetainedObjects {
 
-  private record Seen(int index, WeakReference<Object> object) {}
+  private record Tracked(int index, WeakReference<Object> object) {}
 
-  private final Queue<Seen> all = new ConcurrentLinkedQueue<>();
+  private final Queue<Tracked> tracked = new ConcurrentLinkedQueue<>();
 
   /** Starts tracking the object at a log index. */
   public void add(int index, Object object) {
-    all.add(new Seen(index, new WeakReference<>(object)));
+    tracked.add(new Tracked(index, new WeakReference<>(object)));
   }
 
   public int size() {
-    return all.size();
+    return tracked.size();
   }
 
-  /** How many of the objects up to an index are still in memory. */
+  /** Runs the garbage collector, and counts the surviving objects up to this log index. */
   public int countRetainedUpTo(int index) {
     System.gc();
     return (int)
-        all.stream().filter(seen -> seen.index <= index && seen.object.get() != null).count();
+        tracked.stream().filter(it -> it.index <= index && it.object.get() != null).count();
   }
 }

@@ -37,14 +37,14 @@ import raft.RaftPeer;
 import rsm.SubmitResult;
 
 /**
- * The test's end of the connection to a {@link Node}. Any protocol violation fails the test with a
- * message that names the node.
+ * The test's end of the connection to a {@link Node}, a process that runs a server or clerks. Any
+ * protocol violation fails the test with a message that names the node.
  *
- * <p>Threading: any thread. One thread reads frames, and it never waits for the node.
+ * <p>Threading: any thread. One thread reads frames; it never makes a blocking call to the node.
  */
 final class RemoteNode extends Connection implements ProcessControl {
 
-  /** Each call needs a thread here. A server whose peers are all cut off makes hundreds. */
+  /** Each pending call from the node holds a thread. RPCs to cut-off peers pile up by hundreds. */
   private static final int MAX_INCOMING_CALLS = 5_000;
 
   private static final int DRAIN_TIMEOUT_MS = 2_000;
@@ -82,7 +82,7 @@ final class RemoteNode extends Connection implements ProcessControl {
    * Starts reading the node's frames.
    *
    * @param owner the server instance or test that the node belongs to
-   * @param failures receives the node's faults and uncaught exceptions
+   * @param failures receives the node's protocol violations and uncaught exceptions
    */
   RemoteNode(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failures) {
     super(process::send, MAX_INCOMING_CALLS);
@@ -111,17 +111,21 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   /** Loads the code under test, and returns a proxy for its factory. See {@link Node.Program}. */
-  <F> F load(Class<F> factory, byte[] lambda, List<String> initialized, boolean reportsApplied) {
+  <F> F load(
+      Class<F> factory,
+      byte[] serializedFactory,
+      List<String> classesToInitialize,
+      boolean shouldReportAppliedCommands) {
     TestRun run = owner.testRun();
     Node.Program program =
         new Node.Program(
             name,
             run.testClass(),
             factory.getName(),
-            lambda,
-            initialized,
+            serializedFactory,
+            classesToInitialize,
             run.settings().topics(),
-            reportsApplied);
+            shouldReportAppliedCommands);
     return proxy(factory, node.load(program));
   }
 
@@ -167,7 +171,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       int objectId, Method method, @Nullable Object... arguments) throws InterruptedException {
     try {
       Object answer = call(objectId, method, arguments);
-      // Object 0 is the Node itself, which always returns a value.
+      // No method of the Node (object 0) returns null. A null byte[] is an RPC with no reply.
       if (answer == null && objectId == 0 && method.getReturnType() != byte[].class) {
         throw new BadFrameException("an empty reply to %s()".formatted(method.getName()));
       }
@@ -190,7 +194,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
-      // A reason for whyNoHandler(), or no reply for handle().
+      // whyNoHandler() gives a reason, and handle() no reply. handlerTypes() throws below.
       return type == String.class ? "its process has exited" : null;
     }
     if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
@@ -203,7 +207,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   private @Nullable Object callKill(int objectId, Method kill) throws InterruptedException {
     reports.expectExit();
     Object answer = callOrFallBack(objectId, kill);
-    long begin = System.nanoTime();
+    long begin = System.nanoTime(); // hasRunFor() stretches the limit on an overloaded machine
     while (pendingSubmits.get() > 0 && !hasRunFor(SUBMIT_RETURN_LIMIT, begin)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
@@ -300,7 +304,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     } catch (BadFrameException e) {
       onBadFrame(e);
     } finally {
-      synchronized (reports) { // let a fault be reported before its consequences
+      synchronized (reports) { // a failure being reported must precede close()'s errors
         close();
       }
       reports.readyNanos.completeExceptionally(new ProcessGoneException());

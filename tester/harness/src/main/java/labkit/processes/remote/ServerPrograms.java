@@ -79,11 +79,11 @@ public final class ServerPrograms {
             .map(Class::getName)
             .toList();
     // A server with an ApplyChannel (Lab 3) sends applied entries here; others must report them.
-    boolean reportsApplied = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
+    boolean mustReport = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
       return method.invoke(
-          node.load(factory, serialized, argumentClasses, reportsApplied), arguments);
+          node.load(factory, serialized, argumentClasses, mustReport), arguments);
     } catch (InvocationTargetException thrown) {
       TestOutput.print("note: thrown while " + node + " was starting");
       throw thrown.getCause();
@@ -117,7 +117,7 @@ public final class ServerPrograms {
     return proxy(factory, (_, method, arguments) -> method.invoke(next.get(), arguments));
   }
 
-  /** The same, for clients that always share one process. */
+  /** Like {@link #clients}, but the clients never get a process each: they share one. */
   public static <F> F clientsOfOneProcess(Class<F> factory, F local) {
     return mode().which() == Which.NONE
         ? local

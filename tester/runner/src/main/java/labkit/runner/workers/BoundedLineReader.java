@@ -7,18 +7,15 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Reads lines and truncates overlong ones, because the writer may never send a newline. Not
- * thread-safe.
- */
+/** Reads lines, truncating long ones because a newline may never come. Not thread-safe. */
 final class BoundedLineReader {
 
   private final InputStream in;
-  private final int maxLength;
+  private final int maxBytes;
 
-  BoundedLineReader(InputStream in, int maxLength) {
+  BoundedLineReader(InputStream in, int maxBytes) {
     this.in = new BufferedInputStream(in, 1 << 16);
-    this.maxLength = maxLength;
+    this.maxBytes = maxBytes;
   }
 
   /** The next line without its terminator; null at the end of the stream. */
@@ -29,7 +26,7 @@ final class BoundedLineReader {
       return null;
     }
     for (; read >= 0 && read != '\n'; read = in.read()) {
-      if (line.size() < maxLength) {
+      if (line.size() < maxBytes) {
         line.write(read);
       }
     }

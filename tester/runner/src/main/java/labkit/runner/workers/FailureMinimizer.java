@@ -30,7 +30,7 @@ public final class FailureMinimizer {
    */
   record Budget(int runs, long switches) {
 
-    /** When the user asks with {@code why}: about 20 s of CPU time. */
+    /** When the user asks with {@code make why}: about 20 s of CPU time. */
     static final Budget THOROUGH = new Budget(400, 12_000_000);
 
     /** After any simulated failure: about 5 s of CPU time. */
@@ -98,7 +98,7 @@ public final class FailureMinimizer {
     this.original = original;
   }
 
-  /** Minimizes a failure of a {@code @SimulatedTest}, and returns the lines that explain it. */
+  /** Minimizes and explains a failure of a {@code @SimulatedTest}, which runs outside any lab. */
   public static List<String> explainStandalone(TestRerun test, long seed) {
     return minimize(test, seed, Budget.STANDALONE).lines(message -> message);
   }
@@ -133,7 +133,7 @@ public final class FailureMinimizer {
         : explainChoices(from.seed, smallest);
   }
 
-  /** Two binary searches, or 2 log2(choices) runs. With fewer, a search is not worth starting. */
+  /** The runs for two binary searches over the choices. A smaller budget is not worth spending. */
   private static int minRunsNeeded(Result failing) {
     return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.injected().size()));
   }
@@ -243,7 +243,7 @@ public final class FailureMinimizer {
     }
     long all = countFailingSeeds(firstSeed, AllowedChoices.ALL);
     for (ChoiceKind kind : kinds) {
-      long only = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
+      long withOnly = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
       Set<ChoiceKind> others = EnumSet.complementOf(EnumSet.of(kind));
       long without = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(others));
       if (isBudgetSpent()) {
@@ -251,7 +251,7 @@ public final class FailureMinimizer {
       }
       lines.add(
           "%d of %d seeds fail (%d with only %s injected, %d with everything else)"
-              .formatted(all, COMPARED_SEEDS, only, ChoiceText.of(kind).plural(), without));
+              .formatted(all, COMPARED_SEEDS, withOnly, ChoiceText.of(kind).plural(), without));
     }
     return lines;
   }

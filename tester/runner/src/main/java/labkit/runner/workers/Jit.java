@@ -55,7 +55,7 @@ public enum Jit {
     return runs >= FULL.minRuns ? FULL : runs >= LIGHT.minRuns ? LIGHT : QUICK;
   }
 
-  /** The JVM options, which must follow build/sim.args. */
+  /** The JVM options, which must come after those in build/sim.args to override them. */
   public List<String> options() {
     return this == QUICK ? List.of() : Stream.concat(C2.stream(), tuning.stream()).toList();
   }

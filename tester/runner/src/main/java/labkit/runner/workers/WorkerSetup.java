@@ -20,11 +20,12 @@ import labkit.timeline.EventFormatter.MessageDetail;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which tests a worker runs, and how. It is sent to the worker as JSON.
+ * Which tests a worker (a child JVM) runs, and how. It is sent to the worker as JSON.
  *
  * @param monitorMode what to do about invariant violations
  * @param traces how much of each run to record
  * @param topics which of the solution's trace messages to print
+ * @param processes whether servers and clerks run in separate processes
  * @param simulation null to run in real time
  * @param scripts if not empty, these run instead of the class's tests
  */
@@ -56,16 +57,14 @@ public record WorkerSetup(
 
     /**
      * Torture tests and scripts target bugs that violate an invariant far more often than they
-     * cause visible harm, so they use the violations to decide when to inject a fault.
+     * cause an error that clients see, so they use the violations to decide when to inject a fault.
      */
     public static MonitorMode defaultFor(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
 
-    /**
-     * A sweep over many seeds records as little as possible, since any run can be repeated in full.
-     */
+    /** A sweep (a run of many seeds) records little, since any seed can be rerun in full. */
     public TraceLevel sweepTraces() {
       return this == EXPLAIN ? TraceLevel.NONE : TraceLevel.MONITORS_ONLY;
     }
@@ -74,9 +73,9 @@ public record WorkerSetup(
   /**
    * How tests are simulated.
    *
+   * @param runs whether each seed runs once, or twice to check determinism
    * @param hangTimeoutMillis the real time without progress after which a run counts as hung
-   * @param only which faults and delays may be injected (see {@link ChoiceList})
-   * @param minimization whether to minimize failures
+   * @param only the {@code ONLY=} option: which faults and delays may be injected; empty for all
    */
   public record SimulationSetup(
       Set<Fault> faults,
@@ -92,8 +91,8 @@ public record WorkerSetup(
           Set.of(), RaceDetection.OFF, Runs.ONCE, timeout.toMillis(), "", Minimization.NONE);
     }
 
-    public SimulationSetup with(RaceDetection newRaces, String newOnly, Minimization newSearch) {
-      return new SimulationSetup(faults, newRaces, runs, hangTimeoutMillis, newOnly, newSearch);
+    public SimulationSetup with(RaceDetection newRaces, String newOnly, Minimization newEffort) {
+      return new SimulationSetup(faults, newRaces, runs, hangTimeoutMillis, newOnly, newEffort);
     }
 
     private SimulationSetup withoutMinimization(Runs newRuns) {
@@ -116,11 +115,10 @@ public record WorkerSetup(
     NONE,
     /** A quick search, which gives up on long runs. */
     IF_CHEAP,
-    /** A thorough search, which the user requests with {@code why}. */
+    /** A thorough search, which the user requests with {@code make why}. */
     THOROUGH
   }
 
-  /** Whether the simulator detects data races. */
   public enum RaceDetection {
     OFF,
     ON,
@@ -198,7 +196,7 @@ public record WorkerSetup(
         List.of());
   }
 
-  /** For a second worker that repeats each run, so that the hashes can be compared. */
+  /** For a second worker that repeats each run, so that the two runs can be compared. */
   public WorkerSetup forDeterminismCheck() {
     SimulationSetup current = Objects.requireNonNull(simulation);
     return new WorkerSetup(

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns identity hashes that are distinct, yet the same in every run of a seed. The JVM's own
  * vary between processes, so build/sim.args makes them all 1, and these hooks overwrite an object's
- * hash before its first use. Real threads are unaffected.
+ * hash before its first use. Threads outside the simulation are unaffected.
  *
  * <p>Each class has its own counter, so that the JDK's one-time work in a process does not shift
  * the hashes of other classes.
@@ -65,7 +65,7 @@ public final class IdentityHashes {
     pruneAtSize = FIRST_PRUNE_SIZE;
   }
 
-  // ---- Hooks
+  // ---- Hooks, which rewritten code calls before, or instead of, the JDK method
 
   public static void beforeHashCode(@Nullable Object object) {
     if (object != null
@@ -162,7 +162,7 @@ public final class IdentityHashes {
   private static boolean overridesHashCode(Class<?> type) {
     for (Class<?> next = type; next != null && next != Object.class; next = next.getSuperclass()) {
       try {
-        return next.getDeclaredMethod("hashCode").getParameterCount() == 0; // always true
+        return next.getDeclaredMethod("hashCode").getParameterCount() == 0; // true if it exists
       } catch (NoSuchMethodException _) {
         // A superclass may declare it.
       } catch (LinkageError _) {

@@ -45,6 +45,7 @@ public final class MessageHooks {
     return fields.toArray(new Field[0]);
   }
 
+  /** {@code site} is the ID of the calling source location, for race reports. */
   public static void beforeEncode(@Nullable Object message, int site) {
     if (RaceDetector.running != null && !(message instanceof byte[])) {
       readRecursively(message, site, 0);

@@ -50,7 +50,7 @@ public final class ObjectNames {
     }
   }
 
-  /** Names a lock for a race report. */
+  /** Names a lock for a race report. {@code field} is the field that holds it; empty if unknown. */
   static String describeLock(Object lock, String field) {
     Class<?> type = lock.getClass();
     if (HeldLocks.isReentrantSync(lock)) {

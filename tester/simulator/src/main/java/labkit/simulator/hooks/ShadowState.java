@@ -25,7 +25,7 @@ final class ShadowState extends WeakReference<Object> {
    */
   private @Nullable WeakReference<Object> backing;
 
-  /** For a collection: the variable that represents which elements exist. */
+  /** For a collection: accesses to its structure (which elements exist), as one variable. */
   private @Nullable VariableState structure;
 
   private @Nullable CollectionElements elements;
@@ -46,7 +46,7 @@ final class ShadowState extends WeakReference<Object> {
     backing = new WeakReference<>(collection);
   }
 
-  /** The object's vector clock as a lock; null if no thread has released it yet. */
+  /** The vector clock that the object carries as a lock; null if no thread has released it yet. */
   @Nullable SyncObject syncOrNull() {
     return sync;
   }
@@ -58,7 +58,7 @@ final class ShadowState extends WeakReference<Object> {
     return sync;
   }
 
-  /** For a concurrent map: one sync object per key. */
+  /** For a concurrent map: one vector clock per key. */
   Map<Object, SyncObject> syncsByKey() {
     if (syncsByKey == null) {
       syncsByKey = new HashMap<>();

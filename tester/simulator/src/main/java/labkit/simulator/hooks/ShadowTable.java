@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 /**
  * Maps objects to their {@link ShadowState}.
  *
- * <p>An object's ID indexes this table, and is stored in its header in place of the identity hash.
- * If the program later asks for the hash, the hash replaces the ID and the entry moves to a hash
- * map. IDs are sequential and never reused, so they are the same in every run of a seed.
+ * <p>Each object gets an ID, which indexes this table and is stored in the object's header (its
+ * mark word) in place of the identity hash. If the program later asks for the hash, the hash
+ * replaces the ID and the entry moves to a hash map. IDs are sequential and never reused, so they
+ * are the same in every run of a seed.
  */
 final class ShadowTable {
 

@@ -79,7 +79,7 @@ final class TrackedCollections {
     return object.getClass().getClassLoader() == null;
   }
 
-  /** Whether a key's hashCode() and equals() are the JDK's, and so are safe to call. */
+  /** Whether this is a simple value, whose hashCode() and equals() are safe to call. */
   static boolean isJdkValue(Object key) {
     return key instanceof String
         || key instanceof Number && isJdkObject(key)
@@ -96,7 +96,7 @@ final class TrackedCollections {
     return IS_WRAPPER.get(object.getClass());
   }
 
-  @SuppressWarnings("ReferenceEquality") // collections go by identity
+  @SuppressWarnings("ReferenceEquality") // asks whether they are the same collection
   private static @Nullable Object monitorOf(Object object, Object backing) {
     if (object instanceof Vector || object instanceof Hashtable) {
       return object;

@@ -83,7 +83,6 @@ final class CollectionMethods {
 
   private CollectionMethods() {}
 
-  /** Splits a space-separated list. */
   static Set<String> words(String text) {
     return Set.of(text.split(" "));
   }

@@ -23,7 +23,7 @@ import labkit.simulator.hooks.KitMethod;
  */
 final class RaceInstrumenter {
 
-  private static final String JUC = "java/util/concurrent/";
+  private static final String CONCURRENT = "java/util/concurrent/";
 
   /** Solutions rely on the ApplyChannel for synchronization, so its edges count. */
   private static final String APPLY_CHANNEL = KitMethod.SEND.owner;
@@ -32,11 +32,11 @@ final class RaceInstrumenter {
   private static final Set<String> COLLECTIONS =
       Set.of("java/util/Collection", "java/util/Deque", "java/util/Map", "java/util/Queue");
 
-  /** Collection methods that take no lambda, so ignoring their edges hides none of the user's. */
+  /** Collection methods that run no user lambda, so ignoring their edges hides no user edge. */
   private static final Set<String> CALLBACK_FREE_METHODS =
       Set.of("add", "addLast", "get", "isEmpty", "offer", "poll", "put", "remove", "size");
 
-  /** Whether the class's synchronization must not create edges. */
+  /** Whether the class's synchronization must not create happens-before edges. */
   final boolean ignoresEdges;
 
   private final RewrittenClass type;
@@ -64,7 +64,7 @@ final class RaceInstrumenter {
     // The prologue of a method that builds a string takes one more local variable.
     int freeSlot = maxLocals(method) + (buildsString(method) ? 1 : 0);
     String name = method.methodName().stringValue();
-    return base.andThen(CodeTransform.ofStateful(RaceInstrumenter::catchHooks))
+    return base.andThen(CodeTransform.ofStateful(RaceInstrumenter::hookCatches))
         .andThen(
             ignoresEdges
                 ? this::suppressKitEdges
@@ -73,7 +73,7 @@ final class RaceInstrumenter {
   }
 
   /** Inserts a hook at the start of every exception handler. */
-  private static CodeTransform catchHooks() {
+  private static CodeTransform hookCatches() {
     Set<Label> handlers = new HashSet<>();
     return (code, element) -> {
       code.with(element);
@@ -96,8 +96,8 @@ final class RaceInstrumenter {
   // ---- Methods that build a string
 
   /**
-   * Whether this is toString() or a lambda that supplies a log message. A logger's edges are
-   * ignored, but those of the methods that it calls must count.
+   * Whether this is toString() or a lambda that returns a String, such as a log message. A logger's
+   * edges are ignored, but those of the methods that it calls must count.
    */
   private boolean buildsString(MethodModel method) {
     String name = method.methodName().stringValue();
@@ -155,7 +155,7 @@ final class RaceInstrumenter {
     }
     return type.name().startsWith("labkit/")
         ? shouldIgnoreEdgesInHarness(owner, method)
-        : owner.startsWith(JUC) || owner.startsWith("com/google/");
+        : owner.startsWith(CONCURRENT) || owner.startsWith("com/google/");
   }
 
   /** Edges still count where a test hands objects, such as clients, to its other threads. */
@@ -163,7 +163,7 @@ final class RaceInstrumenter {
     if (owner.equals("java/lang/Thread")) {
       return !Set.of("start", "join", "sleep", "ofVirtual", "ofPlatform").contains(method);
     }
-    return (owner.startsWith(JUC)
+    return (owner.startsWith(CONCURRENT)
             && !owner.contains("Future")
             && !owner.contains("CountDownLatch")
             && !owner.contains("Executor"))

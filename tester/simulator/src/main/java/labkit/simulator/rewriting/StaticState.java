@@ -57,7 +57,7 @@ public final class StaticState {
     this.roots = List.copyOf(roots);
   }
 
-  /** Initializes the classes for the first time. */
+  /** The preparatory run: initializes the classes, and collects their initializers for reset(). */
   public void initialize() throws ClassNotFoundException {
     Hooks.initializedEarly().forEach(this::registerInitializer);
     Set<String> reachable = findReachableClasses();
@@ -105,7 +105,6 @@ public final class StaticState {
     }
   }
 
-  /** Reruns every initializer. */
   public void reset() throws Throwable {
     for (MethodHandle initializer : List.copyOf(initializers)) {
       initializer.invokeExact();
@@ -142,7 +141,7 @@ public final class StaticState {
         && type != Enum.class
         && !type.isRecord()
         && !type.isHidden()
-        && ((Standalone.isOn()
+        && ((Standalone.isOn() // a @SimulatedTest in any project, rather than a lab
                 ? !type.getModule().isNamed()
                 : type.getModule() != Object.class.getModule())
             || (OPENED_PACKAGES.contains(type.getPackageName())
@@ -154,7 +153,7 @@ public final class StaticState {
       field.setAccessible(true);
       field.set(to, field.get(from));
     } catch (IllegalAccessException | InaccessibleObjectException e) {
-      Hooks.refuse("a constant that holds a " + to.getClass().getName());
+      Hooks.refuse("a constant that holds a " + to.getClass().getName()); // throws if simulated
     }
   }
 

@@ -22,10 +22,7 @@ import java.util.Optional;
 import labkit.MethodReferenceRewriter;
 import labkit.simulator.hooks.AccessSite;
 
-/**
- * Adds race detection hooks to one method of a solution or test. Strings name the hooks; see {@link
- * HookEmitter}.
- */
+/** Adds race detection hooks to a method of a solution or test, through {@link HookEmitter}. */
 final class UserMethodInstrumenter implements CodeTransform {
 
   private static final String NO_FIELD = "";
@@ -132,10 +129,10 @@ final class UserMethodInstrumenter implements CodeTransform {
     AccessSite here = site;
     return switch (method.kind()) {
       case VIRTUAL, INTERFACE_VIRTUAL, STATIC, INTERFACE_STATIC -> {
-        List<String> owners = type.classes().ancestors(method.owner());
-        yield owners.stream().anyMatch(CallInstrumenter::mayNeedHooks)
+        List<String> ancestors = type.classes().ancestors(method.owner());
+        yield ancestors.stream().anyMatch(CallInstrumenter::mayNeedHooks)
             ? Optional.of((code, call, firstFreeSlot) ->
-                new CallInstrumenter(code, call, here, firstFreeSlot).emit(owners))
+                new CallInstrumenter(code, call, here, firstFreeSlot).emit(ancestors))
             : Optional.empty();
       }
       default -> Optional.empty();
