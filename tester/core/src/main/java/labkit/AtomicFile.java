@@ -20,7 +20,6 @@ public final class AtomicFile {
 
   private AtomicFile() {}
 
-  /** Writes the new contents of a file. */
   @FunctionalInterface
   public interface Contents {
     void writeTo(OutputStream out) throws IOException;

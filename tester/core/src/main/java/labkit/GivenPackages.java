@@ -10,8 +10,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Precompiled packages in a student handout, such as {@code lib/raft.jar}, for a course that skips
- * an earlier lab. A solution's own package takes precedence.
+ * <em>Given</em> packages come precompiled in a student handout, as in {@code lib/raft.jar}, for a
+ * course that skips an earlier lab. A solution's own package takes precedence.
  */
 public final class GivenPackages {
 

@@ -7,12 +7,11 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Objects;
 
-/** The kit's version number, which the build copies from pom.xml. */
+/** The kit's version number, such as {@code 1.1.0}, which the build copies from pom.xml. */
 public final class KitVersion {
 
   private KitVersion() {}
 
-  /** The version, such as {@code 1.1.0}. */
   public static String number() {
     try (InputStream in = KitVersion.class.getResourceAsStream("version.txt")) {
       return new String(Objects.requireNonNull(in, "version.txt").readAllBytes(), UTF_8).strip();

@@ -30,7 +30,7 @@ public final class ClusterMonitors implements EventListener {
   private final MonitorRunner groupZero;
   private final TreeMap<Integer, MonitorRunner> runnersByGroup = new TreeMap<>();
 
-  /** For the shard monitors, which see the requests to all groups. */
+  /** What the shard monitors know. They see the requests to all groups. */
   private final ClusterFacts crossGroupFacts = new ClusterFacts();
 
   private final ShardMonitors shardMonitors = new ShardMonitors(crossGroupFacts);
@@ -107,6 +107,7 @@ public final class ClusterMonitors implements EventListener {
       case Event.PartitionChanged partition -> partition.group();
       case Event.RuleBroken rule ->
           rule.servers().stream().findFirst().map(ServerId::groupOf).orElse(0);
+      // The buffer ID is the server that the event belongs to, or negative if there is none.
       default -> event.bufferId() < 0 ? ALL_GROUPS : ServerId.groupOf(event.bufferId());
     };
   }

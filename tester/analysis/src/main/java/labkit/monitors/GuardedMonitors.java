@@ -10,7 +10,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 
 /**
- * The monitors of a test, guarded so that a bug in one of them cannot fail the test or its report.
+ * Wraps a test's invariant monitors, so that a bug in one cannot fail the test or its report.
  *
  * <p>A monitor that throws is switched off for the rest of the run, with a note. If the exception
  * comes from code that monitors share, all are switched off: they could otherwise report false
@@ -20,12 +20,11 @@ import labkit.events.Violation;
  */
 public final class GuardedMonitors implements EventListener {
 
-  /** The prefix of the note that reports a failed monitor. */
   public static final String NOTE_PREFIX = "note: the kit switched off ";
 
   private final Consumer<String> noteSink;
   private final EventListener monitors;
-  private volatile boolean isDisabled;
+  private volatile boolean areAllDisabled;
 
   /** {@code noteSink} receives a line for the user whenever a monitor is disabled. */
   public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {
@@ -45,7 +44,7 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public void onEvent(RecordedEvent recorded) {
-    if (isDisabled) {
+    if (areAllDisabled) {
       return;
     }
     try {
@@ -62,7 +61,7 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public List<Violation> latestViolations() {
-    return isDisabled ? List.of() : guarded(monitors::latestViolations, List.of());
+    return areAllDisabled ? List.of() : guarded(monitors::latestViolations, List.of());
   }
 
   @Override
@@ -72,7 +71,7 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public Optional<String> describeBlockedClient() {
-    return isDisabled
+    return areAllDisabled
         ? Optional.empty()
         : guarded(monitors::describeBlockedClient, Optional.empty());
   }
@@ -92,8 +91,8 @@ public final class GuardedMonitors implements EventListener {
   }
 
   private void disable(Throwable thrown) {
-    if (!isDisabled) {
-      isDisabled = true;
+    if (!areAllDisabled) {
+      areAllDisabled = true;
       noteSink.accept(formatNote("its monitors", thrown));
     }
   }

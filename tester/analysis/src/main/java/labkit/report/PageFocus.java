@@ -28,7 +28,8 @@ final class PageFocus {
   private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLISECOND;
 
   // How much time to show before and after each kind of cause. A suspicion is a violation that is
-  // likely but not certain, and a stall is a period in which the servers make no progress.
+  // likely but not certain, a stall is a period without progress, and a conflict is two commands
+  // applied at one index.
   private static final long MIN_RANGE_NANOS = 20 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_FAILURE_NANOS = 1500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
@@ -61,7 +62,7 @@ final class PageFocus {
   private final List<ClientCall> calls;
 
   /** The operations that make the history non-linearizable, as indexes into {@link #calls}. */
-  private final List<Integer> operations;
+  private final List<Integer> nonLinearizable;
 
   private long fromMicros;
   private long toMicros;
@@ -76,20 +77,22 @@ final class PageFocus {
     this.timeline = timeline;
     this.requests = requests;
     calls = List.copyOf(timeline.operations().values());
-    operations = timeline.nonLinearizableCalls().stream().map(calls::indexOf).sorted().toList();
-    if (!operations.isEmpty()) {
-      focusOnOperations();
+    nonLinearizable =
+        timeline.nonLinearizableCalls().stream().map(calls::indexOf).sorted().toList();
+    if (!nonLinearizable.isEmpty()) {
+      focusOnNonLinearizable();
     }
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    Optional<FirstViolation> violation = firstViolation(operations.isEmpty() && conflict.isEmpty());
+    Optional<FirstViolation> violation =
+        firstViolation(nonLinearizable.isEmpty() && conflict.isEmpty());
     if (violation.isPresent()) {
       focusOn(violation.get(), conflict);
-    } else if (operations.isEmpty()) {
-      focusWithoutCause(conflict, servers);
+    } else if (nonLinearizable.isEmpty()) {
+      focusWithoutViolation(conflict, servers);
     }
   }
 
-  private void focusWithoutCause(Optional<CommandConflict> conflict, PageServers servers) {
+  private void focusWithoutViolation(Optional<CommandConflict> conflict, PageServers servers) {
     Optional<RecordedEvent> failure = timeline.failure();
     if (conflict.isPresent()) {
       focusOn(conflict.get());
@@ -115,7 +118,7 @@ final class PageFocus {
     return Math.max(0, Math.max(fromMicros - micros, micros - toMicros));
   }
 
-  /** Whether this time is so close to the cause that nothing there may be omitted. */
+  /** Whether this time is so close to the cause that the page must show every event there. */
   boolean isNearCause(long micros) {
     return causeMicros != UNKNOWN && Math.abs(micros - causeMicros) <= NEAR_CAUSE_MICROS;
   }
@@ -139,7 +142,7 @@ final class PageFocus {
         fromMicros,
         toMicros,
         causeMicros,
-        operations,
+        nonLinearizable,
         blockedCalls,
         sharedKey,
         messages,
@@ -187,24 +190,24 @@ final class PageFocus {
     // Also keep any non-linearizable operations in view, if both fit in a short range.
     long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
     long unionToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
-    if (!operations.isEmpty() && unionToNanos - unionFromNanos <= MAX_LEAD_UP_NANOS) {
+    if (!nonLinearizable.isEmpty() && unionToNanos - unionFromNanos <= MAX_LEAD_UP_NANOS) {
       setRange(unionFromNanos, unionToNanos);
     } else {
       setRange(beginNanos, endNanos);
     }
     causeMicros = nanos / NANOS_PER_MICRO;
     Optional<RecordedEvent> failure = timeline.failure();
-    if (operations.isEmpty() && failure.isPresent()) {
+    if (nonLinearizable.isEmpty() && failure.isPresent()) {
       blockedCalls = timeline.recentPendingCalls(endNanos, failure.get().nanos());
     }
   }
 
   // ---- A non-linearizable history
 
-  private void focusOnOperations() {
+  private void focusOnNonLinearizable() {
     long firstNanos = Long.MAX_VALUE;
     long lastNanos = 0;
-    for (int index : operations) {
+    for (int index : nonLinearizable) {
       ClientCall call = calls.get(index);
       RecordedEvent end = call.returned().map(Timeline.Return::entry).orElse(call.entry());
       firstNanos = Math.min(firstNanos, call.entry().nanos());
@@ -215,7 +218,7 @@ final class PageFocus {
     setRange(firstNanos - marginNanos, lastNanos + marginNanos);
     causeMicros = lastNanos / NANOS_PER_MICRO;
     List<String> keys =
-        operations.stream().map(i -> calls.get(i).called().key()).distinct().toList();
+        nonLinearizable.stream().map(i -> calls.get(i).called().key()).distinct().toList();
     sharedKey = keys.size() == 1 ? PageBuilder.shortenKey(keys.getFirst()) : "";
   }
 
@@ -258,12 +261,12 @@ final class PageFocus {
   }
 
   /** The range's start: shortly before the failure, or before the last few failed elections. */
-  private static long leadUpStart(List<PageData.Server> lanes, long failureNanos) {
+  private static long leadUpStart(List<PageData.Server> servers, long failureNanos) {
     Map<Integer, Long> electionNanosByTerm = new TreeMap<>();
     long lastLeaderNanos = -1;
-    for (PageData.Server lane : lanes) {
+    for (PageData.Server server : servers) {
       long untilNanos = failureNanos;
-      for (Phase phase : lane.roles().reversed()) {
+      for (Phase phase : server.roles().reversed()) {
         long nanos = phase.atMicros() * NANOS_PER_MICRO;
         if (phase.role() == ServerRole.CANDIDATE) {
           electionNanosByTerm.merge(phase.term(), nanos, Math::min);

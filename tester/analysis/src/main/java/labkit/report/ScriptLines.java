@@ -9,11 +9,10 @@ final class ScriptLines {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** The wait before an election, which is long enough for earlier messages to arrive. */
-  private static final long BEFORE_ELECTION_NANOS = 50 * NANOS_PER_MILLI;
+  /** Long enough for earlier messages to arrive. */
+  private static final long WAIT_BEFORE_ELECTION_NANOS = 50 * NANOS_PER_MILLI;
 
-  /** Slightly less than the time limit for running a script. */
-  private static final long MAX_TOTAL_MILLIS = 50_000;
+  private static final long MAX_TOTAL_MILLIS = 50_000; // a bit under a script's time limit
 
   private record Action(long nanos, String line) {
 
@@ -32,7 +31,7 @@ final class ScriptLines {
     return actions.isEmpty() ? defaultNanos : actions.getLast().nanos;
   }
 
-  /** A test builds a partition one server at a time, so only the final state is kept. */
+  /** A test builds a partition one server at a time, so only the last such step is kept. */
   void addPartition(long nanos, String line) {
     if (!actions.isEmpty()
         && actions.getLast().isPartition()
@@ -44,7 +43,7 @@ final class ScriptLines {
 
   /** Moves the election as early as possible, so that no other server times out first. */
   void addElection(long nanos, String line) {
-    add(Math.min(nanos, lastActionNanos(0) + BEFORE_ELECTION_NANOS), line);
+    add(Math.min(nanos, lastActionNanos(0) + WAIT_BEFORE_ELECTION_NANOS), line);
   }
 
   /** Returns all lines, shortening the longest waits if the run exceeds a script's time limit. */

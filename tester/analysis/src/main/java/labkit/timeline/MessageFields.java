@@ -76,7 +76,7 @@ public final class MessageFields {
         .mapToObj(field -> normalize(in.text(offsets[field], offsets[field + NAME_END])));
   }
 
-  /** A number, which may be written as a string; {@link #UNKNOWN} if it is missing. */
+  /** A number, which may be written as a string; {@link #UNKNOWN} if it is missing or negative. */
   public int number(String name) {
     int field = find(name);
     if (field == NOT_FOUND || field == truncatedField) {
@@ -101,7 +101,7 @@ public final class MessageFields {
     }
   }
 
-  /** The highest number in any field that is not a term; {@link #UNKNOWN} if there is none. */
+  /** Guesses a log index: the highest number in any field but a term, or {@link #UNKNOWN}. */
   int highestIndex() {
     int highest = UNKNOWN;
     for (int field = 0; field < offsetCount; field += OFFSETS_PER_FIELD) {

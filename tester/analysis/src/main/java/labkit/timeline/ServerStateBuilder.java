@@ -26,7 +26,7 @@ final class ServerStateBuilder {
   /** If false, {@link #lastIndex} is only a lower bound, and is reported as unknown. */
   private final boolean isLogLengthKnown;
 
-  /** Shared by all servers. See {@link SavedSnapshot#onSaved}. */
+  /** The last index of each snapshot taken, by its size in bytes. Shared by all servers. */
   private final Map<Integer, Integer> snapshotIndexBySize;
 
   /** False until the server's first event, and again if evicted events may hide its restart. */
@@ -66,11 +66,11 @@ final class ServerStateBuilder {
   /** The highest leaderCommit that the server has accepted, but not necessarily acted on. */
   private int receivedLeaderCommit = UNKNOWN;
 
-  private int applied = UNKNOWN;
+  private int applied = UNKNOWN; // the last applied index
   private boolean isAwaitingFirstApply;
   private int appliedBeforeCrash = UNKNOWN;
 
-  /** By follower, while this server is leader. */
+  /** The highest index that each follower has acknowledged, while this server is leader. */
   final Map<Integer, Integer> matchIndex = new TreeMap<>();
 
   /** Whether it is on a minority side of a partition. {@link ServerStates} sets this. */
@@ -103,7 +103,7 @@ final class ServerStateBuilder {
         snapshot.snapshotBytes());
   }
 
-  /** See {@link ServerStates#log}. */
+  /** The entries after the snapshot, grouped by term. See {@link ServerStates#log}. */
   List<LogSegment> log() {
     int first = Math.max(0, snapshot.maxIndex()) + 1;
     int end =
@@ -259,7 +259,7 @@ final class ServerStateBuilder {
         && request.prevLogIndex > Math.max(0, knownCommit);
   }
 
-  /** {@code from} is unknown if the request came from a client. */
+  /** Learns from this server's own reply. {@code from} is UNKNOWN for a client's request. */
   private void learnFromReply(int from, RaftMessage message, RaftReply reply) {
     if (role == ServerRole.DOWN || !(message.isRequestVote() || message.isFromLeader())) {
       return;
@@ -336,11 +336,11 @@ final class ServerStateBuilder {
     if (requestLastIndex < 0) {
       return;
     }
-    boolean isReplaced = !message.isHeartbeat() && message.term > lastAppendTerm;
-    lastIndex = isReplaced ? requestLastIndex : Math.max(lastIndex, requestLastIndex);
+    boolean replacesTail = !message.isHeartbeat() && message.term > lastAppendTerm;
+    lastIndex = replacesTail ? requestLastIndex : Math.max(lastIndex, requestLastIndex);
     if (!message.isHeartbeat()) {
       lastAppendTerm = message.term;
-      lastSubmitted = isReplaced ? null : lastSubmitted;
+      lastSubmitted = replacesTail ? null : lastSubmitted;
     }
     receivedLeaderCommit =
         Math.max(receivedLeaderCommit, Math.min(message.leaderCommit, requestLastIndex));

@@ -31,7 +31,7 @@ public final class ServerTable {
   private static final int SERVER_WIDTH = 6;
   private static final int ROLE_WIDTH = 9;
 
-  /** Above this many servers, a group whose servers all agree is collapsed to one row. */
+  /** With more servers than this in all, a group whose servers agree is collapsed to one row. */
   private static final int MANY_SERVERS = 12;
 
   /** A server, or a whole group. */

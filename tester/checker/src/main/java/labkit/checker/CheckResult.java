@@ -8,11 +8,7 @@ public sealed interface CheckResult {
   /** Starts the line of an explanation that names the usual cause of the violation. */
   String COMMON_CAUSE_PREFIX = "common cause: ";
 
-  /**
-   * The history is linearizable.
-   *
-   * @param keys the number of distinct keys in it
-   */
+  /** The history, which has this many distinct keys, is linearizable. */
   record Legal(int keys) implements CheckResult {}
 
   /**

@@ -3,10 +3,9 @@ package labkit.checker;
 import java.util.Optional;
 import labkit.events.OperationText;
 
-/** A clerk's request to the key/value service. */
+/** A client's request to the key/value service. */
 public sealed interface KvInput {
 
-  /** The key to read or write. */
   String key();
 
   /** Describes the request and its reply, which is empty if the operation is pending. */
@@ -23,10 +22,6 @@ public sealed interface KvInput {
   /** Reads a key's value and version. */
   record Get(String key) implements KvInput {}
 
-  /**
-   * Stores a value if the key has the expected version.
-   *
-   * @param version the expected version; 0 means that the key must not exist
-   */
+  /** Stores a value if the key has this version. Version 0 means that the key must not exist. */
   record Put(String key, String value, long version) implements KvInput {}
 }

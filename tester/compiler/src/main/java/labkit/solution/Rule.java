@@ -5,6 +5,7 @@ import java.util.List;
 /**
  * The reasons for objecting to a solution's code, each with advice. {@link AllowList} alone decides
  * whether a JDK name is allowed; the rule with the longest matching prefix only explains why not.
+ * So a prefix may also match allowed names, such as printStackTrace() without arguments.
  */
 public enum Rule {
   STACK_TRACES(

@@ -31,10 +31,10 @@ import labkit.UserCode;
  */
 public final class SolutionBuild {
 
-  /** A build's notes, printed again on reuse. It is written last, so it marks a complete build. */
+  /** Remarks for the user, printed again on reuse. Written last, so it marks a complete build. */
   private static final String NOTES_FILE = "notes";
 
-  /** Holds the last verifier warning that was printed. */
+  /** Holds the last warning that grading would refuse the solution; empty if there was none. */
   private static final String LAST_WARNING_FILE = "told";
 
   private static final Duration MAX_AGE = Duration.ofDays(1);
@@ -130,7 +130,7 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes a solution's class signatures or files, together with the tests, flags and jars. */
+  /** Hashes a solution (its signatures or its files; leave one empty), tests, flags and jars. */
   private String fingerprint(String signatures, Collection<Path> solutionFiles) throws IOException {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
@@ -197,7 +197,7 @@ public final class SolutionBuild {
     FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Prints each warning only once, because the course may permit the code that it is about. */
+  /** Does not repeat the last build's warning, because the course may permit the code in it. */
   private void printIfChanged(String warning) throws IOException {
     Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
     if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {

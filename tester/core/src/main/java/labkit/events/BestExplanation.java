@@ -67,7 +67,7 @@ final class BestExplanation {
     }
     return switch (violation.harm()) {
       case DATA -> true;
-      case DATA_IN_CRASH -> false; // no crash has followed, so nothing was lost
+      case DATA_IN_CRASH -> false; // only a risk: no restart has followed, so nothing was lost
       case DATA_OVER_RESTART -> !isPersistenceOptional;
       case PROGRESS -> failureHarm != Harm.DATA && !violation.isOver();
       case TIME, MESSAGES, SPACE -> violation.harm() == failureHarm;

@@ -3,12 +3,13 @@ package labkit.events;
 import java.util.List;
 import java.util.Optional;
 
-/** Receives each event of a run as it happens, before its messages are truncated. */
+/** Receives each event of a run as it happens, before the log truncates its RPC payloads. */
 public interface EventListener {
 
   /** Called for each event, always after the events that caused it. */
   void onEvent(RecordedEvent entry);
 
+  /** Called when recording stops. */
   void onEnd();
 
   /** The violations that the last event revealed; empty if events are processed asynchronously. */
@@ -26,6 +27,5 @@ public interface EventListener {
     return Optional.empty();
   }
 
-  /** The violations found so far. */
   List<Violation> violations();
 }

@@ -34,7 +34,6 @@ public record ThreadSentence(List<Part> parts) {
     return text(ServerThread::fullName);
   }
 
-  /** The sentence with threads named by {@code nameOf}. */
   public String text(Function<ServerThread, String> nameOf) {
     return parts.stream()
         .map(part ->

@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param nanos when it was detected, from the start of the test
  * @param sinceNanos when it began, which is earlier if it took time to confirm
- * @param rule the invariant monitor that found it
+ * @param rule identifies the invariant, and so the monitor that found it
  * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence the supporting details; empty if the headline says it all
@@ -90,7 +90,6 @@ public record Violation(
         ONGOING);
   }
 
-  /** Returns a copy with the harm that it actually did and the time at which it ended. */
   public Violation withOutcome(Harm actualHarm, long endNanos) {
     return new Violation(
         nanos,
@@ -135,7 +134,6 @@ public record Violation(
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }
 
-  /** The headline, followed by the evidence if there is any. */
   public String text() {
     return evidence.isEmpty() ? headline : headline + ": " + OneLine.of(evidence);
   }
@@ -146,7 +144,7 @@ public record Violation(
         Locale.ROOT, "%s%.6f s %s", certainty.prefix, sinceNanos / NANOS_PER_SECOND, text());
   }
 
-  /** The headline without time and evidence. */
+  /** Like {@link #line}, without the time and evidence. */
   public String title() {
     return certainty.prefix + headline;
   }

@@ -35,20 +35,19 @@ record LineReader(Grammar grammar, int servers, int groups) {
    */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\x{200C}\\x{200D}]]");
 
-  /** Zero-width joiners at the start or end of a word. */
-  private static final Pattern OUTER_JOINERS =
+  private static final Pattern JOINERS_AT_WORD_ENDS =
       Pattern.compile("^[\\x{200C}\\x{200D}]++|(?<![\\x{200C}\\x{200D}])[\\x{200C}\\x{200D}]++$");
 
   /** The words of a line without its comment. */
   static List<String> words(String line) {
     return Arrays.stream(SPACES.split(INVISIBLE.matcher(line).replaceAll("")))
-        .map(word -> OUTER_JOINERS.matcher(word).replaceAll(""))
+        .map(word -> JOINERS_AT_WORD_ENDS.matcher(word).replaceAll(""))
         .filter(word -> !word.isEmpty())
         .takeWhile(word -> !word.startsWith("#"))
         .toList();
   }
 
-  Line read(int number, List<String> allWords) throws ScriptException {
+  Line read(int lineNumber, List<String> allWords) throws ScriptException {
     String text = String.join(" ", allWords);
     List<String> words = new ArrayList<>(allWords);
     boolean mayFail = words.getFirst().equals(TRY);
@@ -76,7 +75,7 @@ record LineReader(Grammar grammar, int servers, int groups) {
       throw new ScriptException(
           "agreement has its own time limit, so write just 'expect agreement'");
     }
-    return new Line(number, text, action, mayFail, role, timeout);
+    return new Line(lineNumber, text, action, mayFail, role, timeout);
   }
 
   private Duration timeout(String word) throws ScriptException {

@@ -51,7 +51,7 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Wait;
 
 /**
- * How one kind of action is written.
+ * How one kind of {@link Action} is written in a script. The action says what the line means.
  *
  * @param form lowercase words are keywords, uppercase words are arguments, and "..." means one or
  *     more
@@ -62,7 +62,7 @@ public record Syntax(String form, String example, Parser parser) {
   private static final int EXAMPLE_SERVERS = 5;
   private static final int EXAMPLE_GROUPS = 2;
 
-  /** Builds the action from its arguments. */
+  /** Builds the action from the values of the uppercase words, which it reads in order. */
   @FunctionalInterface
   interface Parser {
     Action parse(ArgumentReader arguments) throws ScriptException;
@@ -72,118 +72,140 @@ public record Syntax(String form, String example, Parser parser) {
    * Every kind of line. Existing scripts must keep working, so never change what a form means: add
    * new keywords or a new script format instead.
    */
-  // Each parser's v is an ArgumentReader, which returns the uppercase words' values in order.
   public static final List<Syntax> ALL =
       List.of(
-          new Syntax("servers COUNT", "servers 5", v -> new Servers(v.count())),
-          new Syntax("wait SECONDS", "wait 0.3", v -> new Wait(v.seconds())),
-          new Syntax("latency SECONDS", "latency 0.02", v -> new Latency(v.latency())),
+          new Syntax("servers COUNT", "servers 5", args -> new Servers(args.count())),
+          new Syntax("wait SECONDS", "wait 0.3", args -> new Wait(args.seconds())),
+          new Syntax("latency SECONDS", "latency 0.02", args -> new Latency(args.latency())),
           new Syntax("network unreliable", "network unreliable", _ -> new SetNetwork(false)),
           new Syntax("network reliable", "network reliable", _ -> new SetNetwork(true)),
           new Syntax(
               "lose METHOD from SENDER to SERVER",
               "lose AppendEntries from S0 to S2",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new LoseRequest())),
+              args -> new Disturb(args.word(), args.sender(), args.server(), new LoseRequest())),
           new Syntax(
               "lose reply to METHOD from SENDER to SERVER",
               "lose reply to RequestVote from S0 to S2",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new LoseReply())),
+              args -> new Disturb(args.word(), args.sender(), args.server(), new LoseReply())),
           new Syntax(
               "delay METHOD from SENDER to SERVER by SECONDS",
               "delay AppendEntries from S0 to S2 by 0.5",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new DelayRequest(v.seconds()))),
+              args ->
+                  new Disturb(
+                      args.word(), args.sender(), args.server(), new DelayRequest(args.seconds()))),
           new Syntax(
               "delay reply to METHOD from SENDER to SERVER by SECONDS",
               "delay reply to RequestVote from S0 to S2 by 0.5",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new DelayReply(v.seconds()))),
+              args ->
+                  new Disturb(
+                      args.word(), args.sender(), args.server(), new DelayReply(args.seconds()))),
           new Syntax(
               "repeat METHOD from SENDER to SERVER after SECONDS",
               "repeat AppendEntries from S0 to S2 after 0.5",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new Repeat(v.seconds()))),
+              args ->
+                  new Disturb(
+                      args.word(), args.sender(), args.server(), new Repeat(args.seconds()))),
           new Syntax(
               "hold reply to METHOD from SENDER to SERVER",
               "hold reply to RequestVote from S0 to S2",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new HoldReply())),
+              args -> new Disturb(args.word(), args.sender(), args.server(), new HoldReply())),
           new Syntax(
               "hold copy of METHOD from SENDER to SERVER",
               "hold copy of AppendEntries from S0 to S2",
-              v -> new Disturb(v.word(), v.sender(), v.server(), new HoldCopy())),
+              args -> new Disturb(args.word(), args.sender(), args.server(), new HoldCopy())),
           new Syntax("expect held messages", "expect held messages", _ -> new ExpectHeld()),
           new Syntax("deliver held messages", "deliver held messages", _ -> new DeliverHeld()),
           new Syntax(
               "expect SENDER has called SERVER",
               "expect C0 has called S0",
-              v -> new ExpectCalled(v.sender(), v.server())),
-          // Skips the run, instead of failing it, if the scenario cannot be reached.
+              args -> new ExpectCalled(args.sender(), args.server())),
+          // If an action cannot be performed on this solution, skips the run instead of failing it.
           new Syntax("skip if unreachable", "skip if unreachable", _ -> new SkipIfUnreachable()),
           new Syntax(
-              "partition SIDE...", "partition S0 S1 | S2 S3 S4", v -> new Partition(v.sides())),
+              "partition SIDE...",
+              "partition S0 S1 | S2 S3 S4",
+              args -> new Partition(args.sides())),
           new Syntax("heal", "heal", _ -> new Heal()),
-          new Syntax("crash SERVER...", "crash S0 S1", v -> new Crash(v.servers())),
-          new Syntax("restart SERVER...", "restart S0", v -> new Restart(v.servers())),
-          new Syntax("pause SERVER", "pause S0", v -> new Pause(v.server())),
-          new Syntax("resume SERVER", "resume S0", v -> new Resume(v.server())),
-          new Syntax("campaign SERVER", "campaign S2", v -> new Campaign(v.server())),
-          new Syntax("elect SERVER", "elect S2", v -> new Elect(v.server())),
+          new Syntax("crash SERVER...", "crash S0 S1", args -> new Crash(args.servers())),
+          new Syntax("restart SERVER...", "restart S0", args -> new Restart(args.servers())),
+          new Syntax("pause SERVER", "pause S0", args -> new Pause(args.server())),
+          new Syntax("resume SERVER", "resume S0", args -> new Resume(args.server())),
+          new Syntax("campaign SERVER", "campaign S2", args -> new Campaign(args.server())),
+          new Syntax("elect SERVER", "elect S2", args -> new Elect(args.server())),
           new Syntax(
-              "expect SERVER leads", "expect S2 leads", v -> new ExpectLeader(v.server(), true)),
+              "expect SERVER leads",
+              "expect S2 leads",
+              args -> new ExpectLeader(args.server(), true)),
           new Syntax(
               "expect SERVER does not lead",
               "expect S0 does not lead",
-              v -> new ExpectLeader(v.server(), false)),
+              args -> new ExpectLeader(args.server(), false)),
           new Syntax("expect agreement", "expect agreement", _ -> new ExpectAgreement()),
-          new Syntax("submit SERVER COMMAND", "submit S0 x", v -> new Submit(v.server(), v.word())),
-          new Syntax("snapshot SERVER", "snapshot S0", v -> new TakeSnapshot(v.server())),
+          new Syntax(
+              "submit SERVER COMMAND",
+              "submit S0 x",
+              args -> new Submit(args.server(), args.word())),
+          new Syntax("snapshot SERVER", "snapshot S0", args -> new TakeSnapshot(args.server())),
           new Syntax(
               "expect SERVER has applied COMMAND at INDEX",
               "expect S1 has applied x at 2",
-              v -> new ExpectApplied(v.server(), v.word(), v.count())),
+              args -> new ExpectApplied(args.server(), args.word(), args.count())),
           new Syntax(
               "expect SERVER has not applied COMMAND",
               "expect S1 has not applied x",
-              v -> new ExpectNotApplied(v.server(), v.word())),
+              args -> new ExpectNotApplied(args.server(), args.word())),
           new Syntax(
               "expect SERVER has persisted COMMAND",
               "expect S1 has persisted x",
-              v -> new ExpectPersisted(v.server(), v.word())),
+              args -> new ExpectPersisted(args.server(), args.word())),
           new Syntax(
               "expect SERVER has answered COMMAND",
               "expect S0 has answered x",
-              v -> new ExpectSubmit(v.server(), v.word(), Submitted.ANSWERED)),
+              args -> new ExpectSubmit(args.server(), args.word(), Submitted.ANSWERED)),
           new Syntax(
               "expect SERVER has refused COMMAND",
               "expect S0 has refused x",
-              v -> new ExpectSubmit(v.server(), v.word(), Submitted.REFUSED)),
+              args -> new ExpectSubmit(args.server(), args.word(), Submitted.REFUSED)),
           new Syntax(
               "expect SERVER has not answered COMMAND",
               "expect S0 has not answered x",
-              v -> new ExpectSubmit(v.server(), v.word(), Submitted.WAITS)),
+              args -> new ExpectSubmit(args.server(), args.word(), Submitted.WAITS)),
           new Syntax(
               "put CLIENT KEY VALUE VERSION",
               "put C0 k v 0",
-              v -> new Put(v.client(), v.word(), v.word(), v.version())),
-          new Syntax("get CLIENT KEY", "get C0 k", v -> new Get(v.client(), v.word())),
+              args -> new Put(args.client(), args.word(), args.word(), args.version())),
+          new Syntax("get CLIENT KEY", "get C0 k", args -> new Get(args.client(), args.word())),
           new Syntax(
               "expect CLIENT got ANSWER",
               "expect C0 got v",
-              v -> new ExpectAnswer(v.client(), v.word())),
+              args -> new ExpectAnswer(args.client(), args.word())),
           new Syntax(
               "expect CLIENT got ANSWER or ANSWER",
               "expect C0 got OK or ErrMaybe",
-              v -> new ExpectEitherAnswer(v.client(), v.word(), v.word())),
-          new Syntax("expect CLIENT waits", "expect C0 waits", v -> new ExpectWaiting(v.client())),
-          new Syntax("maxraftstate BYTES", "maxraftstate 1000", v -> new MaxRaftState(v.count())),
+              args -> new ExpectEitherAnswer(args.client(), args.word(), args.word())),
+          new Syntax(
+              "expect CLIENT waits", "expect C0 waits", args -> new ExpectWaiting(args.client())),
+          new Syntax(
+              "maxraftstate BYTES", "maxraftstate 1000", args -> new MaxRaftState(args.count())),
           new Syntax(
               "connect CLIENT to SERVER...",
               "connect C0 to S1 S2",
-              v -> new Connect(v.client(), v.servers())),
-          new Syntax("acquire CLIENT LOCK", "acquire C0 l", v -> new Acquire(v.client(), v.word())),
-          new Syntax("release CLIENT LOCK", "release C0 l", v -> new Release(v.client(), v.word())),
-          new Syntax("groups COUNT", "groups 2", v -> new Groups(v.count())),
-          new Syntax("join CLIENT GROUP", "join C0 G2", v -> new Join(v.client(), v.group())),
-          new Syntax("leave CLIENT GROUP", "leave C0 G1", v -> new Leave(v.client(), v.group())),
-          new Syntax("recover CLIENT", "recover C1", v -> new Recover(v.client())),
-          new Syntax("disconnect CLIENT", "disconnect C0", v -> new Disconnect(v.client())));
+              args -> new Connect(args.client(), args.servers())),
+          new Syntax(
+              "acquire CLIENT LOCK",
+              "acquire C0 l",
+              args -> new Acquire(args.client(), args.word())),
+          new Syntax(
+              "release CLIENT LOCK",
+              "release C0 l",
+              args -> new Release(args.client(), args.word())),
+          new Syntax("groups COUNT", "groups 2", args -> new Groups(args.count())),
+          new Syntax(
+              "join CLIENT GROUP", "join C0 G2", args -> new Join(args.client(), args.group())),
+          new Syntax(
+              "leave CLIENT GROUP", "leave C0 G1", args -> new Leave(args.client(), args.group())),
+          new Syntax("recover CLIENT", "recover C1", args -> new Recover(args.client())),
+          new Syntax("disconnect CLIENT", "disconnect C0", args -> new Disconnect(args.client())));
 
   /** For labs in which only clients send RPCs: rewrites the example to use a client's request. */
   Syntax withClientExample() {
@@ -191,7 +213,6 @@ public record Syntax(String form, String example, Parser parser) {
         form, example.replaceFirst("[A-Z]\\w+ from S0 to S2", "put from C0 to S0"), parser);
   }
 
-  /** Parses the example. */
   public Action exampleAction() {
     try {
       return parse(List.of(example.split(" ")), EXAMPLE_SERVERS, EXAMPLE_GROUPS);

@@ -47,7 +47,7 @@ final class ExportAutograderCommand implements Callable<Integer> {
       paramLabel = "FILE",
       required = true,
       description = "The secret key for the hidden seeds; created if it does not exist.")
-  private Path key = Path.of("");
+  private Path keyFile = Path.of("");
 
   @Override
   public Integer call() throws Exception {
@@ -61,11 +61,11 @@ final class ExportAutograderCommand implements Callable<Integer> {
       throw new UsageException(
           "hosted autograders are too slow for the audit; set \"audit\" to \"none\" in the plan");
     }
-    SeedKey.readOrCreate(key);
+    SeedKey.readOrCreate(keyFile);
     Set<String> packages = Lab.packagesOf(plan.labs(testList));
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
-    AutograderPackager.write(host, libraries, plan.name(), packages, planFile, key, folder);
+    AutograderPackager.write(host, libraries, plan.name(), packages, planFile, keyFile, folder);
     Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
     AutograderPackager.zip(folder, zip);
     System.out.println(

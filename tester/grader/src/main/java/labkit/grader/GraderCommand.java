@@ -88,7 +88,7 @@ public final class GraderCommand {
     if (Signals.isShuttingDown()) {
       return; // the shutdown hook is waiting for this thread, so System.exit would block
     }
-    // Make reports any nonzero status as an error, but rejecting some submissions is not an error.
+    // Make reports any nonzero status as an error, but refusing some submissions is not an error.
     System.exit(
         status == EXIT_PARTIALLY_GRADED && MakeVariables.invokedByMake() ? EXIT_OK : status);
   }

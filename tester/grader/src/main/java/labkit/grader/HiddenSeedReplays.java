@@ -17,7 +17,7 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.UsageException;
 
-/** Builds commands that replay runs with the secret seeds that grading used. */
+/** Builds commands that replay runs with the hidden seeds that grading used. */
 record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testList, SeedKey key) {
 
   /** Opens a results folder, and checks that it was graded with this key. */

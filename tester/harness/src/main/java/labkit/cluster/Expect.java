@@ -16,13 +16,13 @@ public final class Expect {
   }
 
   /**
-   * The same, for a limit on time, messages or space. Reports offer slowness or waste as the cause
-   * only for this kind of failure.
+   * The same, for a limit on time, messages or space. Only after such a failure may the report
+   * blame slow or wasteful code.
    */
   public static void expect(
-      Harm resource, boolean holds, String message, @Nullable Object... args) {
+      Harm limitKind, boolean holds, String message, @Nullable Object... args) {
     if (!holds) {
-      TestRun.current().events().setFailureHarm(resource);
+      TestRun.current().events().setFailureHarm(limitKind);
     }
     expect(holds, message, args);
   }

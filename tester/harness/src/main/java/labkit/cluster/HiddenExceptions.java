@@ -97,7 +97,7 @@ final class HiddenExceptions {
   }
 
   /**
-   * Returns a few notes about failed tasks and calls that the failure does not already mention.
+   * Returns a few notes about failed tasks, and about calls that the failure does not mention.
    *
    * @param failure null if the test passed, in which case only certainly invalid calls are noted
    */
@@ -109,7 +109,7 @@ final class HiddenExceptions {
       calls.addAll(interruptedRpcs);
     }
     if (Simulation.isRunning()) {
-      calls.addAll(Simulation.refusals());
+      calls.addAll(Simulation.refusals()); // calls that the simulator does not support
     }
     // Skip a call if its reason (the text after the last colon) has already been reported.
     String reported = failure + " " + notes;

@@ -82,7 +82,7 @@ public abstract class LinkedServers {
     return "server-" + group + "-" + server;
   }
 
-  /** The group's number. */
+  /** The group's number, which is 0 except for Lab 5's shard groups. */
   public int number() {
     return group;
   }
@@ -240,13 +240,14 @@ public abstract class LinkedServers {
 
   /** Removes the first server's connected component from the list, and returns its IDs. */
   private List<Integer> removeComponent(List<Integer> remaining) {
-    List<Integer> side = new ArrayList<>(List.of(remaining.removeFirst()));
-    for (int i = 0; i < side.size(); i++) {
-      int from = side.get(i);
-      side.addAll(remaining.stream().filter(to -> enabled[from][to] && enabled[to][from]).toList());
-      remaining.removeAll(side);
+    List<Integer> component = new ArrayList<>(List.of(remaining.removeFirst()));
+    for (int i = 0; i < component.size(); i++) {
+      int from = component.get(i);
+      component.addAll(
+          remaining.stream().filter(to -> enabled[from][to] && enabled[to][from]).toList());
+      remaining.removeAll(component);
     }
-    return side.stream().sorted().map(this::id).toList();
+    return component.stream().sorted().map(this::id).toList();
   }
 
   // ---- Faults on single links
@@ -268,7 +269,7 @@ public abstract class LinkedServers {
             .formatted(id(from), isCut ? "no longer reach" : "can again reach", id(to)));
   }
 
-  /** Delays the replies to one server's future requests to another. */
+  /** Delays the replies to the requests that {@code from} sends to {@code to} from now on. */
   public synchronized void holdReplies(int from, int to, Duration howLong) {
     if (hasLinks(from)) {
       network.holdReplies(endpointNames.get(from).get(to), howLong);

@@ -12,7 +12,7 @@ import labkit.simulator.Simulation;
 import labrpc.ClientEnd;
 import raft.Persister;
 
-/** A server instance on a simulated host, where a crash can stop its code at any instruction. */
+/** One lifetime of a server, on a simulated machine where a crash can stop its code anywhere. */
 final class SimulatedInstance extends ServerInstance {
 
   private static final Duration WAIT_AFTER_KILL = Duration.ofMillis(150);
@@ -24,7 +24,7 @@ final class SimulatedInstance extends ServerInstance {
   private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isPaused;
-  private volatile boolean hasLostPower;
+  private volatile boolean hasCrashed;
 
   SimulatedInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     super(name, server, run, disk, peers);
@@ -55,7 +55,7 @@ final class SimulatedInstance extends ServerInstance {
     }
     ServerCall<T> call = new ServerCall<>(code);
     pendingCalls.add(call);
-    if (hasLostPower) { // it crashed just before the call was added
+    if (hasCrashed) { // it crashed just before the call was added
       call.cancel();
     }
     try {
@@ -72,7 +72,7 @@ final class SimulatedInstance extends ServerInstance {
   Optional<CheckFailedError> stop(StopMode mode) {
     return switch (mode) {
       case CRASH -> {
-        hasLostPower = true;
+        hasCrashed = true;
         host.crash();
         pendingCalls.forEach(ServerCall::cancel);
         yield Optional.empty();
@@ -96,6 +96,6 @@ final class SimulatedInstance extends ServerInstance {
 
   /** Whether a crash froze its threads, in which case they never exit. */
   boolean hasLostPower() {
-    return hasLostPower;
+    return hasCrashed;
   }
 }

@@ -46,8 +46,8 @@ final class TestDriver {
   }
 
   /**
-   * Returns a function that pauses its caller's server and returns an action to resume that server.
-   * In real time, it does nothing.
+   * Each get() on the result pauses the calling thread's server, and returns an action that resumes
+   * it. In real time, both do nothing.
    */
   Supplier<Runnable> serverPauser() {
     return isVirtual ? SimulatedHost::suspendCurrentHost : () -> () -> {};
@@ -141,7 +141,7 @@ final class TestDriver {
     }
   }
 
-  /** Cleans up after a passing test. This calls kill(), which may reveal more bugs. */
+  /** Stops the servers after a pass, which may reveal more bugs. Returns any data races found. */
   private @Nullable Throwable stopSimulated(Thread bodyThread) throws InterruptedException {
     Simulation.stopClock(); // cleanup does not count toward the test's duration
     boolean wasDeadlocked = !deadlockWarnings().isEmpty();

@@ -26,8 +26,8 @@ final class TestVerdict {
   private final TestDriver driver;
   private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
-  private volatile UnaryOperator<String> explanation = UnaryOperator.identity();
-  private volatile String prefix = "";
+  private volatile UnaryOperator<String> messageRewriter = UnaryOperator.identity();
+  private volatile String messagePrefix = "";
 
   TestVerdict(EventLog events, TestDriver driver) {
     this.events = events;
@@ -39,12 +39,12 @@ final class TestVerdict {
   }
 
   /** Sets a function that rewrites the message of any failed check. */
-  void explainWith(UnaryOperator<String> newExplanation) {
-    explanation = newExplanation;
+  void explainWith(UnaryOperator<String> rewriter) {
+    messageRewriter = rewriter;
   }
 
-  void prefixWith(String newPrefix) {
-    prefix = newPrefix;
+  void prefixWith(String prefix) {
+    messagePrefix = prefix;
   }
 
   void pass() {
@@ -94,13 +94,13 @@ final class TestVerdict {
     return Optional.of(explained);
   }
 
-  /** Adds the explanation to a failed check. Exceptions from the code under test are unchanged. */
+  /** Rewrites and prefixes a failed check's message. Other exceptions are unchanged. */
   private Throwable withExplanation(Throwable failure) {
     if (!(failure instanceof AssertionError)) {
       return failure;
     }
     String message = String.valueOf(failure.getMessage());
-    String explainedMessage = prefix + explanation.apply(message);
+    String explainedMessage = messagePrefix + messageRewriter.apply(message);
     if (explainedMessage.equals(message)) {
       return failure;
     }

@@ -82,7 +82,7 @@ public final class WatchedTasks {
         };
   }
 
-  /** Wraps a solution's default handler to run second, after the kit's. Called by name. */
+  /** Wraps a solution's default exception handler to run second, after the kit's. */
   public static @Nullable UncaughtExceptionHandler second(
       @Nullable UncaughtExceptionHandler handler) {
     UncaughtExceptionHandler kitHandler = Thread.getDefaultUncaughtExceptionHandler();
@@ -95,7 +95,7 @@ public final class WatchedTasks {
     };
   }
 
-  /** Calls the default handler before the solution handles an uncaught exception. */
+  /** Calls the default handler, at the start of a solution's ThreadGroup.uncaughtException. */
   public static void uncaught(Thread thread, Throwable thrown) {
     UncaughtExceptionHandler defaultHandler = Thread.getDefaultUncaughtExceptionHandler();
     if (defaultHandler != null) {
@@ -103,7 +103,7 @@ public final class WatchedTasks {
     }
   }
 
-  /** Records an exception from the task that the calling thread is running. */
+  /** Records an exception from a task that is not wrapped because it extends a JDK task class. */
   public static void thrown(Throwable thrown) {
     Origin.ofCaller(Task.ONCE).report(thrown);
   }
@@ -112,7 +112,7 @@ public final class WatchedTasks {
     T run() throws E;
   }
 
-  /** Remembers a task's owner, because a pool thread may belong to a different one. */
+  /** Remembers who submitted a task, because the pool thread may belong to another server. */
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
     static Origin ofCaller(Task kind) {

@@ -37,7 +37,7 @@ public final class NodePool {
     refill();
   }
 
-  /** Returns a process that is ready, or else starts one. */
+  /** Takes an idle process, or else starts one. */
   public synchronized NodeProcess take() {
     NodeProcess next = idle.pollFirst();
     while (next != null && !next.isAlive()) {

@@ -12,7 +12,7 @@ import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 
 /**
- * The harness for a project that does not depend on labkit-harness. It uses no libraries, so that
+ * The {@link Harness} for projects without the labkit-harness module. It uses no libraries, so that
  * nothing can clash with the project's own.
  */
 final class PlainHarness implements Harness {

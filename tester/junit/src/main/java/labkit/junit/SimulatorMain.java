@@ -31,12 +31,12 @@ final class SimulatorMain {
     InputStream in = System.in;
     System.setIn(InputStream.nullInputStream());
     Thread.ofPlatform().daemon().name("job-reader").start(() -> readJobs(in, jobs));
-    Properties startup = (Properties) System.getProperties().clone();
+    Properties startupProperties = (Properties) System.getProperties().clone();
     Simulation.prepare();
     Watchdog.start(HANG_TIMEOUT, where -> send(Objects.requireNonNull(sweep).hangVerdict(where)));
     while (true) {
       Job job = jobs.take();
-      Properties properties = (Properties) startup.clone();
+      Properties properties = (Properties) startupProperties.clone();
       properties.putAll(job.properties());
       System.setProperties(properties);
       send(run(job));
@@ -48,11 +48,12 @@ final class SimulatorMain {
       sweep = new SeedSweep(job);
       return sweep.run();
     } catch (Throwable e) {
-      return Verdict.failed("cannot simulate " + job.name() + ": " + e, e, false);
+      return Verdict.failed(
+          "cannot simulate " + job.name() + ": " + e, e, /* isJvmReusable= */ false);
     }
   }
 
-  /** Keeps reading during a sweep, to notice at once when JUnit's JVM is gone. */
+  /** Keeps reading while a job runs, to notice at once when JUnit's JVM is gone. */
   private static void readJobs(InputStream in, BlockingQueue<Job> jobs) {
     try (ObjectInputStream objects = new ObjectInputStream(in)) {
       while (true) {

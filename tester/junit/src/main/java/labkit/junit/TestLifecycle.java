@@ -48,7 +48,7 @@ final class TestLifecycle {
   private final List<Object> instances = new ArrayList<>();
   private ThrowableCollector failures = new OpenTest4JAwareThrowableCollector();
 
-  /** The classes are ordered from outermost to innermost. */
+  /** {@code classes} is the test class, preceded by any enclosing classes, outermost first. */
   TestLifecycle(List<Class<?>> classes, String method) {
     levels = classes.stream().map(Level::of).toList();
     test = ReflectionSupport.findMethod(classes.getLast(), method).orElseThrow();
@@ -58,7 +58,7 @@ final class TestLifecycle {
     instances.clear();
     failures = new OpenTest4JAwareThrowableCollector();
     runLevel(0);
-    failures.assertEmpty();
+    failures.assertEmpty(); // rethrows the first failure
   }
 
   private void runLevel(int depth) {

@@ -21,7 +21,7 @@ import labkit.script.ScriptFile;
  */
 record Drafts(Path folder) {
 
-  /** Above the limit for running a script, so that an oversized draft can be shortened later. */
+  /** Larger than a runnable script may be, so that an oversized draft can be shortened later. */
   static final int MAX_BYTES = 2_000_000;
 
   private static final int MAX_LISTED = 20;

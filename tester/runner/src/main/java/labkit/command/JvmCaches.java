@@ -36,7 +36,7 @@ record JvmCaches(ProjectLayout project) {
 
   private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
-  /** A temporary folder that doubles as a lock. It is deleted if it outlives the timeout. */
+  /** A temporary folder that doubles as a lock. After the timeout, the lock counts as stale. */
   private Path recordingFolder() {
     return project.target().resolve("recording");
   }
@@ -78,8 +78,8 @@ record JvmCaches(ProjectLayout project) {
   }
 
   /**
-   * Records missing caches in a low-priority process that outlives this one. Setting {@code AOT=}
-   * to an empty value turns this off.
+   * Records missing caches in a low-priority process that outlives this one. An empty {@code AOT=}
+   * turns this off.
    */
   static void recordInBackground(Variables variables) {
     if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {

@@ -37,7 +37,7 @@ final class ScriptFolder {
   private final Path folder;
   private final String initialScript;
 
-  /** The last saved revision of each script, by name. Guarded by this. */
+  /** The last saved revision (content hash) of each script, by name. Guarded by this. */
   private final Map<String, String> lastSaved = new HashMap<>();
 
   /**

@@ -63,7 +63,7 @@ public final class ScriptPlayer implements AutoCloseable {
   /**
    * Starts the worker, which can boot while the solution is still compiling.
    *
-   * @param flags for the lab's script-running test class, with the solution on the class path
+   * @param flags must name the lab's test class for scripts, and put the solution on the class path
    * @param folder where to put temporary files
    */
   public ScriptPlayer(Flags flags, Path folder) throws Worker.NotStartedException {
@@ -82,7 +82,7 @@ public final class ScriptPlayer implements AutoCloseable {
     slot.ensureWorker();
   }
 
-  /** The script syntax that this lab supports. */
+  /** The forms of script line that this lab supports. */
   public List<Syntax> syntax() {
     return grammar.all();
   }

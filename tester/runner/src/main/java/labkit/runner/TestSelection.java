@@ -13,15 +13,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The value of {@code -run} or {@code -skip}: a regular expression for test names, optionally
- * followed by a seed, as in {@code TestRejoin3B/seed=2}. As in {@code go test}, slashes and bars
- * are separators only outside brackets and parentheses.
+ * followed by a seed, as in {@code TestRejoin3B/seed=2}. As in {@code go test}, {@code /} and
+ * {@code |} are separators only outside brackets and parentheses.
  */
 final class TestSelection {
 
   private static final Pattern SEED = Pattern.compile("\\^?seed=([0-9]{1,18})\\$?");
 
   /** One branch of the pattern. A null seed matches all seeds. */
-  private record Alternative(Pattern test, @Nullable Long seed) {}
+  private record Alternative(Pattern name, @Nullable Long seed) {}
 
   private final String text;
   private final List<Alternative> alternatives = new ArrayList<>();
@@ -35,12 +35,12 @@ final class TestSelection {
     }
     for (String alternative : split(text, '|')) {
       List<String> parts = split(alternative, '/');
-      Long seed = parts.size() == 1 ? null : seed(alternative, parts);
+      Long seed = parts.size() == 1 ? null : parseSeed(alternative, parts);
       alternatives.add(new Alternative(Pattern.compile(parts.getFirst()), seed));
     }
   }
 
-  private static Long seed(String alternative, List<String> parts) {
+  private static Long parseSeed(String alternative, List<String> parts) {
     Matcher seed = SEED.matcher(parts.get(1));
     if (parts.size() > 2 || !seed.matches()) {
       throw new IllegalArgumentException(
@@ -75,16 +75,16 @@ final class TestSelection {
 
   /** Whether a test matches with at least one seed. */
   boolean matches(String test) {
-    return alternatives.stream().anyMatch(it -> it.test.matcher(test).find());
+    return alternatives.stream().anyMatch(it -> it.name.matcher(test).find());
   }
 
   boolean matchesAllSeeds(String test) {
-    return alternatives.stream().anyMatch(it -> it.seed == null && it.test.matcher(test).find());
+    return alternatives.stream().anyMatch(it -> it.seed == null && it.name.matcher(test).find());
   }
 
   /** The seeds that the pattern names explicitly for this test. */
   SortedSet<Long> seeds(String test) {
-    return seeds(alternative -> alternative.test.matcher(test).find());
+    return seeds(alternative -> alternative.name.matcher(test).find());
   }
 
   SortedSet<Long> seeds() {

@@ -13,7 +13,8 @@ import java.util.Optional;
 
 /**
  * The display of {@code -watch}: as much of the first failure as fits, and a count of the others.
- * On a terminal, each round clears the screen and the last line shows progress.
+ * Each save starts a round of tests. On a terminal, a round clears the screen and the last line
+ * shows progress.
  */
 public final class WatchScreen {
 
@@ -21,7 +22,7 @@ public final class WatchScreen {
   private static final String CLEAR_LINE = "\r\033[K";
   private static final int DEFAULT_HEIGHT = 40;
   private static final int MAX_FAILED_NAMES = 3;
-  private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
+  private static final Duration NON_TERMINAL_PROGRESS_INTERVAL = Duration.ofSeconds(30);
 
   /** For the header, the status and the cursor. */
   private static final int RESERVED_LINES = 5;
@@ -89,14 +90,14 @@ public final class WatchScreen {
     showActivity("");
   }
 
-  /** Shows the count of finished runs, and what the worker is doing. */
+  /** Shows the count of finished runs, followed by a progress note from a worker, if not empty. */
   synchronized void showActivity(String activity) {
     String done =
         totalRuns == 0 ? "" : "%d of %d runs%s".formatted(finishedRuns, totalRuns, failedSuffix());
     String separator = done.isEmpty() || activity.isEmpty() ? "" : "; ";
     if (isTerminal) {
       showStatus(done + separator + activity);
-    } else if (System.nanoTime() - lastPrintNanos > LOG_INTERVAL.toNanos()) {
+    } else if (System.nanoTime() - lastPrintNanos > NON_TERMINAL_PROGRESS_INTERVAL.toNanos()) {
       print(done + separator + activity + "\n");
     }
   }

@@ -11,7 +11,7 @@ import java.util.Locale;
  * @param id identifies the choice across runs and seeds
  * @param value the chosen value, in the unit of its kind
  * @param nanos virtual time since the start of the run
- * @param chooserName the name of the thread or host that chose; empty unless details are recorded
+ * @param chooserName the thread or simulated machine that drew it; empty unless details are kept
  * @param place the thread's source location, or empty
  * @param rpc the RPC concerned, or empty
  */

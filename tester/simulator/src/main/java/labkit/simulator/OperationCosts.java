@@ -11,7 +11,6 @@ final class OperationCosts {
 
   static final int CLOCK_READ_NANOS = 25;
 
-  /** The ratio of typical to minimum message latency. */
   static final int TYPICAL_TO_MIN_LATENCY_RATIO = 3;
 
   // The range of times for a write of up to SMALL_WRITE_BYTES to a fast disk.

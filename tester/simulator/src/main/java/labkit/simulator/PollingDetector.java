@@ -27,7 +27,7 @@ final class PollingDetector {
   /** A loop counts as polling if it reads shared state at least this often. */
   private static final int MAX_ITERATIONS_PER_READ = 20;
 
-  /** Polling for longer than this is a busy loop. */
+  /** Polling for longer than this counts as a busy loop, in which time advances in larger steps. */
   private static final long MAX_POLLING_NANOS = 100_000_000;
 
   /** Computing for longer than this is a busy loop too, probably on a non-volatile field. */

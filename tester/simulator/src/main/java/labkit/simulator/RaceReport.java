@@ -186,7 +186,7 @@ public record RaceReport(
     return site(side).place() + "  " + methodLabel(site(side).method());
   }
 
-  /** Empty for a test thread. */
+  /** Such as " of S2"; empty for a test thread. */
   private static String serverSuffix(Side side) {
     OptionalInt server = actor(side).server();
     return server.isPresent() ? " of S" + server.getAsInt() : "";

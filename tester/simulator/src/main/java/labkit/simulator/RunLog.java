@@ -55,14 +55,14 @@ final class RunLog {
     return new RunLog(null, expected);
   }
 
-  void logResume(int number, Object thread, long nanos) {
+  void logResume(int threadNumber, Object thread, long nanos) {
     switches++;
     nowNanos = nanos;
     runningThread = thread;
-    if (events != null && !threadNames.containsKey((long) number)) {
-      threadNames.put((long) number, thread.toString());
+    if (events != null && !threadNames.containsKey((long) threadNumber)) {
+      threadNames.put((long) threadNumber, thread.toString());
     }
-    add(number);
+    add(threadNumber);
   }
 
   /** Logs bytes that the running thread sends or persists. */

@@ -59,7 +59,7 @@ final class SimulatedThreads {
     return twins.get(platform.threadId());
   }
 
-  /** The threads that have neither ended nor crashed with their host. */
+  /** The threads that have neither ended nor crashed with their simulated machine. */
   Stream<SimulatedThread> alive() {
     return all.stream().filter(SimulatedThread::isAlive);
   }

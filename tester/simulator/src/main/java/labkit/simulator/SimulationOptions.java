@@ -7,8 +7,8 @@ import labkit.simulator.ScheduleParameters.FaultProfile;
  * The settings of a run, apart from its seed.
  *
  * @param faults the faults to inject regardless of the seed
- * @param faultProfile how harsh the seed's parameters may get
- * @param allowed which of the seed's faults and delays may happen; narrowed by minimization
+ * @param faultProfile how harsh the seed's faults and delays may get
+ * @param allowed which of the seed's faults and delays may happen; narrowed to simplify a failure
  * @param recordingLevel how much to record about those that happen
  * @param preemption where threads may be preempted when race detection is on
  */
@@ -19,7 +19,6 @@ public record SimulationOptions(
     ChoiceRecordingLevel recordingLevel,
     Preemption preemption) {
 
-  /** Where a thread may be preempted. */
   public enum Preemption {
     /** Around synchronization: locks, volatile fields and java.util.concurrent calls. */
     STANDARD,
@@ -34,7 +33,6 @@ public record SimulationOptions(
     faults = Set.copyOf(faults);
   }
 
-  /** The default options, plus the given faults. */
   public SimulationOptions(Set<Fault> faults) {
     this(
         faults,

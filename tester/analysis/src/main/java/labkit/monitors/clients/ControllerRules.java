@@ -29,7 +29,7 @@ final class ControllerRules {
     private final CustomShardRequests customRequests;
     private int newestConfigNum;
 
-    /** The first move for a configuration that was not stored, if any. */
+    /** The newest configuration's first move, if that configuration was not stored. */
     private @Nullable Move unstoredMove;
 
     private record Move(int configNum, int server, long nanos) {}
@@ -62,7 +62,7 @@ final class ControllerRules {
     }
 
     private void onRecovery(Move move) {
-      // With the solution's own RPCs, a new controller might learn of the change from the groups.
+      // If the solution has custom RPCs, a new controller might ask the groups about the change.
       if (!configs.hasAnyKeyReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum))

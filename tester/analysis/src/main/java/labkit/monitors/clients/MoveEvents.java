@@ -42,7 +42,7 @@ final class MoveEvents {
     }
     List<RecordedEvent> events = inFlight.get(request);
     if (events == null) {
-      return; // the client has given up
+      return; // the request has already ended, so this event is late
     }
     events.add(recorded.truncated());
     if (recorded.event() instanceof Event.Arrived || recorded.event() instanceof Event.Lost) {

@@ -23,11 +23,12 @@ import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
 
 /**
- * A key/value server replies only after applying the operation, with the result that it has at that
- * point in the log (§8). This catches mixed-up replies, early replies and a diverged store.
+ * Checks that a key/value server replies only after applying the operation, with the result that it
+ * has at that point in the log (§8). This catches mixed-up replies, early replies and a diverged
+ * store.
  *
- * <p>Checks nothing unless the log contains the lab's GetArgs and PutArgs, or if servers forward
- * requests. Misses a reply that belongs to an equal operation elsewhere in the log.
+ * <p>Checks nothing if the log lacks the lab's GetArgs and PutArgs, or if servers forward requests.
+ * Misses a reply that belongs to an equal operation elsewhere in the log.
  */
 public final class ServiceAnswers extends Monitor
     implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
@@ -54,7 +55,7 @@ public final class ServiceAnswers extends Monitor
   /** By server, the last index of the snapshot that it restored. */
   private final Map<Integer, Integer> snapshotIndexes = new HashMap<>();
 
-  /** By server and operation, each time that the server has applied it since it last started. */
+  /** By server and operation, every application of it since the server last started. */
   private final Map<Integer, Map<KvOperation, List<Applied>>> applied = new HashMap<>();
 
   /** By key, the log indexes of its Puts, in order. */
@@ -238,7 +239,7 @@ public final class ServiceAnswers extends Monitor
     }
   }
 
-  /** Says how a reply is wrong, without quoting values, and where it probably came from. */
+  /** Says how a reply is wrong, without quoting values, and whether a snapshot is to blame. */
   private Evidence diagnose(
       Request request, String actual, String expected, List<Applied> applications) {
     ServerFacts server = facts.server(request.server);
@@ -275,8 +276,8 @@ public final class ServiceAnswers extends Monitor
   }
 
   /**
-   * When the server applied this operation. A Get counts only after the request arrived, but a Put
-   * also counts before, because the request may be a retry.
+   * Each time that the server applied this operation, newest first. A Get counts only after the
+   * request arrived, but a Put also counts before, because the request may be a retry.
    */
   private List<Applied> applications(Request request) {
     List<Applied> all =

@@ -16,8 +16,8 @@ import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
 
 /**
- * A key/value server without a log (Lab 2) executes one Put per version of a key, and then
- * increments the version. This also records the executed Puts in {@link AppliedOperations}.
+ * Checks that a key/value server without a log (Lab 2) executes one Put per version of a key, and
+ * then increments the version. Also records the executed Puts in {@link AppliedOperations}.
  */
 public final class SingleServerPuts extends Monitor implements Listener.AnyEvent {
 
@@ -34,7 +34,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   /** The versions with which each key and value has been put. */
   private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
-  /** Each clerk call's text. Empty if the test mocks the server, since it then records no calls. */
+  /** The text of each operation that the test called on a client. Empty if it mocks the server. */
   private final Set<String> calledOperations = new HashSet<>();
 
   public SingleServerPuts(AppliedOperations operations) {
@@ -52,7 +52,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
           facts
               .clientRequest()
               .flatMap(it -> it.operation)
-              .filter(this::isCalledPut)
+              .filter(this::isPutCalledByTest)
               .ifPresent(this::recordVersion);
       case Event.Answered _ ->
           facts.clientRequest().filter(ClientExchange::isOk).ifPresent(this::onReplySent);
@@ -60,7 +60,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
     }
   }
 
-  private boolean isCalledPut(KvOperation operation) {
+  private boolean isPutCalledByTest(KvOperation operation) {
     return operation.isPut() && calledOperations.contains(operation.describe());
   }
 
@@ -74,7 +74,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
     request.operation.ifPresent(operation -> {
       if (!operation.isPut()) {
         checkGet(facts.server(request.server), operation, request.replyFields());
-      } else if (isCalledPut(operation)) {
+      } else if (isPutCalledByTest(operation)) {
         checkPut(facts.server(request.server), operation, request.deliveryEventNumber());
       }
     });

@@ -4,8 +4,8 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The entries that are certainly committed: a majority has replicated them and an entry of the
- * leader's term (§5.4.2), or a leader announced a commit index that it was allowed to reach.
+ * The entries that are certainly committed: a majority has them, up to an entry of the leader's
+ * term (§5.4.2), or a leader announced a commit index that it was allowed to reach.
  */
 public final class CommittedEntries {
 

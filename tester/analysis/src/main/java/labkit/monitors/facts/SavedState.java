@@ -16,7 +16,7 @@ public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) 
   public static final int NOBODY = -1;
   public static final int UNKNOWN_VOTE = -2;
 
-  /** How much the state can shrink when only the term and the vote change. */
+  /** The most that the encoded state can shrink when only the term and the vote change. */
   public static final int TERM_AND_VOTE_BYTES = 8;
 
   static final SavedState NONE = new SavedState(MessageFields.UNKNOWN, UNKNOWN_VOTE, 0, 0);

@@ -14,15 +14,15 @@ import org.jspecify.annotations.Nullable;
  * The violations reported so far, how long each lasted, and whether a crash made it harmful. A
  * violation is either certain or only suspected.
  *
- * <p>Unless its monitor supplies a condition, a suspected violation ends once the servers involved
- * have caught up and applied an entry that is newer than the violation. A certain violation ends
- * once all servers have done so.
+ * <p>Unless its monitor says how long it lasts, a suspected violation ends once the servers
+ * involved have caught up and applied an entry that is newer than the violation. A certain
+ * violation ends once all servers have done so.
  */
 final class ViolationLog {
 
   /**
-   * At this limit, a new violation replaces the newest one that needs a crash to do harm, or else
-   * the newest of all. So the earliest violations and the latest survive.
+   * At this limit, a new violation replaces the rule's newest one that needs a crash to do harm, or
+   * else its newest of all. So the earliest violations and the latest survive.
    */
   private static final int MAX_PER_RULE = 3;
 

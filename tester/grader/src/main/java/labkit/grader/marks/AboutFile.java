@@ -11,8 +11,8 @@ import java.util.stream.Stream;
  * from earlier kits lack this file.
  *
  * @param name the student's name as submitted, in any alphabet
- * @param allowed the plan's exceptions for this submission: extra classes and members that its code
- *     may use, and tests that the instructor has waived
+ * @param allowed what the plan grants this submission: extra classes and members that its code may
+ *     use, and tests that the instructor has waived
  */
 public record AboutFile(String id, String name, List<String> allowed, List<String> notes) {
 

@@ -23,7 +23,7 @@ public record AuditFile(
     findings = List.copyOf(findings);
   }
 
-  /** One test's audit. The failure is the last attempt's reason, or empty if the test passed. */
+  /** One test's audit, passed or not. The failure is the last attempt's reason; empty on a pass. */
   public record Finding(String test, String failure) {
 
     public boolean hasPassed() {

@@ -28,7 +28,7 @@ public record TestResult(
     @SerializedName("of") double maxPoints,
     List<FailureGroup> failures) {
 
-  // A total order, so that the file does not depend on the order of journals.
+  // A total order, so that the file does not depend on the order in which runs were stored.
   private static final Comparator<FailureGroup> BY_DESCENDING_COUNT =
       Comparator.comparingInt(FailureGroup::count)
           .reversed()
@@ -82,7 +82,7 @@ public record TestResult(
       Validate.isTrue(count > 0 && run >= 0, "count is %s, run is %s", count, run);
     }
 
-    /** The {@link CompletedRun#groupingKey()} of these runs. */
+    /** What these runs have in common: their {@link CompletedRun#groupingKey()}. */
     public String groupingKey() {
       return CompletedRun.groupingKey(kind, firstWrong, reason);
     }
@@ -99,9 +99,8 @@ public record TestResult(
   }
 
   /**
-   * Why the runs were skipped, if the test's only failures are skipped runs; otherwise empty.
-   * Version 1 of the {@link FileFormat} stored skipped runs as failures, and did not count such a
-   * test.
+   * Version 1 of the {@link FileFormat} stored skipped runs as failures, and did not count a test
+   * that had no other failures. Returns why such a test's runs were skipped; otherwise empty.
    */
   Optional<String> format1SkipReason() {
     return failures.stream().allMatch(group -> group.kind().equals(CompletedRun.DOES_NOT_APPLY))

@@ -40,8 +40,7 @@ public final class AutograderPackager {
   private static final String INFO_FILE = "info.json";
   private static final String QUESTION_FILE = "question.html";
 
-  /** The top-level entries of a PrairieLearn export. */
-  private static final Set<String> PRAIRIELEARN_FILES =
+  private static final Set<String> PRAIRIELEARN_TOP_LEVEL =
       Set.of("Dockerfile", "grade.sh", QUESTION_FILE, INFO_FILE, KIT_FOLDER, PLAN_FILE, KEY_FILE);
 
   private static final int MODE_EXECUTABLE = 0755;
@@ -70,7 +69,7 @@ public final class AutograderPackager {
   }
 
   /**
-   * Writes the folder for a host.
+   * Writes the folder for a hosting service.
    *
    * @param libraries the jars that the kit depends on
    * @param packages the packages that students submit
@@ -82,12 +81,12 @@ public final class AutograderPackager {
       List<Path> libraries,
       String planName,
       Set<String> packages,
-      Path plan,
-      Path key,
+      Path planFile,
+      Path keyFile,
       Path to)
       throws IOException {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO_FILE));
-    requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
+    requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_TOP_LEVEL : Set.of());
     Files.createDirectories(to);
     for (String file : host.files) {
       Path target = to.resolve(file);
@@ -104,8 +103,8 @@ public final class AutograderPackager {
       }
     }
     writeKit(libraries, to.resolve(KIT_FOLDER));
-    Files.copy(plan, to.resolve(PLAN_FILE), REPLACE_EXISTING);
-    Path keyCopy = Files.copy(key, to.resolve(KEY_FILE), REPLACE_EXISTING);
+    Files.copy(planFile, to.resolve(PLAN_FILE), REPLACE_EXISTING);
+    Path keyCopy = Files.copy(keyFile, to.resolve(KEY_FILE), REPLACE_EXISTING);
     Files.setPosixFilePermissions(keyCopy, PosixFilePermissions.fromString("rw-------"));
     if (host == Host.PRAIRIELEARN && !isReexport) {
       Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));

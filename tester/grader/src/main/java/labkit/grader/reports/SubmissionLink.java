@@ -5,18 +5,14 @@ import java.nio.charset.StandardCharsets;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 
-/**
- * How the class report refers to a submission.
- *
- * @param href the relative URL of its feedback page; empty if it has none
- */
+/** How the class report links to a feedback page. The relative href is empty if there is none. */
 public record SubmissionLink(String name, String href) {
 
   /** Relative to the submission's folder. */
   static final String FEEDBACK_PAGE = "feedback/index.html";
 
   static SubmissionLink to(SubmissionResult result, ClassResults all) {
-    // An id may contain any character.
+    // An id may contain characters that are special in a URL.
     String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
     return new SubmissionLink(
         FeedbackText.studentLabel(result, all.about(result)), "./" + folder + "/" + FEEDBACK_PAGE);

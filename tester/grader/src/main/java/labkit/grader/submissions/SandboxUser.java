@@ -23,7 +23,7 @@ import labkit.grader.marks.Isolation;
  */
 final class SandboxUser implements AutoCloseable {
 
-  /** The ids from here on are outside the ranges that systemd assigns. */
+  /** The first sandbox id. The sandbox ids lie outside the ranges that systemd assigns. */
   private static final int FIRST_UID = 60_720;
 
   private static final int UID_COUNT = 400;
@@ -36,8 +36,8 @@ final class SandboxUser implements AutoCloseable {
       new TreeMap<>(Map.of("PATH", "/usr/bin:/bin", "LANG", "C.UTF-8", "HOME", "/nonexistent"));
 
   /**
-   * The ids that this process holds. Their lock files must not be reopened, because closing the
-   * second channel would release the lock.
+   * The ids that this process holds. Their lock files must not be reopened, because closing a
+   * second channel to the file would release the lock.
    */
   private static final Set<Integer> HELD_IDS = ConcurrentHashMap.newKeySet();
 

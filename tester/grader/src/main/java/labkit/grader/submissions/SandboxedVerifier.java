@@ -10,15 +10,14 @@ import labkit.solution.VerifierCommand;
 
 /**
  * Runs the verifier, which checks that a submission's bytecode follows the submission rules, as
- * {@code make check-submission} does.
+ * {@code make check-submission} does. Each broken rule is a <em>refusal</em>.
  */
 public final class SandboxedVerifier {
 
   /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
   private static final Path BUILD_FOLDER = Path.of("build");
 
-  /** Starts the verifier's last line. */
-  private static final String SUMMARY_PREFIX = "check-submission: ";
+  private static final String SUMMARY_PREFIX = "check-submission: "; // starts its last line
 
   private final Sandbox sandbox;
   private final String mainClass;
@@ -33,10 +32,7 @@ public final class SandboxedVerifier {
     this.mainClass = mainClass;
   }
 
-  /**
-   * Verifies the classes, accepting the extra classes and members that the plan allows this
-   * submission.
-   */
+  /** Verifies the classes. {@code allowed} lists extra classes and members that they may use. */
   VerifierResult verify(Path classes, List<String> allowed) throws IOException {
     Result result = run(classes, allowed);
     if (!hasSummaryLine(result)) {

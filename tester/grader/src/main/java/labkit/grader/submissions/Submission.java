@@ -27,7 +27,7 @@ import labkit.grader.marks.StudentsFile.Student;
  * @param files contents by relative path, such as {@code raft/Raft.java}
  * @param refusals the reasons why the submission cannot be graded; empty if it can
  * @param notes remarks for the student and instructor that do not affect the grade
- * @param students its authors, if the LMS identifies them
+ * @param students its authors, if the learning management system (LMS) identifies them
  */
 public record Submission(
     String id,

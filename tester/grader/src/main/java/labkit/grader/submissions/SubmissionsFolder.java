@@ -24,8 +24,8 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * The top-level entries of the folder or zip that holds a class's submissions. If a folder contains
- * nothing but such a zip or folder, the inner one is opened instead.
+ * The top-level entries of the folder or zip that holds a course's submissions. If a folder
+ * contains nothing but such a zip or folder, the inner one is opened instead.
  *
  * @param entries sorted by name
  * @param submitters maps each submission folder to its students, in a Gradescope export
@@ -76,10 +76,10 @@ record SubmissionsFolder(
     return submissions.size() == 1 ? unwrap(submissions.getFirst()).orElse(found) : found;
   }
 
-  /** Opens a folder's only entry, if that entry holds the whole class. */
+  /** Opens a folder's only entry, if that entry holds all students' submissions. */
   private static Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
     boolean isStudentUpload =
-        LmsFileName.parse(only.name(), true).isPresent()
+        LmsFileName.parse(only.name(), /* isCanvas= */ true).isPresent()
             || HOSTED_SUBMISSION_NAMES.contains(only.name());
     if (isStudentUpload || !(only.isFolder() || ArchiveReader.isZip(only.name()))) {
       return Optional.empty();
@@ -90,7 +90,7 @@ record SubmissionsFolder(
     } catch (IOException _) {
       return Optional.empty(); // reported when the submission is read
     }
-    if (inside.looksLikeWholeClass()) {
+    if (inside.looksLikeWholeCourse()) {
       return Optional.of(inside);
     }
     inside.close();
@@ -131,18 +131,20 @@ record SubmissionsFolder(
     String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");
     boolean isCommon = FileNames.filesUnder(name, files).size() == files.size();
     boolean isStudentUpload =
-        LmsFileName.parse(name, true).isPresent() || Lab.allPackages().contains(name);
+        LmsFileName.parse(name, /* isCanvas= */ true).isPresent()
+            || Lab.allPackages().contains(name);
     return isCommon && !isStudentUpload ? name + "/" : "";
   }
 
-  // ---- Telling a whole class from a single submission
+  // ---- Telling a whole course's submissions from a single submission
 
   boolean hasSeveralSubmissions() {
     long foldersAndArchives = entries.stream().filter(SubmissionEntry::isFolderOrArchive).count();
-    return looksLikeWholeClass() || (zip.isEmpty() && foldersAndArchives > 1 && !isSingleProject());
+    return looksLikeWholeCourse()
+        || (zip.isEmpty() && foldersAndArchives > 1 && !isSingleProject());
   }
 
-  private boolean looksLikeWholeClass() {
+  private boolean looksLikeWholeCourse() {
     return isLmsExport() || (!isSingleProject() && hasDuplicateLabPackage());
   }
 
@@ -173,7 +175,7 @@ record SubmissionsFolder(
     return false;
   }
 
-  /** Whether every entry has an LMS-generated name, or several are git clones. */
+  /** Whether Gradescope lists submitters, several entries are git clones, or all have LMS names. */
   private boolean isLmsExport() {
     boolean isCanvas = isCanvasExport();
     List<SubmissionEntry> submissions = submissions();

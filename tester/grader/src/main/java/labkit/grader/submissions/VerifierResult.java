@@ -2,10 +2,7 @@ package labkit.grader.submissions;
 
 import java.util.List;
 
-/**
- * Whether a submission's bytecode follows the submission rules. Its classes may run if there are no
- * refusals.
- */
+/** The check of a submission's bytecode. Any refusal (a broken rule) keeps it from running. */
 record VerifierResult(List<String> refusals, List<String> notes) {
 
   static VerifierResult refused(String why) {

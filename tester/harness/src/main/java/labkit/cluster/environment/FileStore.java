@@ -2,7 +2,7 @@ package labkit.cluster.environment;
 
 import java.util.List;
 
-/** The storage behind a folder. A missing file causes an {@link java.io.UncheckedIOException}. */
+/** A flat folder of text files. A missing file causes an {@link java.io.UncheckedIOException}. */
 public interface FileStore {
 
   /** A file that is open for writing. It stays the same file even if renamed or replaced. */

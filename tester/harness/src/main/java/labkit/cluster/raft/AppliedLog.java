@@ -26,7 +26,7 @@ final class AppliedLog {
 
   private static final int MAX_SHOWN = 20; // characters of a command in a message
 
-  /** A command, and the server instance that applied it first. */
+  /** A command, and who applied it first. An owner is one lifetime of a server, until it stops. */
   private record Applied(Object command, int firstServer, ThreadOwner firstOwner) {
 
     /** Says who applied this command first, for the message about a conflict with it. */
@@ -124,7 +124,6 @@ final class AppliedLog {
     return lastApplied[server];
   }
 
-  /** How many servers have applied an index. */
   synchronized int countServersThatApplied(int index) {
     return (int) Arrays.stream(lastApplied).filter(last -> last >= index).count();
   }
@@ -133,9 +132,8 @@ final class AppliedLog {
     return sequence.get(index - 1).command;
   }
 
-  /** The commands up to and including an index. */
-  synchronized List<Object> commandsUpTo(int index) {
-    return sequence.subList(0, index).stream().map(Applied::command).toList();
+  synchronized List<Object> commandsUpTo(int lastIndex) {
+    return sequence.subList(0, lastIndex).stream().map(Applied::command).toList();
   }
 
   /** Formats a command without calling an unknown class's toString(), which could do anything. */

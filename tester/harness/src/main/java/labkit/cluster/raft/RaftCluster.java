@@ -31,14 +31,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   /** A generous bound on the time that an election takes. The tests sleep for multiples of it. */
   public static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-  /** The number of commands that the service executes between snapshots. */
-  public static final int SNAPSHOT_INTERVAL = 10;
+  public static final int SNAPSHOT_INTERVAL = 10; // commands
 
   private static final int MAX_LEADER_POLLS = 10;
   private static final int MAX_COMMIT_POLLS = 30;
-  private static final Duration POLL = Duration.ofMillis(4);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(4);
 
-  /** A leader and its term. */
   public record Leading(int server, int term) {}
 
   /** A command that a server accepted as leader, with the term and index that it reported. */
@@ -61,12 +59,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     this(size, net, factory, (_, _) -> false, _ -> Duration.ZERO);
   }
 
-  /** Starts a cluster whose service takes a snapshot every ten commands. */
+  /** Starts a cluster whose service takes a snapshot every {@link #SNAPSHOT_INTERVAL} commands. */
   public static RaftCluster withSnapshots(int size, Cluster.Net net, RaftPeer.Factory factory) {
     return withSnapshots(size, net, factory, SNAPSHOT_INTERVAL);
   }
 
-  /** The same, with a custom number of commands between snapshots. */
+  /** The same, with a snapshot every {@code interval} commands. */
   public static RaftCluster withSnapshots(
       int size, Cluster.Net net, RaftPeer.Factory factory, int interval) {
     return withServices(size, net, factory, interval, _ -> true, _ -> Duration.ZERO);
@@ -93,7 +91,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         commandDelay);
   }
 
-  /** The same, but each server takes its snapshots at different indexes. */
+  /** Like {@link #withSnapshots}, but each server takes its snapshots at different indexes. */
   public static RaftCluster withStaggeredSnapshots(
       int size, Cluster.Net net, RaftPeer.Factory factory, int interval) {
     return withSlowService(size, net, factory, interval, 0, Duration.ZERO);
@@ -138,7 +136,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   /** Like {@link #checkOneLeader}, but also returns the leader's term. */
   public Leading awaitOneLeader() throws InterruptedException {
     for (int poll = 0; poll < MAX_LEADER_POLLS; poll++) {
-      Thread.sleep(450 + random().nextInt(100)); // as in the course
+      Thread.sleep(450 + random().nextInt(100)); // as in MIT's Go tests
       NavigableMap<Integer, List<Integer>> leaders = connectedByTerm(RaftState::isLeader);
       leaders.forEach((term, termLeaders) -> {
         if (termLeaders.size() > 1) {
@@ -202,9 +200,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   // ---- agreement
 
   /**
-   * The course's one(): reaches agreement on a command by giving it to a leader and waiting up to 2
-   * s for it to be applied. If the leader loses the command, this retries for up to 10 s, so the
-   * command may be committed more than once.
+   * Gives a command to a leader and waits up to two seconds for it to be applied, like one() in
+   * MIT's Go tests. If the leader loses the command, this retries for up to 10 s, so the command
+   * may be committed more than once.
    *
    * @param expectedServers how many servers must apply the command
    * @return the command's index
@@ -251,7 +249,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     long pauseMs = 10;
     for (int poll = 0; poll < MAX_COMMIT_POLLS && nCommitted(index) < expectedServers; poll++) {
       Thread.sleep(pauseMs);
-      pauseMs = Math.min(2 * pauseMs, 1280); // the course's exponential backoff
+      pauseMs = Math.min(2 * pauseMs, 1280); // the same backoff as in MIT's Go tests
       if (servers().all().stream()
           .flatMap(server -> state(server).stream())
           .anyMatch(state -> state.term() > term)) {
@@ -267,17 +265,17 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   }
 
   /** Waits until the given number of servers have applied an index. Returns false on timeout. */
-  public boolean isApplied(int index, int servers, Duration time) throws InterruptedException {
-    for (long limit = System.nanoTime() + time.toNanos(); System.nanoTime() < limit; ) {
+  public boolean isApplied(int index, int servers, Duration timeout) throws InterruptedException {
+    for (long deadline = System.nanoTime() + timeout.toNanos(); System.nanoTime() < deadline; ) {
       if (nCommitted(index) >= servers) {
         return true;
       }
-      Thread.sleep(POLL);
+      Thread.sleep(POLL_INTERVAL);
     }
     return false;
   }
 
-  // ---- Targeted fault injection
+  // ---- AttackTarget: the workload for targeted fault injection
 
   @Override
   public void execute(int server, int commands, int servers, Duration time)

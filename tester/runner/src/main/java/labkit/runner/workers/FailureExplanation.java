@@ -13,8 +13,7 @@ import labkit.simulator.AdverseChoice;
  * @param choices the faults and delays that the failure needs; empty if none, or too many to list
  * @param comparisons lines that compare failure rates across seeds
  * @param seed the seed of the run to show: the original, or a simpler run that also fails
- * @param only the ONLY value that restricts that run's faults (see {@link ChoiceList}); empty to
- *     inject everything
+ * @param only the only faults to inject in that run, as a {@link ChoiceList}; empty for all
  */
 record FailureExplanation(
     Kind kind,

@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * Builds the shell command that reruns a test.
  *
  * @param program how the user invokes the kit, such as {@code make}
- * @param target the variables that select the solution, and the lab; null if the runner was started
- *     directly
+ * @param target the command's tail, such as {@code SOLUTION=dir raft1}; null if the runner was
+ *     started directly
  * @param scriptCommand how to run a script on the same solution; null if the lab has no scripts
  * @param variables {@code NAME=value} pairs that precede the seed
  * @param runFlags the flags that select the test
@@ -29,12 +29,11 @@ public record ReplayLine(
     variables = List.copyOf(variables);
   }
 
-  /** A command for make. */
   public ReplayLine(@Nullable String target, String testClass, List<String> variables, String run) {
     this("make", target, null, testClass, variables, run);
   }
 
-  /** The command for a seed. If {@code only} is not empty, it restricts the injected faults. */
+  /** The command for a seed. Unless it is empty, {@code only} lists the only faults to inject. */
   public String forSeed(long seed, String only) {
     return withVariables(
         only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));

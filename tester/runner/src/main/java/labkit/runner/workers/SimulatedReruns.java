@@ -113,8 +113,8 @@ record SimulatedReruns(
   }
 
   /**
-   * Reruns a test that passed despite a definite invariant violation, and attacks the server at the
-   * moment of the violation. The test fails only if clients then see a wrong result, because a
+   * Reruns a test that passed despite a definite invariant violation, and injects a fault at the
+   * server at that moment. The test fails only if clients then see a wrong result, because a
    * correct solution may work differently than the monitor expects.
    *
    * @param violations from {@link #attackableViolations}
@@ -164,7 +164,7 @@ record SimulatedReruns(
 
   // ---- Minimization
 
-  /** Minimizes the injected faults and delays, or the lines of a script. */
+  /** Finds the fewest injected faults and delays, or script lines, that still cause the failure. */
   void minimize(Minimization search, TaskReport report) {
     LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
@@ -197,20 +197,20 @@ record SimulatedReruns(
     report.setMinimized(describeMinimization(explanation), similarRun);
   }
 
-  /** Runs a script, and returns its failure's grouping key; empty if it passes. */
-  private Optional<String> groupingKeyOf(ScriptFile other) {
+  /** Runs a script, and returns a key that is equal for similar failures; empty if it passes. */
+  private Optional<String> groupingKeyOf(ScriptFile script) {
     RunSettings settings =
-        new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(other));
+        new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(script));
     return failureOf(settings, options())
         .map(thrown -> LatestRun.describeFailure(thrown).groupingKey());
   }
 
-  private Optional<Throwable> rerunInFull(long seed, String only) {
+  private Optional<Throwable> rerunInFull(long seed, String onlyFaults) {
     return failureOf(
         new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
-        only.isEmpty()
+        onlyFaults.isEmpty()
             ? options()
-            : options().with(ChoiceList.parse(only), ChoiceRecordingLevel.NONE));
+            : options().with(ChoiceList.parse(onlyFaults), ChoiceRecordingLevel.NONE));
   }
 
   /**
@@ -265,7 +265,7 @@ record SimulatedReruns(
     return new FailureMinimizer.Result(key, run.virtualTime(), switches, run.choices());
   }
 
-  /** A run's cost in thread switches, scaled up if it computed a lot between them. */
+  /** A run's cost in thread switches, or its CPU time converted to switches if that is more. */
   static long effectiveSwitches(long switches, long cpuNanos) {
     return Math.max(switches, cpuNanos / SLOW_SWITCH_NANOS);
   }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Hooks that hide the machine, the JVM, system properties and environment variables, so that
  * simulated code sees the same values everywhere. Most replace the JDK method of the same name, and
- * behave like it on a real thread.
+ * behave like it outside a simulation.
  */
 public final class EnvironmentHooks {
 
@@ -41,7 +41,7 @@ public final class EnvironmentHooks {
           Map.entry("user.name", "student"),
           Map.entry("user.timezone", "UTC"));
 
-  /** A property with one of these prefixes has the value above, or none. Others are real. */
+  /** A property with one of these prefixes comes only from PROPERTIES. Others are read normally. */
   private static final List<String> MACHINE_SPECIFIC_PREFIXES =
       List.of(
           "file.", "java.", "jdk.", "line.", "native.", "os.", "path.", "stderr.", "stdin.",

@@ -45,14 +45,14 @@ final class IndexedElements {
     return found;
   }
 
-  void accessAll(Access.Kind kind, ThreadState thread, int site, @Nullable Object container) {
-    shared().access(kind, thread, site, container, VariableState.NO_INDEX);
+  void accessAll(Access.Kind kind, ThreadState thread, int siteId, @Nullable Object container) {
+    shared().access(kind, thread, siteId, container, VariableState.NO_INDEX);
     for (int pageIndex = 0; pageIndex < pages.length; pageIndex++) {
       @Nullable VariableState[] page = pages[pageIndex];
       for (int i = 0; page != null && i < PAGE_SIZE; i++) {
         VariableState element = page[i];
         if (element != null) {
-          element.access(kind, thread, site, container, pageIndex * PAGE_SIZE + i);
+          element.access(kind, thread, siteId, container, pageIndex * PAGE_SIZE + i);
         }
       }
     }

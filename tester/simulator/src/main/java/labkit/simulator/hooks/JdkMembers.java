@@ -47,7 +47,7 @@ final class JdkMembers {
     return call(() -> field(type, name).get(null));
   }
 
-  /** Reads an accessible field. It avoids lambdas, because linking one would reenter the hooks. */
+  /** Reads an accessible field. Uses no lambda: linking one would reenter the simulator hooks. */
   static @Nullable Object get(Field field, @Nullable Object object) {
     try {
       return field.get(object);

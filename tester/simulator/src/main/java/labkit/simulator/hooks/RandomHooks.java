@@ -18,7 +18,7 @@ public final class RandomHooks {
 
   private RandomHooks() {}
 
-  /** A seeded number in a simulation, and zero otherwise. */
+  /** Replaces Random.seedUniquifier(): a seeded number in a simulation, and zero otherwise. */
   public static long randomLong() {
     return Hooks.active().randomLong();
   }

@@ -25,11 +25,11 @@ import labkit.simulator.rewriting.RewrittenClass.HookLevel;
  * Rewrites a class under test for simulation, preserving its behavior.
  *
  * <ul>
- *   <li>Monitors are simulated, because the JVM hands over its own nondeterministically.
+ *   <li>Monitors are simulated, because the JVM picks a real one's next owner unpredictably.
  *   <li>Calls that read a clock, block or draw a random number go to hooks; see {@link HookedCalls}
  *       and {@link InstructionRewriter}.
  *   <li>The static initializer becomes repeatable, so that static state can be reset.
- *   <li>Each {@link KitMethod} starts with a hook.
+ *   <li>Each {@link KitMethod} starts with a hook, except serializers, whose call sites are hooked.
  * </ul>
  */
 public final class ClassRewriter implements ClassTransform {
@@ -102,7 +102,7 @@ public final class ClassRewriter implements ClassTransform {
                 }
               });
       case ClassFileVersion version -> builder.with(upgraded(version));
-      // Old compilers set other flags on interfaces, which the JVM rejects in a newer class file.
+      // Old compilers omit ACC_ABSTRACT or set ACC_SUPER, which is illegal in a newer class file.
       case AccessFlags flags when flags.has(AccessFlag.INTERFACE) ->
           builder.withFlags((flags.flagsMask() | ClassFile.ACC_ABSTRACT) & ~ClassFile.ACC_SUPER);
       default -> builder.with(element);
@@ -215,7 +215,7 @@ public final class ClassRewriter implements ClassTransform {
     } else {
       code.aload(0);
     }
-    if (raceInstrumenter.ignoresEdges) {
+    if (raceInstrumenter.ignoresEdges) { // this class must create no happens-before edges
       HookEmitter.call(code, "ignoreEdges");
     }
     HookEmitter.call(code, hook);

@@ -10,7 +10,7 @@ import labkit.simulator.hooks.AccessSite;
 
 /**
  * Emits one field access, with its race detection hooks. Strings name the hooks, which are in
- * {@link labkit.simulator.hooks.FieldHooks}.
+ * {@link labkit.simulator.hooks.FieldHooks}. {@link ShadowFields} loads the field's access history.
  */
 final class FieldInstrumenter {
 
@@ -24,7 +24,7 @@ final class FieldInstrumenter {
 
   private final TypeKind kind;
   private final boolean isStatic;
-  private final boolean allowsStaleReads;
+  private final boolean allowsStaleReads; // a racing read may return the previous value
 
   FieldInstrumenter(
       RewrittenClass type,

@@ -11,8 +11,8 @@ import java.lang.reflect.AccessFlag;
 import labkit.simulator.hooks.InitializerHooks;
 
 /**
- * Calls {@link InitializerHooks} wherever the JVM would initialize a class: on entry to its static
- * methods and constructors, and before each access to one of its static fields.
+ * Calls {@link InitializerHooks} to initialize a class anew in each run, wherever the JVM would: on
+ * entry to its static methods and constructors, and before each access to one of its static fields.
  */
 record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodModel method)
     implements CodeTransform {
