@@ -35,7 +35,7 @@ public final class KitJar {
   }
 
   /** Whether a cache file exists and was written after kit.jar, so that it is safe to use. */
-  public static boolean isOlderThan(Path cache) {
+  public static boolean isCacheFresh(Path cache) {
     try {
       return Files.getLastModifiedTime(path()).compareTo(Files.getLastModifiedTime(cache)) < 0;
     } catch (IOException _) { // the cache does not exist

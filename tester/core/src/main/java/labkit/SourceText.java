@@ -16,11 +16,12 @@ import java.util.HexFormat;
  * without a byte order mark, or Windows-1252.
  *
  * @param text without a byte order mark
- * @param isUnicode whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
- * @param isPlainUtf8 whether the file is UTF-8 without a byte order mark, which javac can read
+ * @param hasKnownEncoding whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a
+ *     guess
+ * @param isUtf8WithoutBom whether the file is UTF-8 without a byte order mark, which javac can read
  *     directly
  */
-public record SourceText(String text, boolean isUnicode, boolean isPlainUtf8) {
+public record SourceText(String text, boolean hasKnownEncoding, boolean isUtf8WithoutBom) {
 
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 

@@ -39,7 +39,7 @@ final class ApplyRules {
           && !facts.committed.mayApply(
               rpc.leaderCommit, from.leadership().termAt(rpc.leaderCommit))) {
         Evidence fallback =
-            evidenceNaming(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
+            evidenceAbout(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
         reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, fallback));
       }
     }
@@ -54,16 +54,15 @@ final class ApplyRules {
       // The leader counts itself (+ 1), and may also have counted a stale acknowledgment (+ 2).
       if (acks + 1 >= facts.majority() && term > 0 && term < leaderTerm) {
         evidence =
-            evidenceNaming(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leaderTerm);
+            evidenceAbout(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leaderTerm);
       } else if (staleAck != null
           && staleAck.lastCoveredIndex() >= index
           && acks + 2 >= facts.majority()) {
         evidence =
-            evidenceNaming(
+            evidenceAbout(
                 leader, ViolationKind.COMMITTED_WITH_STALE_REPLY, leaderTerm, staleAck.term, index);
       } else if (leader.countRecipientsOf(index) + 1 < facts.majority()) {
-        evidence =
-            evidenceNaming(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leaderTerm, index);
+        evidence = evidenceAbout(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leaderTerm, index);
       }
       return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex must not exceed %d",
@@ -84,7 +83,7 @@ final class ApplyRules {
           || facts.committed.mayApply(index, server.log.termAt(index))) {
         return;
       }
-      Evidence fallback = evidenceNaming(server, ViolationKind.APPLIED_UNCOMMITTED, index);
+      Evidence fallback = evidenceAbout(server, ViolationKind.APPLIED_UNCOMMITTED, index);
       AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
       reportViolation(
           server.leadership().term > announced.term()
@@ -176,7 +175,7 @@ final class ApplyRules {
     /** Blames one server if the terms match and only its entry replaced an earlier one. */
     private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
-        return evidenceNaming(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
+        return evidenceAbout(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
 
       boolean wasFirstReplaced = first.log.holdsReplacementAt(index);

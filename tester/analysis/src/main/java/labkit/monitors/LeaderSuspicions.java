@@ -163,8 +163,8 @@ final class LeaderSuspicions {
       int awaited = awaitedPeer(leader.id);
       reportSuspicion(
               awaited == OpenCalls.NOBODY
-                  ? evidenceNaming(leader, kind, headlineArgs)
-                  : evidenceNaming(leader, ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
+                  ? evidenceAbout(leader, kind, headlineArgs)
+                  : evidenceAbout(leader, ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
           .because("the gap has lasted %.1f s", (facts.nowNanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
           .lastsWhile(() -> reportedLeaders.contains(leader.id));
@@ -217,9 +217,9 @@ final class LeaderSuspicions {
         int awaited = awaitedPeer(leader.id);
         Evidence evidence =
             awaited == OpenCalls.NOBODY
-                ? evidenceNaming(
+                ? evidenceAbout(
                     leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
-                : evidenceNaming(
+                : evidenceAbout(
                     leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id, awaited);
         reportSuspicion(evidence)
             .because("the gap has lasted %.1f s", (facts.nowNanos() - last.atNanos) / 1e9)

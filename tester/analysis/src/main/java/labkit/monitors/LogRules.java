@@ -150,7 +150,7 @@ final class LogRules {
           shownIndex >= index && server.log.wasEntryReplaced(shownIndex, shownTerm);
       Evidence evidence =
           keptConflictingEntry
-              ? evidenceNaming(server, ViolationKind.KEPT_CONFLICTING_ENTRY, shownIndex, shownTerm)
+              ? evidenceAbout(server, ViolationKind.KEPT_CONFLICTING_ENTRY, shownIndex, shownTerm)
               : diagnoseLoss(server, index);
       reportViolation(evidence)
           .because(
@@ -163,18 +163,18 @@ final class LogRules {
       if (snapshot != null
           && snapshot.lastIndex < index
           && server.log.hadEntryBefore(index, snapshot.deliveryEventNumber())) {
-        return evidenceNaming(
+        return evidenceAbout(
             server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.lastIndex);
       }
       if (server.mayHaveLostInRestart(index)) {
-        return evidenceNaming(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
+        return evidenceAbout(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
       // A short append is an AppendEntries that ends before the receiver's log does.
       return server.shortAppendLastIndex() < index
               && server.log.hadEntryBefore(index, server.shortAppendEventNumber())
-          ? evidenceNaming(
+          ? evidenceAbout(
               server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendLastIndex())
-          : evidenceNaming(server, ViolationKind.ENTRY_LOST, index);
+          : evidenceAbout(server, ViolationKind.ENTRY_LOST, index);
     }
   }
 
@@ -262,9 +262,9 @@ final class LogRules {
           .restartedCommitter(index)
           .filter(committer -> !hasOtherHolder && voters.contains(committer.id))
           .map(committer ->
-              evidenceNaming(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
+              evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
           .orElseGet(
-              () -> evidenceNaming(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
+              () -> evidenceAbout(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
     }
   }
 }

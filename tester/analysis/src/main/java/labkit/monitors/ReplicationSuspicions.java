@@ -206,7 +206,7 @@ final class ReplicationSuspicions {
     /** A short append ends before the follower's log does; a buggy follower truncates there. */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.isStalledAfterShortAppend()
-          ? evidenceNaming(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())
+          ? evidenceAbout(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())
           : Evidence.of(
               ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.lastCoveredIndex());
     }
@@ -264,9 +264,9 @@ final class ReplicationSuspicions {
           && facts.nowNanos() - first.getValue() > MAX_APPLY_DELAY_NANOS) {
         Evidence evidence =
             server.isStalledAfterShortAppend()
-                ? evidenceNaming(
+                ? evidenceAbout(
                     server, ViolationKind.STALLED_AFTER_TRUNCATION, server.lastApplied())
-                : evidenceNaming(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
+                : evidenceAbout(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
         reportSuspicion(evidence)
             .because(
                 "it has known for %.1f s, and its last applied index is still %d",

@@ -85,15 +85,15 @@ final class VoteRules {
     private Evidence diagnose(ServerFacts leader, int term) {
       ServerFacts.LateVote late = leader.lastLateVote();
       if (late != null && late.arrivalTerm() == term) {
-        return evidenceNaming(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
+        return evidenceAbout(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
       return leader.campaignTerms().stream()
           .filter(earlierTerm ->
               earlierTerm < term && leader.voters(earlierTerm).size() >= facts.majority())
           .max(Comparator.naturalOrder())
           .map(earlierTerm ->
-              evidenceNaming(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
-          .orElseGet(() -> evidenceNaming(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
+              evidenceAbout(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
+          .orElseGet(() -> evidenceAbout(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
     static String describeVotes(ServerFacts candidate, int term) {
@@ -221,7 +221,7 @@ final class VoteRules {
           && snapshot.lastIndex < lastIndex
           && voter.log.hadEntryBefore(lastIndex, snapshot.deliveryEventNumber())
           && !isCandidateBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
-        return evidenceNaming(
+        return evidenceAbout(
             voter,
             ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
             rpc.from,
@@ -229,26 +229,26 @@ final class VoteRules {
             snapshot.lastIndex);
       }
       if (voter.mayHaveLostInRestart(lastIndex) && !voter.hasLogSurvivedRestart()) {
-        return evidenceNaming(voter, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
+        return evidenceAbout(voter, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
       // A "short append" is an AppendEntries that ends before the receiver's log does. A buggy
       // server truncates its log there.
       if (!voter.log.hadEntryBefore(lastIndex, voter.shortAppendEventNumber())) {
-        return evidenceNaming(voter, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
+        return evidenceAbout(voter, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
       int truncatedAt = voter.shortAppendLastIndex();
       if (0 < truncatedAt
           && truncatedAt < lastIndex
           && !isCandidateBehind(rpc, truncatedAt, voter.log.termAt(truncatedAt))) {
-        return evidenceNaming(
+        return evidenceAbout(
             voter, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
       }
       int removedIndex = voter.log.lastRemovedIndex();
       return removedIndex > lastIndex
               && !isCandidateBehind(rpc, removedIndex, voter.log.formerTermAt(removedIndex))
-          ? evidenceNaming(
+          ? evidenceAbout(
               voter, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
-          : evidenceNaming(voter, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
+          : evidenceAbout(voter, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
     private static int lastIndexKnownBefore(long eventNumber, KnownLog log) {

@@ -60,7 +60,7 @@ final class ClusterHistory {
   void update(RecordedEvent entry) {
     event++;
     steps.update(event, entry);
-    entry.event().lane().ifPresent(server -> recordState(server, entry.micros()));
+    entry.event().laneServer().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
           partitions.add(

@@ -48,10 +48,11 @@ record FirstViolation(
         timeline.entries().stream()
             .filter(entry ->
                 entry.nanos() == violation.nanos() || entry.nanos() == violation.sinceNanos())
-            .filter(entry -> entry.event().lane().filter(violation.servers()::contains).isPresent())
+            .filter(entry ->
+                entry.event().laneServer().filter(violation.servers()::contains).isPresent())
             .toList();
     List<Integer> active =
-        simultaneous.stream().flatMap(entry -> entry.event().lane().stream()).toList();
+        simultaneous.stream().flatMap(entry -> entry.event().laneServer().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
       // An uncertain violation is detected by a timeout, so most RPCs at that time are unrelated.
@@ -215,7 +216,7 @@ record FirstViolation(
   private static long lastActivityNanos(Timeline timeline, Set<Integer> cycle) {
     return timeline.untilFailure().stream()
         .filter(entry -> entry.event().isProgress())
-        .filter(entry -> entry.event().lane().filter(cycle::contains).isPresent())
+        .filter(entry -> entry.event().laneServer().filter(cycle::contains).isPresent())
         .mapToLong(RecordedEvent::nanos)
         .max()
         .orElse(0);

@@ -85,7 +85,10 @@ final class PageServers {
   private static Set<Integer> serversWithoutStart(Timeline timeline) {
     Map<Integer, Event> firstEvents = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
-      entry.event().lane().ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
+      entry
+          .event()
+          .laneServer()
+          .ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
     }
     firstEvents.values().removeIf(first -> first instanceof Event.Started);
     return firstEvents.keySet();
@@ -98,7 +101,7 @@ final class PageServers {
     if (isProgress(entry.event())) {
       recordProgress(entry);
     }
-    entry.event().lane().ifPresent(server -> updateLane(server, entry));
+    entry.event().laneServer().ifPresent(server -> updateLane(server, entry));
     if (entry.event() instanceof Event.PartitionChanged
         || entry.event() instanceof Event.GroupAdded) {
       servers.ids().forEach(server -> updateLane(server, entry));

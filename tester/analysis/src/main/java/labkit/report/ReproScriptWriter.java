@@ -82,7 +82,7 @@ final class ReproScriptWriter {
   private List<String> translateRun() {
     List<RecordedEvent> entries = timeline.untilFailure();
     for (RecordedEvent entry : entries) {
-      Optional<ServerState> before = entry.event().lane().map(states::of);
+      Optional<ServerState> before = entry.event().laneServer().map(states::of);
       states.update(entry);
       before.ifPresent(previous -> addElectionIfWon(entry, previous));
       translate(entry);
@@ -111,7 +111,7 @@ final class ReproScriptWriter {
   }
 
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
-    int server = entry.event().lane().orElseThrow(); // an event's lane is its server's ID
+    int server = entry.event().laneServer().orElseThrow(); // an event's lane is its server's ID
     ServerState now = states.of(server);
     if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));

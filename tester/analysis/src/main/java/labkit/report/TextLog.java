@@ -91,7 +91,7 @@ final class TextLog {
    */
   Optional<String> advance(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
-    Optional<Integer> server = entry.event().lane(); // a server's lane is its ID
+    Optional<Integer> server = entry.event().laneServer(); // a server's lane is its ID
     Optional<ServerState> before = server.map(servers::of);
     servers.update(entry);
     return before.flatMap(old -> describeChange.apply(servers.of(server.orElseThrow()), old));
@@ -101,12 +101,13 @@ final class TextLog {
   String describe(RecordedEvent entry) {
     return partitionEnds
         .describe(entry)
-        .orElseGet(() -> formatter.describe(entry.event(), entry.event().lane().map(servers::of)));
+        .orElseGet(
+            () -> formatter.describe(entry.event(), entry.event().laneServer().map(servers::of)));
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String description) {
-    Optional<ServerState> state = entry.event().lane().map(servers::of);
+    Optional<ServerState> state = entry.event().laneServer().map(servers::of);
     return String.join(
         " ",
         LogLine.time(entry.nanos()),

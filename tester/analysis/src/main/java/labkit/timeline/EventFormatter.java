@@ -52,7 +52,7 @@ public final class EventFormatter {
 
   /** The name of the event's lane (its row in the timeline): "S2", "C0", "net" or "test". */
   public String laneName(Event event) {
-    Optional<Integer> server = event.lane();
+    Optional<Integer> server = event.laneServer();
     if (server.isPresent()) {
       return LogLine.server(server.get());
     }

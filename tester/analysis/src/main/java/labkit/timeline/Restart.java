@@ -42,7 +42,7 @@ public final class Restart {
         // A new group has empty disks, even if it reuses a group number.
         statesAtCrash.keySet().removeIf(server -> ServerId.groupOf(server) == group);
       }
-      int server = entry.event().lane().orElse(UNKNOWN); // the event's server, if any
+      int server = entry.event().laneServer().orElse(UNKNOWN); // the event's server, if any
       ServerState before = statesAtCrash.get(server);
       Restart current = latestByServer.get(server);
       if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {

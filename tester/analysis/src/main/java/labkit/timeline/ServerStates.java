@@ -90,7 +90,7 @@ public final class ServerStates {
   }
 
   public void update(RecordedEvent entry) {
-    entry.event().lane().ifPresent(server -> update(server, entry));
+    entry.event().laneServer().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
           updateCutOffServers(partition.sides(), timeline.serversIn(partition.group()));

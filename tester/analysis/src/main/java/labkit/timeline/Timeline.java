@@ -140,7 +140,7 @@ public record Timeline(
             Event.Saved _,
             Event.StateRestored _,
             Event.Accepted _ ->
-            entry.event().lane().ifPresent(replicas::add);
+            entry.event().laneServer().ifPresent(replicas::add);
         default -> {}
       }
     }
@@ -195,7 +195,7 @@ public record Timeline(
   private static List<Integer> servers(List<RecordedEvent> entries) {
     Map<Integer, Integer> highestByGroup = new TreeMap<>();
     for (RecordedEvent entry : entries) {
-      entry.event().lane().ifPresent(server -> updateHighest(server, highestByGroup));
+      entry.event().laneServer().ifPresent(server -> updateHighest(server, highestByGroup));
       switch (entry.event()) {
         case Event.Sent sent -> updateHighest(sent.to(), highestByGroup);
         case Event.GroupAdded(int group, int servers) ->

@@ -82,7 +82,7 @@ class EventLogTest {
         .extracting(RecordedEvent::number)
         .contains(3100L, 5000L, 9000L)
         .doesNotContain(9001L);
-    assertThat(kept.hasPinned()).isTrue();
+    assertThat(kept.hasRescuedEvents()).isTrue();
   }
 
   @Test

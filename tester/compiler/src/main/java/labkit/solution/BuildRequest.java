@@ -154,7 +154,7 @@ record BuildRequest(
     return raft.filter(BuildRequest::isJar);
   }
 
-  List<Path> compiledPackages() {
+  List<Path> precompiledJars() {
     return Stream.concat(raftJar().stream(), givenJars.stream()).toList();
   }
 }

@@ -89,7 +89,7 @@ public record Compilation(
         throw new SolutionRejectedException(notes);
       }
       for (Path file : solution) {
-        if (!SourceText.of(file).isUnicode()) {
+        if (!SourceText.of(file).hasKnownEncoding()) {
           String problem = " is not encoded in UTF-8, so characters such as ä may be misread";
           notes.add("note: " + file + problem + "; save it as UTF-8");
         }
@@ -102,7 +102,7 @@ public record Compilation(
   private static JavaFileObject source(StandardJavaFileManager manager, Path file) {
     JavaFileObject source = manager.getJavaFileObjects(file).iterator().next();
     SourceText text = SourceText.of(file);
-    return text.isPlainUtf8()
+    return text.isUtf8WithoutBom()
         ? source
         : new ForwardingJavaFileObject<>(source) {
           @Override

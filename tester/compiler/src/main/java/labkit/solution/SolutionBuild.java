@@ -140,7 +140,7 @@ public final class SolutionBuild {
       hash.addFile(file.toString(), Files.readAllBytes(file));
     }
     List<Path> jars = new ArrayList<>(request.libraries());
-    jars.addAll(request.compiledPackages());
+    jars.addAll(request.precompiledJars());
     jars.add(KitJar.path());
     for (Path jar : jars) { // too large to hash their contents
       hash.add(jar + "\0" + Files.size(jar) + "\0" + Files.getLastModifiedTime(jar) + "\0");

@@ -132,7 +132,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
           if (other != null && !KitFiles.haveSameLines(text(location), text(other))) {
             rejections.add(
                 "%s is not allowed: it conflicts with a different %s at %s"
-                    .formatted(SourceFolder.label(folder, file), file, other));
+                    .formatted(SourceFolder.quoteIfUnsafe(folder, file), file, other));
           }
         }
       }
@@ -145,7 +145,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       List<String> notes = new ArrayList<>();
       List<Path> edited = KitFiles.editedCopies(copies);
       if (!edited.isEmpty()) { // a single note, because a solution may include a whole older kit
-        String names = SourceNames.abbreviate(edited.stream().map(SourceFolder::label).toList());
+        String names =
+            SourceNames.abbreviate(edited.stream().map(SourceFolder::quoteIfUnprintable).toList());
         notes.add("note: ignoring these files, because the kit uses its own versions: " + names);
       }
       KitFiles.editedCopies(kitOriginals).stream()

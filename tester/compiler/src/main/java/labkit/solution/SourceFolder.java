@@ -31,13 +31,13 @@ record SourceFolder(List<Path> files, List<String> rejections) {
   }
 
   /** A file's path for messages, quoted unless {@link SourceNames#isSafePath} accepts it. */
-  static String label(Path folder, Path file) {
+  static String quoteIfUnsafe(Path folder, Path file) {
     String name = folder.resolve(file).toString();
     return SourceNames.isSafePath(file.toString()) ? name : quoted(name);
   }
 
   /** A file's path for messages, quoted if it contains control characters. */
-  static String label(Path file) {
+  static String quoteIfUnprintable(Path file) {
     String name = file.toString();
     return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;
   }
@@ -124,7 +124,8 @@ record SourceFolder(List<Path> files, List<String> rejections) {
     }
 
     private void reject(Path visited, String reason) {
-      rejections.add(label(folder, folder.relativize(visited)) + " is not allowed: " + reason);
+      rejections.add(
+          quoteIfUnsafe(folder, folder.relativize(visited)) + " is not allowed: " + reason);
     }
   }
 }

@@ -64,7 +64,8 @@ class SourceTextTest {
 
   @Test
   void onlyPlainUtf8IsLeftToTheCompiler() {
-    assertThat(encodedFiles().filter(file -> SourceText.of(file.bytes()).isPlainUtf8())).hasSize(1);
+    assertThat(encodedFiles().filter(file -> SourceText.of(file.bytes()).isUtf8WithoutBom()))
+        .hasSize(1);
     assertThat(SourceText.of(new byte[0])).isEqualTo(new SourceText("", true, true));
   }
 }

@@ -14,7 +14,7 @@ public final class DroppedEvents {
 
   /** One sentence for each buffer that dropped events. */
   public static List<String> notes(EventLog log) {
-    return log.gaps().stream().map(gap -> note(gap, log.retained.hasPinned())).toList();
+    return log.gaps().stream().map(gap -> note(gap, log.retained.hasRescuedEvents())).toList();
   }
 
   /** One line about the servers' dropped events, if any. A server's buffer ID is its own ID. */

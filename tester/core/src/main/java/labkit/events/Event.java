@@ -406,7 +406,7 @@ public sealed interface Event {
   }
 
   /** The server in whose timeline row the event is shown; empty if it belongs to no server. */
-  default Optional<Integer> lane() {
+  default Optional<Integer> laneServer() {
     int buffer = bufferId();
     return buffer >= 0 ? Optional.of(buffer) : Optional.empty();
   }

@@ -96,7 +96,7 @@ final class RetainedEvents {
   }
 
   /** Whether pinning has saved any event that its buffer dropped. */
-  synchronized boolean hasPinned() {
+  synchronized boolean hasRescuedEvents() {
     return pinned.values().stream().anyMatch(this::isDropped);
   }
 

@@ -53,7 +53,7 @@ final class ArgumentReader {
     return word;
   }
 
-  int count() throws ScriptException {
+  int positiveInt() throws ScriptException {
     return Integer.parseInt(word(POSITIVE, "'%s' is not a positive integer"));
   }
 

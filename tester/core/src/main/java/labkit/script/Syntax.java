@@ -74,7 +74,7 @@ public record Syntax(String form, String example, Parser parser) {
    */
   public static final List<Syntax> ALL =
       List.of(
-          new Syntax("servers COUNT", "servers 5", args -> new Servers(args.count())),
+          new Syntax("servers COUNT", "servers 5", args -> new Servers(args.positiveInt())),
           new Syntax("wait SECONDS", "wait 0.3", args -> new Wait(args.seconds())),
           new Syntax("latency SECONDS", "latency 0.02", args -> new Latency(args.latency())),
           new Syntax("network unreliable", "network unreliable", _ -> new SetNetwork(false)),
@@ -149,7 +149,7 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "expect SERVER has applied COMMAND at INDEX",
               "expect S1 has applied x at 2",
-              args -> new ExpectApplied(args.server(), args.word(), args.count())),
+              args -> new ExpectApplied(args.server(), args.word(), args.positiveInt())),
           new Syntax(
               "expect SERVER has not applied COMMAND",
               "expect S1 has not applied x",
@@ -186,7 +186,9 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "expect CLIENT waits", "expect C0 waits", args -> new ExpectWaiting(args.client())),
           new Syntax(
-              "maxraftstate BYTES", "maxraftstate 1000", args -> new MaxRaftState(args.count())),
+              "maxraftstate BYTES",
+              "maxraftstate 1000",
+              args -> new MaxRaftState(args.positiveInt())),
           new Syntax(
               "connect CLIENT to SERVER...",
               "connect C0 to S1 S2",
@@ -199,7 +201,7 @@ public record Syntax(String form, String example, Parser parser) {
               "release CLIENT LOCK",
               "release C0 l",
               args -> new Release(args.client(), args.word())),
-          new Syntax("groups COUNT", "groups 2", args -> new Groups(args.count())),
+          new Syntax("groups COUNT", "groups 2", args -> new Groups(args.positiveInt())),
           new Syntax(
               "join CLIENT GROUP", "join C0 G2", args -> new Join(args.client(), args.group())),
           new Syntax(

@@ -10,7 +10,7 @@ import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.ReplaysFile.Replay;
-import labkit.grader.marks.ReplaysFile.Seed;
+import labkit.grader.marks.ReplaysFile.SeedSource;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestResult;
@@ -23,6 +23,10 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
   /** Opens a results folder, and checks that it was graded with this key. */
   static HiddenSeedReplays open(Path path, Path keyFile) throws IOException {
     ResultsFolder resultsFolder = ResultsFolder.open(path);
+    if (Files.notExists(keyFile)) { // a new key could not match
+      throw new UsageException(
+          "key file %s not found; check the path after --key".formatted(keyFile));
+    }
     SeedKey key = SeedKey.readOrCreate(keyFile);
     if (!resultsFolder.readMetadata().keyHash().equals(key.hash())) {
       throw new UsageException(
@@ -65,7 +69,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
       for (TestResult test : result.tests()) {
         for (FailureGroup failure : test.failures()) {
           String command = commandWithSeed("", test.name(), failure.run());
-          replays.add(new Replay(test.name(), failure.run(), Seed.REVEALED, command));
+          replays.add(new Replay(test.name(), failure.run(), SeedSource.REVEALED, command));
         }
       }
       new ReplaysFile(result.submission(), replays).write(all.folder(result));

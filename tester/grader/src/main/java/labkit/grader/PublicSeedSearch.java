@@ -22,7 +22,7 @@ import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.ReplaysFile.Replay;
-import labkit.grader.marks.ReplaysFile.Seed;
+import labkit.grader.marks.ReplaysFile.SeedSource;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
@@ -195,6 +195,6 @@ final class PublicSeedSearch {
   }
 
   private static Replay replay(TestResult test, FailureGroup failure, String command) {
-    return new Replay(test.name(), failure.run(), Seed.PUBLIC, command);
+    return new Replay(test.name(), failure.run(), SeedSource.PUBLIC, command);
   }
 }

@@ -64,7 +64,7 @@ public final class ClientConnections implements Servers {
   }
 
   private Connection connectTo(String server) {
-    String name = Cluster.randomName(run.random());
+    String name = Cluster.randomEndpointName(run.random());
     recorder.addEndpoint(name, Caller.client(client));
     ClientEnd end = network.makeEnd(name);
     network.connect(name, server);

@@ -342,7 +342,7 @@ public final class Cluster {
     network.cleanup();
   }
 
-  static String randomName(Random random) {
+  static String randomEndpointName(Random random) {
     return Long.toHexString(random.nextLong());
   }
 }

@@ -69,6 +69,7 @@ public final class KvHistoryRecorder {
     };
   }
 
+  /** Describes an operation as reports and timelines show it. */
   public static String shown(KvInput input) {
     return switch (input) {
       case KvInput.Get(String key) -> OperationText.get(key);

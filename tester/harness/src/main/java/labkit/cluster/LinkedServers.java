@@ -110,7 +110,7 @@ public abstract class LinkedServers {
     List<String> names = new ArrayList<>();
     List<ClientEnd> created = new ArrayList<>();
     for (int to = 0; to < size; to++) {
-      String name = Cluster.randomName(run.random());
+      String name = Cluster.randomEndpointName(run.random());
       names.add(name);
       recorder.addEndpoint(name, Caller.server(id(server)));
       created.add(network.makeEnd(name));

@@ -36,7 +36,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
   }
 
   /** Returns a call's own exception, whose stack has the student's frames. Rethrows Errors. */
-  static RuntimeException unwrapped(Exception wrapper) {
+  static RuntimeException unwrap(Exception wrapper) {
     return switch (wrapper.getCause()) {
       case RuntimeException e -> e;
       case Error e -> throw e;

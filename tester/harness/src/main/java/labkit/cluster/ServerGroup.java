@@ -132,7 +132,7 @@ public final class ServerGroup extends LinkedServers {
     try {
       CompletableFuture.allOf(starts).join();
     } catch (CompletionException e) {
-      throw ServerCall.unwrapped(e);
+      throw ServerCall.unwrap(e);
     }
     starting.forEach(instance -> connectStarted(instance, all()));
   }

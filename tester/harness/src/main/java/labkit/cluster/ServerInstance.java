@@ -84,7 +84,7 @@ abstract sealed class ServerInstance extends ThreadOwner
           () -> createReplica(factory),
           run.settings().processes().timeoutAllowingDebugger(START_LIMIT));
     } catch (ExecutionException e) {
-      throw ServerCall.unwrapped(e);
+      throw ServerCall.unwrap(e);
     } catch (InterruptedException e) {
       if (!run.isDecided()) {
         throw CheckFailedError.interrupted(e);

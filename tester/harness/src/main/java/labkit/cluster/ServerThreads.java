@@ -67,7 +67,7 @@ final class ServerThreads {
         owner ->
             owner instanceof ServerInstance instance
                 && instance.testRun() == run
-                && !(instance instanceof SimulatedInstance simulated && simulated.hasLostPower());
+                && !(instance instanceof SimulatedInstance simulated && simulated.hasCrashed());
     long deadline = System.nanoTime() + EXIT_GRACE_PERIOD.toNanos();
     List<OwnedThread> survivors = find(isServerExpectedToEnd);
     while (!survivors.isEmpty() && System.nanoTime() < deadline) {

@@ -62,7 +62,7 @@ final class SimulatedInstance extends ServerInstance {
       Thread.ofVirtual().name("test's call to " + this).start(withOwnership(call));
       return call.result().join();
     } catch (CompletionException e) {
-      throw ServerCall.unwrapped(e);
+      throw ServerCall.unwrap(e);
     } finally {
       pendingCalls.remove(call);
     }
@@ -95,7 +95,7 @@ final class SimulatedInstance extends ServerInstance {
   }
 
   /** Whether a crash froze its threads, in which case they never exit. */
-  boolean hasLostPower() {
+  boolean hasCrashed() {
     return hasCrashed;
   }
 }

@@ -87,7 +87,9 @@ public final class NodeCommand {
 
   private static List<String> cacheFlags() {
     // An empty file means that this JVM cannot use a cache.
-    return EXTRA_FLAGS.isEmpty() && KitJar.isOlderThan(AOT_CACHE) && AOT_CACHE.toFile().length() > 0
+    return EXTRA_FLAGS.isEmpty()
+            && KitJar.isCacheFresh(AOT_CACHE)
+            && AOT_CACHE.toFile().length() > 0
         ? List.of("-XX:AOTCache=" + AOT_CACHE)
         : List.of();
   }

@@ -98,6 +98,17 @@ class StoredFilesTest {
     }
   }
 
+  @Test
+  void aMistypedKeyFileIsNotCreated() throws Exception {
+    Map<String, String> before = files();
+
+    assertThat(errorsAndStatus("reveal", out.toString(), "--key", key + "x"))
+        .contains(key + "x")
+        .endsWith("status 2");
+
+    assertThat(files()).isEqualTo(before);
+  }
+
   private List<String[]> commands() {
     String all = out.toString();
     return List.of(

@@ -93,7 +93,7 @@ final class SeedSweep {
   }
 
   private void tally(Outcome outcome) {
-    unsupportedCalls.addAll(outcome.refusals());
+    unsupportedCalls.addAll(outcome.unsupportedCalls());
     combinedHash = 31 * combinedHash + outcome.hash();
     if (outcome.failure() == null) {
       passed++;
@@ -129,7 +129,7 @@ final class SeedSweep {
     }
     List<String> lines = new ArrayList<>(harness.describe(failure, job.replayCommand(seed)));
     String report = String.join("\n", lines);
-    again.refusals().stream()
+    again.unsupportedCalls().stream()
         .filter(it -> !report.contains(it))
         .forEach(it -> lines.add("note: " + it));
     if (failureOf(again).isEmpty()) {

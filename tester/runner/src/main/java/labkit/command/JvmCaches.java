@@ -88,13 +88,13 @@ record JvmCaches(ProjectLayout project) {
     List<String> command = labCommand(List.of(), List.of("record-caches"));
     List<String> lowPriority = new ArrayList<>(List.of("nice"));
     lowPriority.addAll(command);
-    if (!tryStart(lowPriority)) {
-      tryStart(command); // if this fails too, runs just start more slowly
+    if (!tryStartProcess(lowPriority)) {
+      tryStartProcess(command); // if this fails too, runs just start more slowly
     }
   }
 
   /** Starts a process whose output is discarded; returns false if that fails. */
-  static boolean tryStart(List<String> command) {
+  static boolean tryStartProcess(List<String> command) {
     try {
       new ProcessBuilder(command)
           .redirectErrorStream(true)

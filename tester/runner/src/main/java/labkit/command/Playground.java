@@ -93,6 +93,6 @@ final class Playground {
         isWindows
             ? List.of("rundll32", "url.dll,FileProtocolHandler", page)
             : List.of(isMac ? "open" : "xdg-open", page);
-    JvmCaches.tryStart(command); // if this fails, the user can still open the printed URL
+    JvmCaches.tryStartProcess(command); // if this fails, the user can still open the printed URL
   }
 }

@@ -49,7 +49,7 @@ public final class Simulation {
    * @param parameters the latency, scheduling policy and faults that the seed selected
    * @param choices the injected faults and delays, if they were recorded
    * @param races the data races found, if race detection is on
-   * @param refusals the unsupported calls made, even if their exceptions were swallowed
+   * @param unsupportedCalls all of them, even if their exceptions were swallowed
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -60,7 +60,7 @@ public final class Simulation {
       ScheduleParameters parameters,
       List<AdverseChoice> choices,
       List<DataRace> races,
-      Set<String> refusals) {}
+      Set<String> unsupportedCalls) {}
 
   /** The system property that enables race detection at JVM startup. */
   public static final String RACES_PROPERTY = "simulator.races";
@@ -316,7 +316,7 @@ public final class Simulation {
   }
 
   /** The unsupported calls that the code under test has made so far. */
-  public static Set<String> refusals() {
+  public static Set<String> unsupportedCalls() {
     return scheduler().findings.refusals();
   }
 

@@ -60,7 +60,7 @@ class RefusalsTest {
         1,
         () -> {
           Refusals.swallowRefusal();
-          assertThat(Simulation.refusals())
+          assertThat(Simulation.unsupportedCalls())
               .singleElement()
               .asString()
               .matches("not supported in simulation: ForkJoinPool at Refusals.java:.*");

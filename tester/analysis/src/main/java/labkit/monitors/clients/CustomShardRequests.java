@@ -56,7 +56,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
    * The RPC method of a request that mentions this key, and that the group received both before and
    * after the event.
    */
-  Optional<String> methodRepeatedAcross(int group, long eventNumber, String key) {
+  Optional<String> methodOfRequestSpanning(int group, long eventNumber, String key) {
     return arrived.entrySet().stream()
         .filter(request -> request.getKey().group == group)
         .filter(request -> request.getValue().spans(eventNumber))

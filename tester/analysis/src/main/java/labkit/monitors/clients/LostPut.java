@@ -48,7 +48,7 @@ record LostPut(
       return installFault.get();
     }
     Optional<String> repeatedMethod =
-        customRequests.methodRepeatedAcross(group, latestPut.eventNumber(), key);
+        customRequests.methodOfRequestSpanning(group, latestPut.eventNumber(), key);
     if (repeatedMethod.isPresent()) {
       return answeredAt.evidence(
           ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, repeatedMethod.get());

@@ -178,7 +178,7 @@ public final class ServiceAnswers extends Monitor
       ServerFacts server = facts.server(request.server);
       Evidence evidence =
           ignoredSnapshot
-              ? evidenceNaming(server, ViolationKind.SNAPSHOT_NOT_RESTORED, name(operation))
+              ? evidenceAbout(server, ViolationKind.SNAPSHOT_NOT_RESTORED, name(operation))
               : diagnose(request, actual, expected.getFirst(), applications);
       // A Get may bypass the log, and ErrVersion may be the right reply to a repeated Put.
       boolean isCertain =
@@ -220,7 +220,7 @@ public final class ServiceAnswers extends Monitor
     KvOperation operation = request.operation;
     ServerFacts server = facts.server(request.server);
     Evidence evidence =
-        evidenceNaming(server, ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
+        evidenceAbout(server, ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
             .because("it replied to %s with %s", operation.describe(), actual);
     report(request, operation.isPut() && actual.equals(KvModelState.OK), evidence);
   }
@@ -247,7 +247,7 @@ public final class ServiceAnswers extends Monitor
     String difference = difference(actual, expected);
     Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
     if (correctKeys == null || correctKeys.contains(request.operation.key())) {
-      return evidenceNaming(server, ViolationKind.WRONG_REPLY, name, difference);
+      return evidenceAbout(server, ViolationKind.WRONG_REPLY, name, difference);
     }
     int snapshotIndex = snapshotIndexes.getOrDefault(request.server, 0);
     boolean lacksLastOperation =
@@ -255,9 +255,9 @@ public final class ServiceAnswers extends Monitor
             && applications.stream()
                 .anyMatch(it -> operations.resultIfSkipped(snapshotIndex, it.index).equals(actual));
     return lacksLastOperation
-        ? evidenceNaming(
+        ? evidenceAbout(
             server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, snapshotIndex)
-        : evidenceNaming(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
+        : evidenceAbout(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
   }
 
   private static String difference(String actual, String expected) {

@@ -128,7 +128,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
         .ifPresent(step -> {
           StepRecord install = toStepRecord(request, step);
-          reportStepFault(shard, MoveFaults.checkInstall(shard, install));
+          reportStepFault(shard, ShardMoveChecks.checkInstall(shard, install));
           shard.deliveredInstalls.add(install);
         });
   }
@@ -151,13 +151,14 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     switch (ShardStep.outcome(request.replyFields())) {
       case "OK" -> {
         if (stepRecord.step().kind() == ShardStep.Kind.DELETE) {
-          reportStepFault(shard, MoveFaults.checkDelete(shard, stepRecord));
+          reportStepFault(shard, ShardMoveChecks.checkDelete(shard, stepRecord));
         }
         shard.confirmedSteps.add(stepRecord);
       }
       case "Moved" -> // the group no longer has the shard
           reportStepFault(
-              shard, MoveFaults.checkMovedReply(shard, stepRecord, lastStart(request.group())));
+              shard,
+              ShardMoveChecks.checkMovedReply(shard, stepRecord, lastStart(request.group())));
       case "Old" -> checkOldReply(shard, stepRecord); // the group has seen a newer configuration
       default -> {}
     }
@@ -191,7 +192,8 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     if (request.replyCode().equals(WRONG_GROUP)) {
       reportStepFault(
           shard,
-          MoveFaults.checkWrongGroupReply(shard, request.group(), request.deliveryEventNumber()));
+          ShardMoveChecks.checkWrongGroupReply(
+              shard, request.group(), request.deliveryEventNumber()));
       onRefused(request, shard);
       return;
     }

@@ -92,8 +92,8 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       long putVersion = putVersions.iterator().next();
       Evidence evidence =
           putVersions.size() > 1
-              ? evidenceNaming(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
-              : evidenceNaming(
+              ? evidenceAbout(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
+              : evidenceAbout(
                   server,
                   ViolationKind.VERSION_NOT_INCREMENTED,
                   putVersion,

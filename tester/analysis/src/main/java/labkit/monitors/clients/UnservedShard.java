@@ -26,7 +26,7 @@ final class UnservedShard {
     int askedGroup = ServerId.groupOf(server);
     Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
     boolean usesWrongOwner =
-        lastMove.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
+        lastMove.flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move)).isPresent();
     Optional<Evidence> fault = controllerFault(shard, configs);
     Evidence groupFault = groupFaultOf(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
@@ -37,7 +37,7 @@ final class UnservedShard {
         .because(
             "%srequests for the shard have gone unanswered for 10 s%s",
             addsGroupFault ? groupFault.headline + "; " : "",
-            usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
+            usesWrongOwner ? "; " + ShardMoveChecks.STALE_CONFIG_HINT : "")
         .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
@@ -54,7 +54,7 @@ final class UnservedShard {
   private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
     return lastMove
-        .flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
+        .flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
         .or(() ->
             lastMove

@@ -46,7 +46,7 @@ public abstract class Monitor {
 
   protected final Evidence reportViolation(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return reportViolation(evidenceNaming(server, kind, headlineArgs));
+    return reportViolation(evidenceAbout(server, kind, headlineArgs));
   }
 
   /** Reports something that a correct run rarely does. */
@@ -56,11 +56,11 @@ public abstract class Monitor {
 
   protected final Evidence reportSuspicion(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
-    return reportSuspicion(evidenceNaming(server, kind, headlineArgs));
+    return reportSuspicion(evidenceAbout(server, kind, headlineArgs));
   }
 
   /** Creates evidence that involves the server and names it in the headline. */
-  protected static Evidence evidenceNaming(
+  protected static Evidence evidenceAbout(
       ServerFacts server, ViolationKind kind, @Nullable Object... headlineArgs) {
     Object[] args = Stream.concat(Stream.of(server), Arrays.stream(headlineArgs)).toArray();
     return Evidence.of(kind, args).involving(server.id);

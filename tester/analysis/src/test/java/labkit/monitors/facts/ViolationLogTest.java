@@ -28,7 +28,7 @@ class ViolationLogTest {
   }
 
   private Evidence about(int server) {
-    return Monitor.evidenceNaming(facts.server(server), ViolationKind.NO_ELECTION);
+    return Monitor.evidenceAbout(facts.server(server), ViolationKind.NO_ELECTION);
   }
 
   private Violation only() {

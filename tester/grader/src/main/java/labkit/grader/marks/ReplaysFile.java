@@ -31,7 +31,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
    * @param run which of the test's seeds failed during grading, counting from 1
    * @param line the command line; empty if none was found
    */
-  public record Replay(String test, int run, Seed seed, String line) {
+  public record Replay(String test, int run, SeedSource seed, String line) {
 
     private boolean isFor(String testName, FailureGroup failure) {
       return run == failure.run() && test.equals(testName);
@@ -39,7 +39,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
   }
 
   /** Where the command's seed comes from. */
-  public enum Seed {
+  public enum SeedSource {
     /** A seed that grading does not use, so students may see it, and that fails in the same way. */
     @SerializedName("public")
     PUBLIC,

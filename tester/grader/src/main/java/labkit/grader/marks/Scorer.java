@@ -29,12 +29,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes a submission's result from its journal of test runs, according to a grading plan.
  *
- * @param kit the hash of the kit that ran the tests
- * @param key the hash of the secret key from which the seeds are derived
+ * @param kitHash the hash of the kit that ran the tests
+ * @param keyHash the hash of the secret key from which the seeds are derived
  * @param kitVersion the version of the kit that ran the tests; null if unknown
  */
 public record Scorer(
-    Plan plan, TestList testList, String kit, String key, @Nullable String kitVersion) {
+    Plan plan, TestList testList, String kitHash, String keyHash, @Nullable String kitVersion) {
 
   /** The significance level for a 95% confidence interval of a test's pass rate. */
   private static final double ALPHA = 0.05;
@@ -49,7 +49,7 @@ public record Scorer(
 
   /** The identity that a run must have to count for the submission with this hash. */
   public GradingIdentity identity(String submissionHash) {
-    return new GradingIdentity(submissionHash, plan.runSettingsHash(), kit, key);
+    return new GradingIdentity(submissionHash, plan.runSettingsHash(), kitHash, keyHash);
   }
 
   /**
@@ -100,10 +100,10 @@ public record Scorer(
     return new SubmissionResult(
         intake.id(),
         intake.submission(),
-        kit,
+        kitHash,
         kitVersion,
         new PlanId(plan.name(), plan.hash()),
-        key,
+        keyHash,
         journal.weakestIsolation().orElse(plan.isolation()),
         status,
         why,

@@ -117,14 +117,16 @@ final class FileSelection {
       reject(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
     } else {
       SourceText decoded = SourceText.of(source.bytes());
-      if (!decoded.isUnicode()) {
+      if (!decoded.hasKnownEncoding()) {
         notes.add(
             path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
       }
       // Convert the file to UTF-8 unless javac can read it as it is.
       selected.put(
           path,
-          decoded.isPlainUtf8() ? source.bytes() : decoded.text().getBytes(StandardCharsets.UTF_8));
+          decoded.isUtf8WithoutBom()
+              ? source.bytes()
+              : decoded.text().getBytes(StandardCharsets.UTF_8));
     }
   }
 

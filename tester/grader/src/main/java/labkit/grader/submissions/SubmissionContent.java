@@ -264,7 +264,11 @@ final class SubmissionContent {
     archiveProblems.forEach((path, why) -> problems.add(quoted(path) + " " + why));
     if (!unopenedArchives.isEmpty()) {
       String archive = quoted(unopenedArchives.firstKey());
-      problems.add(archive + " was not opened, because the lab packages were found outside it");
+      String reason =
+          sourceRoots().isEmpty()
+              ? "it is nested inside too many other archives"
+              : "the lab packages were found outside it";
+      problems.add(archive + " was not opened, because " + reason);
     }
     return problems;
   }

@@ -236,7 +236,7 @@ class ResultFileTest {
   void ignoresReplaysOfAnotherVersionOfTheSubmission() throws IOException {
     SubmissionResult result = SubmissionResult.read(folder);
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);
-    var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.Seed.PUBLIC, "make ...");
+    var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.SeedSource.PUBLIC, "make ...");
     new ReplaysFile("5a5a", List.of(line)).write(folder);
     assertThat(ReplaysFile.read(folder, result).replayFor("TestBasic4A", failure(2, 17)))
         .contains(line);

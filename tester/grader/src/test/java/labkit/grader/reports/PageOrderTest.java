@@ -43,7 +43,7 @@ class PageOrderTest {
             passed(ELECTION),
             failed(BACKUP, 5, "stale vote"));
     result.write(out.resolve("ada"));
-    Replay replay = new Replay(BACKUP, 1, ReplaysFile.Seed.PUBLIC, "make SEED=7 raft1");
+    Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
     new ReplaysFile(result.submission(), List.of(replay)).write(out.resolve("ada"));
 
     assertThat(visibleText(feedback(result)))

@@ -133,6 +133,18 @@ class LmsExportTest {
   }
 
   @Test
+  void explainsAnArchiveThatIsNestedTooDeeply() throws IOException {
+    Map<String, byte[]> nested = files("raft/Raft.java");
+    for (int depth = 0; depth < 4; depth++) {
+      nested = Map.of("inner.zip", TestArchives.zip(nested));
+    }
+
+    Submission submission = Submission.read(TestArchives.put(folder, "ada.zip", nested));
+
+    assertThat(submission.refusals()).singleElement().asString().contains("nested");
+  }
+
+  @Test
   void aStudentCannotImpersonateAnother() throws IOException {
     TestArchives.put(folder, "bob.zip", TestArchives.files("ada/raft/Raft.java = package raft;"));
     put("ada.zip");

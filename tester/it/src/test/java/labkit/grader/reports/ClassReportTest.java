@@ -135,7 +135,7 @@ class ClassReportTest {
   /** Stores a public replay command for one of Hal's tests, and returns the arguments to make. */
   private String storeReplay(String test, String lab) throws IOException {
     String arguments = " SIM=1 SEED=7 RUN=\"-run '^%s$'\" %s".formatted(test, lab);
-    Replay replay = new Replay(test, 17, ReplaysFile.Seed.PUBLIC, "make" + arguments);
+    Replay replay = new Replay(test, 17, ReplaysFile.SeedSource.PUBLIC, "make" + arguments);
     String files = SubmissionResult.read(out.resolve("hal")).submission();
     new ReplaysFile(files, List.of(replay)).write(out.resolve("hal"));
     return arguments;

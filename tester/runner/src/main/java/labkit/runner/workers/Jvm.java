@@ -27,7 +27,7 @@ public final class Jvm {
 
     /** A cache that is older than the kit may hold outdated classes. */
     public boolean isUpToDate() {
-      return KitJar.isOlderThan(file());
+      return KitJar.isCacheFresh(file());
     }
 
     /** The options that make a JVM use this cache; none if it is missing or outdated. */

@@ -76,7 +76,7 @@ final class CallInstrumenter {
       code.with(call);
     } else if (ignoresEdges()) {
       emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
-      HookEmitter.withoutEdges(code, call);
+      HookEmitter.withoutHappensBefore(code, call);
     } else if (KitMethod.CALL.matches(owner, method)) {
       emitWithArgumentHook(1, "beforeEncode"); // argument 1 of ClientEnd.call is the request
     } else if (Stream.of(KitMethod.values())

@@ -124,7 +124,7 @@ public final class ClassRewriter implements ClassTransform {
   /** Static fields and the fields of enum constants must be assignable in order to be reset. */
   private boolean needsFinalRemoved(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
-        ? !initializerCopy.isConstant(field)
+        ? !initializerCopy.mustStayFinal(field)
         : type.model().superclass().stream()
             .flatMap(superclass -> type.classes().ancestors(superclass.asSymbol()).stream())
             .anyMatch("java/lang/Enum"::equals);

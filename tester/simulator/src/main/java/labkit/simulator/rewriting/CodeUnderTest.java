@@ -78,7 +78,7 @@ public final class CodeUnderTest {
    * logger would order a solution's accesses, and hide its races.
    */
   static boolean isExemptFromRaces(String internalName) {
-    return isKit(internalName) || isLogging(internalName);
+    return isSimulatedKit(internalName) || isLogging(internalName);
   }
 
   /**
@@ -116,7 +116,7 @@ public final class CodeUnderTest {
   }
 
   /** Whether this is a simulated kit class, whose methods are never preempted. */
-  static boolean isKit(String internalName) {
+  static boolean isSimulatedKit(String internalName) {
     return CodeOrigin.ofInternalName(internalName) == CodeOrigin.SIMULATED_KIT;
   }
 }

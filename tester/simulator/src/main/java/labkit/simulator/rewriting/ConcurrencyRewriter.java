@@ -152,7 +152,7 @@ public final class ConcurrencyRewriter {
   private static void suppressStateEdges(CodeBuilder code, CodeElement element) {
     if (element instanceof InvokeInstruction call
         && STATE_ACCESSORS.contains(call.name().stringValue())) {
-      HookEmitter.withoutEdges(code, call);
+      HookEmitter.withoutHappensBefore(code, call);
     } else {
       code.with(element);
     }

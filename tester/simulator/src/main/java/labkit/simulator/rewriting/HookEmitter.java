@@ -194,7 +194,7 @@ final class HookEmitter {
   }
 
   /** Emits a call whose synchronization the race detector ignores, whether it returns or throws. */
-  static void withoutEdges(CodeBuilder code, InvokeInstruction invocation) {
+  static void withoutHappensBefore(CodeBuilder code, InvokeInstruction invocation) {
     Label handler = code.newLabel();
     Label after = code.newLabel();
     call(code, "ignoreEdges");

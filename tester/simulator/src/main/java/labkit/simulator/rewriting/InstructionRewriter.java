@@ -168,7 +168,7 @@ final class InstructionRewriter implements CodeTransform {
   /** Checks again what {@link #rewriteNew} checked, because super(...) has no {@code new}. */
   private void rewriteConstructorCall(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
     refuseIfNeeded(code, owner, ConstantDescs.INIT_NAME);
-    if (RefusedCalls.readsFile(owner, call.typeSymbol())) {
+    if (RefusedCalls.isRefusedScannerConstructor(owner, call.typeSymbol())) {
       HookEmitter.call(code, "refuse", owner.displayName());
     }
     if (owner.equals(SECURE_RANDOM)) {

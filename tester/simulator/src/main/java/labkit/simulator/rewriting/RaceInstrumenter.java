@@ -132,7 +132,7 @@ final class RaceInstrumenter {
   private void suppressKitEdges(CodeBuilder code, CodeElement element) {
     if (element instanceof InvokeInstruction call
         && shouldIgnoreEdges(call.owner().asInternalName(), call.name().stringValue())) {
-      HookEmitter.withoutEdges(code, call);
+      HookEmitter.withoutHappensBefore(code, call);
     } else {
       code.with(element);
     }

@@ -161,7 +161,7 @@ final class RefusedCalls {
   }
 
   /** Scanner's constructors that open a file are refused, except in standalone mode. */
-  static boolean readsFile(ClassDesc owner, MethodTypeDesc constructor) {
+  static boolean isRefusedScannerConstructor(ClassDesc owner, MethodTypeDesc constructor) {
     return !Standalone.isOn()
         && owner.equals(SCANNER)
         && (constructor.parameterType(0).equals(ClassDesc.of("java.io.File"))

@@ -24,7 +24,7 @@ record RewrittenClass(
 
   /** Whether this is the kit's own code. There, a thread is never preempted; it can only block. */
   boolean isKit() {
-    return CodeUnderTest.isKit(name());
+    return CodeUnderTest.isSimulatedKit(name());
   }
 
   /** Whether to add preemption points after synchronization too. */

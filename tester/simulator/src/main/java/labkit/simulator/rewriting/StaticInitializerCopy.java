@@ -40,7 +40,7 @@ final class StaticInitializerCopy {
   private final ClassModel model;
   private final ClassDesc self;
 
-  /** The names of the fields that must stay final; see {@link #isConstant}. */
+  /** The names of the fields that must stay final; see {@link #mustStayFinal}. */
   private final Set<String> finalFields;
 
   /**
@@ -59,7 +59,7 @@ final class StaticInitializerCopy {
     self = model.thisClass().asSymbol();
     finalFields =
         model.fields().stream()
-            .filter(this::isConstant)
+            .filter(this::mustStayFinal)
             .map(field -> field.fieldName().stringValue())
             .collect(Collectors.toSet());
     hasStaticState = hasInitializer() || model.fields().stream().anyMatch(this::isAssignable);
@@ -74,7 +74,7 @@ final class StaticInitializerCopy {
    * Whether a static field must keep its final modifier, so that the copy cannot reassign it. The
    * JVM caches enum constants, and an interface's fields must be final.
    */
-  boolean isConstant(FieldModel field) {
+  boolean mustStayFinal(FieldModel field) {
     return model.flags().has(AccessFlag.INTERFACE)
         || field.flags().has(AccessFlag.ENUM)
         || (model.flags().has(AccessFlag.ENUM) && field.flags().has(AccessFlag.SYNTHETIC));
@@ -135,7 +135,7 @@ final class StaticInitializerCopy {
 
   private boolean isAssignable(FieldModel field) {
     return field.flags().has(AccessFlag.STATIC)
-        && !isConstant(field)
+        && !mustStayFinal(field)
         && field.findAttribute(Attributes.constantValue()).isEmpty();
   }
 

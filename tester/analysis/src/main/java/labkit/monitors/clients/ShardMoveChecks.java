@@ -11,12 +11,12 @@ import labkit.timeline.ShardStep;
  * Checks the steps of a Lab 5 shard move: the old group freezes the shard, the new group installs
  * it, and the old group deletes it. Each method returns the violation that it finds, if any.
  */
-final class MoveFaults {
+final class ShardMoveChecks {
 
   static final String STALE_CONFIG_HINT =
       "check whether the controller mistook a stale configuration for the current one";
 
-  private MoveFaults() {}
+  private ShardMoveChecks() {}
 
   /** Each configuration assigns a shard to one group, and the data comes from its last owner. */
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
