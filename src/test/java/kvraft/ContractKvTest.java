@@ -150,7 +150,7 @@ class ContractKvTest {
       kv.cluster()
           .run()
           .events()
-          .doesNotApply("this clerk does not send its Put until it has received a reply");
+          .markNotApplicable("this clerk does not send its Put until it has received a reply");
     }
     kv.cluster().end();
   }

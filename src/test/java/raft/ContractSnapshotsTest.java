@@ -100,9 +100,9 @@ class ContractSnapshotsTest {
         term,
         leading.term());
     if (!isOfOneTerm) {
-      cluster.run().events().doesNotApply("the leader changed before the snapshot was taken");
+      cluster.run().events().markNotApplicable("the leader changed before the snapshot was taken");
     } else if (term == 0) {
-      cluster.run().events().doesNotApply("the follower caught up without a snapshot");
+      cluster.run().events().markNotApplicable("the follower caught up without a snapshot");
     }
     cluster.end();
   }

@@ -60,7 +60,8 @@ class TortureNumbersTest {
       cluster
           .run()
           .events()
-          .doesNotApply("the terms stayed below 128, as they do with long timeouts or pre-vote");
+          .markNotApplicable(
+              "the terms stayed below 128, as they do with long timeouts or pre-vote");
     }
     TortureMixTest.torment(cluster, new TortureTestSteps(cluster, TORTURE));
   }
@@ -90,7 +91,7 @@ class TortureNumbersTest {
     int late = cluster.random().nextInt(3);
     cluster.crash(late);
     cluster.begin("Torture test: a follower is missing thousands of entries");
-    cluster.run().events().needsNoDisk();
+    cluster.run().events().markPersistenceOptional();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       TortureTestSteps torture = new TortureTestSteps(cluster, LONGEST_CATCH_UP);
       int leader = torture.awaitLeader();
@@ -108,7 +109,7 @@ class TortureNumbersTest {
           cluster.oneWithRetry(
               cluster.randomCommand(), 1); // making no progress at all is still a failure
         }
-        cluster.run().events().doesNotApply(obstacle.get());
+        cluster.run().events().markNotApplicable(obstacle.get());
         cluster.end();
       }
     }

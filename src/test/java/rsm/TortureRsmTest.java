@@ -60,7 +60,8 @@ public class TortureRsmTest {
           .cluster()
           .run()
           .events()
-          .doesNotApply("the terms stayed below 128, as they do with long timeouts or pre-vote");
+          .markNotApplicable(
+              "the terms stayed below 128, as they do with long timeouts or pre-vote");
     }
     ledgers.endInAgreement();
   }

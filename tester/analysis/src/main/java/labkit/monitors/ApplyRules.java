@@ -89,8 +89,8 @@ final class ApplyRules {
           server.leadership().term > announced.term()
               ? diagnoseEarlyCommit(server, index, fallback)
               : fallback.because(
-                  "the highest leaderCommit it has received in term %d is %d, and the last entry it has accepted is %d",
-                  announced.term(), announced.leaderCommit(), announced.lastIndex()));
+                  "in term %d, the leader has sent %s entries through index %d, with a leaderCommit of at most %d",
+                  announced.term(), server, announced.lastIndex(), announced.leaderCommit()));
     }
 
     private boolean canCheck() {

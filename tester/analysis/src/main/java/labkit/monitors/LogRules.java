@@ -240,8 +240,8 @@ final class LogRules {
             && rpc.term > facts.committed.commitTermAt(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "during term %d, an entry from term %d was committed at that index, but the new leader's entry is from term %d",
-                  facts.committed.commitTermAt(i), committedTerm, term);
+                  "the committed entry is from term %d, but the new leader's entry %d is from term %d",
+                  committedTerm, i, term);
           break;
         }
       }

@@ -197,7 +197,7 @@ final class ReplicationSuspicions {
       if (streak.count() > MAX_LAGGING_REPLIES
           && facts.nowNanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
         reportSuspicion(diagnose(rpc, follower).involving(sender.id))
-            .because("the leader, S%d, has already committed entry %d", sender.id, rpc.leaderCommit)
+            .because("the leader's commitIndex has already reached %d", rpc.leaderCommit)
             .since(streak.sinceNanos());
         laggingReplies.end(rpc.link());
       }

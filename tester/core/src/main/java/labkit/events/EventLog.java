@@ -104,8 +104,15 @@ public final class EventLog {
   }
 
   /** Marks persistence as optional, so state lost in a restart is never blamed for a failure. */
-  public void needsNoDisk() {
+  public void markPersistenceOptional() {
     causeRanker.markPersistenceOptional();
+  }
+
+  /** The earlier name of {@link #markPersistenceOptional}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void needsNoDisk() {
+    markPersistenceOptional();
   }
 
   /**
@@ -168,8 +175,15 @@ public final class EventLog {
   }
 
   /** Marks the run as skipped, because the test could not set up its scenario for this solution. */
-  public void doesNotApply(String why) {
+  public void markNotApplicable(String why) {
     skipReason = why;
+  }
+
+  /** The earlier name of {@link #markNotApplicable}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void doesNotApply(String why) {
+    markNotApplicable(why);
   }
 
   public Optional<String> skipReason() {

@@ -31,7 +31,7 @@ public enum ViolationKind {
       "%s votes for S%d in term %d, ignoring the entries that follow its snapshot (last index %d)",
       server(2), index(4)),
   VOTED_AFTER_LOSING_LOG(
-      "%s votes for S%d in term %d as if it had lost acknowledged entries in a restart", server(2)),
+      "%s seems to have lost entries in a restart, because it votes for S%d in term %d", server(2)),
   VOTED_FOR_STALE_LOG(
       "%s votes for S%d in term %d, although S%2$d's log is less up to date", server(2)),
   VOTED_AFTER_TRUNCATION(
@@ -100,7 +100,7 @@ public enum ViolationKind {
   COMMITTED_ENTRY_LOST_IN_CRASH(
       "%s committed entry %d as leader, then lost it in a crash", index(2)),
   LEADER_COMPLETENESS(
-      "%s is leader of term %d but lacks committed entry %d, which violates Leader Completeness",
+      "%s, leader of term %d, lacks the entry committed at index %d, which violates Leader Completeness",
       index(3)),
   PREV_LOG_TERM_FORGOTTEN(
       "S%d sends prevLogTerm 0 for entry %d, as if it had forgotten the entry's term, so S%d keeps rejecting its AppendEntries",
@@ -273,8 +273,8 @@ public enum ViolationKind {
       "%s replies to a Get with version %d, but that value was never written with that version"),
   VERSION_NOT_INCREMENTED(
       "%s executes a Put with version %d but leaves the key at version %d instead of %d"),
-  CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
-  TWO_PUTS_SAME_VERSION("%s executes two Puts with the same version"),
+  CONCURRENT_PUTS_SAME_VERSION("%s accepts two concurrent Puts with the same version"),
+  TWO_PUTS_SAME_VERSION("%s accepts two Puts with the same version"),
 
   // ---- Shards. Keep this section last: see isAboutSharding.
 

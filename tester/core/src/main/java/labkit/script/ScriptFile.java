@@ -99,7 +99,7 @@ public record ScriptFile(String name, String text) {
     }
     if (all.isEmpty()) {
       throw new ScriptException(
-          "%s contains no scripts (files with the extension %s)".formatted(folder, EXTENSION));
+          "the folder '%s' contains no scripts (%s files)".formatted(folder, EXTENSION));
     }
     return all;
   }

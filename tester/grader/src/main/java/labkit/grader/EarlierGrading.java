@@ -56,8 +56,8 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
     Plan plan = resultsFolder.readPlan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
-          "ignoring the plan %s, because a different plan was already used to grade %s; to change the plan for everyone, replace %s"
-              .formatted(requestedFile, describeOthers(), resultsFolder.planFile()));
+          "using %1$s instead of %2$s, because it was already used to grade %3$s; to change the plan for everyone, copy %2$s over %1$s"
+              .formatted(resultsFolder.planFile(), requestedFile, describeOthers()));
     }
     // Per-student allowances may change, because they affect nobody else's grade.
     return plan.withAllowancesOf(requested);

@@ -122,7 +122,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
                     map.worker == worker ? "it" : "S" + map.worker,
                     map.reportMethod)
                 .because(
-                    "the coordinator replied to that call at %.1f s",
+                    "the coordinator acknowledged that report at %.1f s",
                     map.reportAnsweredNanos / 1e9));
     mapCalls.add(new MapCall(file, worker, operation, facts.nowNanos()));
   }

@@ -194,7 +194,7 @@ public final class ScriptPlay {
       run.prefixFailures("");
     }
     // Marks the run as skipped.
-    run.events().doesNotApply("could not set up %s: %s".formatted(locationOf(line), problem));
+    run.events().markNotApplicable("could not set up %s: %s".formatted(locationOf(line), problem));
   }
 
   private String locationOf(Line line) {
