@@ -67,7 +67,7 @@ public enum CodeOrigin {
           "tools.jackson.");
 
   /**
-   * The only libraries left unsimulated in standalone mode: a {@code @SimulatedTest} in any
+   * Test libraries, which stay unsimulated even in standalone mode: a {@code @SimulatedTest} in any
    * project, rather than a lab run.
    */
   private static final List<String> TEST_TOOLS =
@@ -111,7 +111,7 @@ public enum CodeOrigin {
           "raft.ApplyChannel",
           "raft.Persister",
           // The invariant monitors call ShardConfig. As user code, its loops would advance virtual
-          // time.
+          // time, so monitoring would change the run.
           "shardkv.ShardConfig",
           "trace.Probe",
           "trace.Trace");

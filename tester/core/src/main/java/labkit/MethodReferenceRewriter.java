@@ -88,7 +88,8 @@ public final class MethodReferenceRewriter {
     MethodTypeDesc type = called.invocationType();
     boolean isStatic = called.kind() == Kind.STATIC || called.kind() == Kind.INTERFACE_STATIC;
     if (!isStatic && callSiteType.parameterCount() > 0) {
-      // A captured receiver must have exactly the parameter's type.
+      // LambdaMetafactory requires the bridge's first parameter to have exactly the captured
+      // receiver's type.
       type = type.changeParameterType(0, callSiteType.parameterType(0));
     }
     String name = namePrefix + bridges.size();

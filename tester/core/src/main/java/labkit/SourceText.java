@@ -12,8 +12,8 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * A source file's text, decoded from whichever encoding an editor used: UTF-8 or UTF-16, with or
- * without a byte order mark, or Windows-1252.
+ * A source file's text, decoded from whichever encoding an editor used: UTF-8 with or without a
+ * byte order mark, UTF-16 with one, or Windows-1252.
  *
  * @param text without a byte order mark
  * @param hasKnownEncoding whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a

@@ -16,7 +16,7 @@ import labkit.events.Violation;
  * comes from code that monitors share, all are switched off: they could otherwise report false
  * violations based on half-updated facts. Violations found earlier are kept.
  *
- * <p>The monitors' own tests use {@link ClusterMonitors}, which lets the exception through.
+ * <p>The monitors' own tests use {@link ClusterMonitors} directly, so exceptions reach them.
  */
 public final class GuardedMonitors implements EventListener {
 
@@ -26,7 +26,12 @@ public final class GuardedMonitors implements EventListener {
   private final EventListener monitors;
   private volatile boolean areAllDisabled;
 
-  /** {@code noteSink} receives a line for the user whenever a monitor is disabled. */
+  /**
+   * Creates the monitors for one run.
+   *
+   * @param pace whether servers may pause for a long time, which rules out monitors with timeouts
+   * @param noteSink receives a line for the user whenever a monitor is disabled
+   */
   public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {
     this.noteSink = noteSink;
     monitors =

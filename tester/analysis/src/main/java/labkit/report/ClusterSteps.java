@@ -31,7 +31,7 @@ final class ClusterSteps {
 
   private final List<Step> notable = new ArrayList<>();
   private final Set<Integer> startedServers = new HashSet<>();
-  private int lastPartitionEvent = -1;
+  private int lastPartitionIndex = -1;
   private @Nullable Step failure;
 
   ClusterSteps(Timeline timeline) {
@@ -60,12 +60,12 @@ final class ClusterSteps {
     if (!notable.isEmpty()) {
       Step last = notable.getLast();
       boolean isSuperseded =
-          last.text().equals(text) || (isPartition && last.event() == lastPartitionEvent);
+          last.text().equals(text) || (isPartition && last.event() == lastPartitionIndex);
       if (isSuperseded && entry.micros() - last.atMicros() < SAME_INSTANT_MICROS) {
         notable.removeLast();
       }
     }
-    lastPartitionEvent = isPartition ? event : lastPartitionEvent;
+    lastPartitionIndex = isPartition ? event : lastPartitionIndex;
     add(event, entry.micros(), text);
   }
 
@@ -77,6 +77,7 @@ final class ClusterSteps {
           "S%d applies a snapshot through index %d".formatted(server, index);
       // At time 0, the test only announces its title and the simulator's parameters.
       case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
+      // This change only reflects a crash, which has its own step.
       case Event.PartitionChanged _ when partitionEnds.isEndedByCrash(entry) -> null;
       case Event.PartitionChanged _,
           Event.Step _,
@@ -122,9 +123,9 @@ final class ClusterSteps {
     for (int i = 0; i < lineStarts.size(); i++) {
       Step start = lineStarts.get(i);
       boolean isLast = i + 1 == lineStarts.size();
-      int nextEvent = isLast ? timeline.entries().size() : lineStarts.get(i + 1).event();
+      int nextIndex = isLast ? timeline.entries().size() : lineStarts.get(i + 1).event();
       long endMicros = isLast ? timeline.endMicros() : lineStarts.get(i + 1).atMicros();
-      lines.add(new Step(nextEvent - 1, endMicros, start.atMicros(), start.line(), start.text()));
+      lines.add(new Step(nextIndex - 1, endMicros, start.atMicros(), start.line(), start.text()));
     }
     // Add a step for the initial state, unless the first line takes no time and shows that state.
     Step first = lineStarts.getFirst();

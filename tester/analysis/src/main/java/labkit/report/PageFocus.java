@@ -70,7 +70,6 @@ final class PageFocus {
   private long causeMicros = UNKNOWN;
   private String sharedKey = "";
 
-  /** The highlighted RPCs with their labels. */
   private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
 
   PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {

@@ -93,7 +93,6 @@ final class ResultText {
     return timeline.events(Event.Failed.class).findFirst().flatMap(it -> firstLine(it.message()));
   }
 
-  /** The first nonblank line. */
   static Optional<String> firstLine(String text) {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst();
   }

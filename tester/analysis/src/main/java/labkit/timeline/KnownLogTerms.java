@@ -62,7 +62,6 @@ final class KnownLogTerms {
     put(index, term);
   }
 
-  /** Whether the log is known to have had an entry with this index and term. */
   boolean has(int index, int term) {
     return index >= 0 && term > 0 && termAt(index) == term;
   }

@@ -137,8 +137,8 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     return switch (evidence.kind()) {
       case GET_FOUND -> KeyViolationKind.READ_FROM_THE_FUTURE;
       case PUT_STORED -> KeyViolationKind.WRITES_OUT_OF_ORDER;
-      // Rejecting a Put with version 1 implies version 2; any other rejection implies only that the
-      // key existed.
+      // ErrVersion means that the key exists at another version. For a Put that expects version 1,
+      // that must be 2 or higher; otherwise it may be just 1.
       case PUT_REJECTED ->
           evidence.version() == 1
               ? KeyViolationKind.SPURIOUS_ERR_VERSION

@@ -42,7 +42,10 @@ final class VersionFacts {
       this.number = number;
     }
 
-    /** The version was created after this operation was called. Null if it never existed. */
+    /**
+     * The operation whose call is the latest known to precede the version's creation; null if the
+     * version never existed.
+     */
     @Nullable KeyOperation earliestCreationWitness() {
       return firstCandidatePut == null
           ? null
@@ -60,9 +63,9 @@ final class VersionFacts {
       return evidence == null ? Operation.NEVER : evidence.returnStamp();
     }
 
-    /** Whether the Put's value is the one that Gets saw; true if no Get saw this version. */
-    boolean matchesValueOf(KeyOperation put) {
-      return seenBy == null || seenBy.value().equals(put.value());
+    /** Whether the operation's value is the one that Gets saw; true if no Get saw this version. */
+    boolean matchesValueOf(KeyOperation operation) {
+      return seenBy == null || seenBy.value().equals(operation.value());
     }
   }
 

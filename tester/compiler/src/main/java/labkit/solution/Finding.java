@@ -10,7 +10,8 @@ import java.util.Comparator;
  * @param file relative to the source root, such as {@code raft/Raft.java}
  * @param line 0 if unknown
  * @param rule why the construct is a problem
- * @param sourceName the class or member as written in source code; empty for a SHARED_LOCK
+ * @param sourceName the class or member that messages name; empty for a SHARED_LOCK. A nested class
+ *     follows a {@code $} in a CLASS_OR_MEMBER, and a dot in the other kinds.
  */
 public record Finding(String file, int line, Rule rule, Kind kind, String sourceName)
     implements Comparable<Finding> {

@@ -41,7 +41,10 @@ public final class SharedStatics {
 
   private static final int MAX_NOTES = 5;
 
-  /** Matches the JDK constructors and factory methods that return mutable objects. */
+  /**
+   * Matches the constructors and the new... and synchronized... factories in java.util and its
+   * subpackages. Random number generators and field updaters are exempt: servers may share them.
+   */
   private static final String MUTABLE_FACTORIES =
       "java/util/(?!.*(Random|Updater)).*\\.(<init>|new.*|synchronized.*)";
 
@@ -72,7 +75,7 @@ public final class SharedStatics {
         notes.add(VerifierCommand.NOTE_PREFIX + each.note());
       }
     }
-    // The summary takes the place of the last note.
+    // If there are too many notes, keep MAX_NOTES - 1 of them and add a count of the rest.
     int more = notes.size() - MAX_NOTES + 1;
     if (more > 1) {
       notes.subList(MAX_NOTES - 1, notes.size()).clear();

@@ -130,7 +130,7 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes a solution (its signatures or its files; leave one empty), tests, flags and jars. */
+  /** Hashes the tests, flags, jars and solution. Pass either its signatures or its files. */
   private String fingerprint(String signatures, Collection<Path> solutionFiles) throws IOException {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
@@ -197,7 +197,7 @@ public final class SolutionBuild {
     FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Does not repeat the last build's warning, because the course may permit the code in it. */
+  /** Skips a repeat of the last build's warning, since the course may allow what it is about. */
   private void printIfChanged(String warning) throws IOException {
     Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
     if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {

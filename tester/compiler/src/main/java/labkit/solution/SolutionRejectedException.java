@@ -23,7 +23,7 @@ public final class SolutionRejectedException extends Exception {
     return new SolutionRejectedException(2, reason);
   }
 
-  /** Prints the reasons, unless javac has already done so, and returns the exit status. */
+  /** Prints the reasons (none if javac printed its own errors) and returns the exit status. */
   public int report() {
     if (!String.valueOf(getMessage()).isEmpty()) {
       System.err.println(getMessage());

@@ -5,7 +5,7 @@ public enum Harm {
   /** Servers disagree, or a client gets a wrong answer. Progress may stop as well. */
   DATA,
   /**
-   * Data is at risk if the server crashes now. After a crash, this becomes {@link
+   * Data is at risk if the server crashes now. Once it crashes and restarts, this becomes {@link
    * #DATA_OVER_RESTART}.
    */
   DATA_IN_CRASH,

@@ -131,6 +131,7 @@ public record Violation(
 
   /** Whether this explains a wrong answer well enough to replace the generic hint about causes. */
   public boolean explainsWrongAnswer() {
+    // SERVICE_ANSWERS checks the replies themselves against the log, so a suspicion is enough.
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }
 

@@ -37,7 +37,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     List<String> ids = resultsFolder.ids();
     GradingSummary summary = new GradingSummary();
     summary.expect(ids.size());
-    // Compute everything before writing anything, in case a journal turns out to be unsupported.
+    // Compute everything before writing anything, since a newer kit's journal format throws.
     List<SubmissionResult> all = new ArrayList<>();
     for (String id : ids) {
       Optional<IntakeFile> intake = IntakeFile.read(resultsFolder.submissionFolder(id));
@@ -62,6 +62,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private Audits audits() {
+    // Lab 4's tests may run on the student's Raft, the kit's or both.
     return new Audits(scorer.plan().raft());
   }
 
@@ -71,9 +72,13 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
     return scorer.score(
-        intake, intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal());
+        intake,
+        intake.isRunnable()
+            ? journal(intake.id(), /* filesHash= */ intake.submission())
+            : new RunJournal());
   }
 
+  /** Reads the runs that count: those with the same files, run settings, kit and seed key. */
   private RunJournal journal(String id, String filesHash) throws IOException {
     return RunJournal.read(
         resultsFolder.submissionFolder(id), scorer.identity(filesHash), scorer.plan().isolation());
@@ -108,9 +113,10 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   /**
    * Writes a result. If runs are missing because the plan has changed or the journal is corrupt,
-   * any existing grade for the same files, kit and seed key is kept instead.
+   * any existing grade for the same files, kit and seed key (the secret from which the seeds are
+   * derived) is kept instead.
    *
-   * @return messages about corrupt journal lines; empty if no run is missing
+   * @return messages about corrupt journal lines, if the result is incomplete
    */
   List<String> write(SubmissionResult result) throws IOException {
     String id = result.id();
@@ -140,6 +146,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     }
   }
 
+  /** Compares the hashes of the submitted files, the kit and the seed key. */
   private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {
     return one.submission().equals(other.submission())
         && one.kit().equals(other.kit())

@@ -12,9 +12,10 @@ import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Option;
 
-/** The {@code --submissions} option, shared by the commands that grade a class. */
+/** The {@code --submissions} option, shared by the commands that grade all students' work. */
 final class SubmissionsOption {
 
+  /** A folder or a zip, such as an LMS export. */
   @Option(
       names = "--submissions",
       paramLabel = "FOLDER",
@@ -22,7 +23,10 @@ final class SubmissionsOption {
       description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /** The submissions' ids; throws if there are none. A student with results keeps the same id. */
+  /**
+   * The submissions' ids; throws if there are none. Earlier kits derived ids differently, so a
+   * student who has results under an old id keeps that id.
+   */
   List<String> ids(ResultsFolder out) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
@@ -39,7 +43,10 @@ final class SubmissionsOption {
     return all;
   }
 
-  /** Reads the packages that the plan's labs need, adding any that students got precompiled. */
+  /**
+   * Reads these submissions, keeping the packages that the plan's labs need and adding those that
+   * students got precompiled.
+   */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
     Map<String, Submission> all =
         Submission.readAll(folder, settings.resultsFolder()::hasSubmission, settings.labs())

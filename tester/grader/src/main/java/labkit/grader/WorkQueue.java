@@ -32,8 +32,9 @@ final class WorkQueue {
   private final List<SubmissionRunner> runners = new CopyOnWriteArrayList<>();
 
   // Guarded by this.
-  private final Queue<Job> newJobs = new ArrayDeque<>();
-  private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>(); // all active sources
+  private final Queue<Job> initialJobs = new ArrayDeque<>();
+  // Each active source, with the job to run once it is done.
+  private final Map<JobSource, Job> finalJobBySource = new LinkedHashMap<>();
   private int runningJobCount;
   private boolean isStopped;
 
@@ -53,7 +54,7 @@ final class WorkQueue {
     /** Claims a test that no thread is working on; empty if there is none. */
     Optional<Job> claimJob();
 
-    /** Joins a test that other threads are working on; empty if they need no help. */
+    /** Helps with a test that other threads are working on; empty if they need no help. */
     Optional<Job> joinJob();
 
     /** Whether all of the submission's runs have completed. */
@@ -66,7 +67,7 @@ final class WorkQueue {
   /** Runs these jobs and any that they add, and returns once all threads have finished. */
   void run(List<Job> jobs, int threads) throws InterruptedException {
     synchronized (this) {
-      newJobs.addAll(jobs);
+      initialJobs.addAll(jobs);
     }
     List<Thread> started = new ArrayList<>();
     for (int i = 0; i < threads; i++) {
@@ -137,7 +138,7 @@ final class WorkQueue {
   }
 
   /**
-   * Prefers final jobs, then unclaimed tests, then new jobs, then helping other threads.
+   * Prefers final jobs, then unclaimed tests, then the initial jobs, then helping other threads.
    * Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> takeMostUrgent() {
@@ -146,7 +147,7 @@ final class WorkQueue {
     return firstJob(
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
         .or(() -> firstJob(isQuick, JobSource::claimJob))
-        .or(() -> Optional.ofNullable(newJobs.poll()))
+        .or(() -> Optional.ofNullable(initialJobs.poll()))
         .or(() -> firstJob(isQuick, JobSource::joinJob))
         .or(() -> firstJob(_ -> true, JobSource::claimJob))
         .or(() -> firstJob(_ -> true, JobSource::joinJob));

@@ -44,10 +44,10 @@ record LabTexts(
         "@first-test-class", labs.getFirst().testClass());
   }
 
-  /** Rewrites the table in the submission rules to list the packages of these labs. */
   static String replacePackageTable(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     for (Lab lab : all) {
+      // Skip a variant that tests another lab's package but needs more packages than that lab.
       if (!lab.extendsOneOf(all)) {
         packages.computeIfAbsent(lab.part(), _ -> new LinkedHashSet<>()).addAll(lab.packages());
       }
@@ -62,6 +62,7 @@ record LabTexts(
     return labs.stream().map(Lab::testClass).distinct().toList();
   }
 
+  /** Leaves out the torture tests, which hunt for rare bugs across many seeds. */
   private List<String> commands() {
     List<String> commands = new ArrayList<>();
     labs.stream()
@@ -83,7 +84,7 @@ record LabTexts(
     for (String part : labs.stream().map(Lab::part).distinct().toList()) {
       lines.add("* **%s.**%s".formatted(title(part), link(part)));
       List<String> files = new ArrayList<>();
-      for (String name : packages(part)) {
+      for (String name : testPackages(part)) {
         List<String> skeletons = skeletonClassNames(name);
         if (!skeletons.isEmpty()) {
           files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
@@ -105,7 +106,7 @@ record LabTexts(
     return lines;
   }
 
-  private Set<String> packages(String part) {
+  private Set<String> testPackages(String part) {
     return labs.stream()
         .filter(lab -> lab.part().equals(part))
         .map(Lab::testPackage)

@@ -99,8 +99,8 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   /**
-   * Like {@link #fatal}, for an exceeded limit on time, messages or space. Only after such a
-   * failure may the report blame slow or wasteful code.
+   * Like {@link #fatal}, for an exceeded limit on time, messages or space. This lets the failure
+   * report point to slow or wasteful code, which it otherwise never does.
    */
   public static CheckFailedError tooMuch(Harm limitKind, String format, @Nullable Object... args) {
     TestRun.current().events().setFailureHarm(limitKind);

@@ -16,8 +16,8 @@ public final class Expect {
   }
 
   /**
-   * The same, for a limit on time, messages or space. Only after such a failure may the report
-   * blame slow or wasteful code.
+   * The same, for a limit on time, messages or space. This lets the failure report point to slow or
+   * wasteful code, which it otherwise never does.
    */
   public static void expect(
       Harm limitKind, boolean holds, String message, @Nullable Object... args) {

@@ -230,8 +230,8 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Stops all servers like {@link #crashAll}, but calls kill() even in a simulation, so that calls
-   * into their code can return.
+   * Stops all servers by calling kill(), so that calls into their code can return. In a simulation,
+   * {@link #crashAll} would freeze their threads instead.
    */
   public synchronized void shutDownAll() {
     running().forEach(server -> stopOrFail(server, StopMode.SHUT_DOWN));
@@ -276,6 +276,7 @@ public final class ServerGroup extends LinkedServers {
     return instance.stop(mode);
   }
 
+  /** Whether any server has stopped for any reason, including a program that returned normally. */
   public synchronized boolean hasAnyCrashed() {
     return hasAnyCrashed;
   }

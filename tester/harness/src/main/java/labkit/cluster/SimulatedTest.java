@@ -33,7 +33,8 @@ public final class SimulatedTest {
 
   private static Method method(Class<?> testClass, String test, boolean runsScript)
       throws NoSuchMethodException {
-    boolean isTest = // a script's name may collide with a helper method's
+    // Require @Test, so that a script named like a helper method does not run that helper.
+    boolean isTest =
         find(testClass, test).filter(method -> method.isAnnotationPresent(Test.class)).isPresent();
     String name = runsScript && !isTest ? SCRIPT_METHOD : test;
     return find(testClass, name)

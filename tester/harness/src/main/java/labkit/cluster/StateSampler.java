@@ -7,8 +7,8 @@ import raft.RaftPeer;
 import raft.RaftState;
 
 /**
- * Polls a Raft peer's getState(). Messages usually reveal its state sooner, but they do not show a
- * leader stepping down, and they reveal nothing if the solution has renamed its RPCs.
+ * Polls a Raft peer's getState(). The kit usually learns the state sooner from its RPCs, but they
+ * do not show a leader stepping down, and they reveal nothing if the solution has renamed its RPCs.
  *
  * <p>The sampler runs on one of the server's threads, because it may block on the student's lock.
  */

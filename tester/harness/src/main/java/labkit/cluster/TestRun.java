@@ -213,7 +213,7 @@ public final class TestRun extends ThreadOwner {
     return result;
   }
 
-  /** Starts a test thread from a server's thread, so that it outlives the server. */
+  /** Called on a server's thread. The new thread belongs to the test, so it outlives the server. */
   void forkFromServer(String threadName, Runnable task) {
     callTest(() -> start(Thread.ofVirtual(), threadName, task::run));
   }

@@ -103,7 +103,10 @@ public final class WatchedTasks {
     }
   }
 
-  /** Records an exception from a task that is not wrapped because it extends a JDK task class. */
+  /**
+   * Records a task's exception. A task that extends a JDK task class is not wrapped, so the kit
+   * inserts a call to this method into the task's own code.
+   */
   public static void thrown(Throwable thrown) {
     Origin.ofCaller(Task.ONCE).report(thrown);
   }

@@ -19,7 +19,10 @@ import java.util.regex.Pattern;
 import labkit.Standalone;
 import labkit.simulator.Simulation;
 
-/** The command for the simulator's own JVM, which spares the user's build an agent and flags. */
+/**
+ * The command that starts a separate JVM for the simulator, so that the user's build needs no agent
+ * or JVM flags.
+ */
 record JvmCommand(List<String> options, String classPath) {
 
   private static final Path SIMULATOR_FOLDER = Path.of("target", "simulated-test");
@@ -65,6 +68,7 @@ record JvmCommand(List<String> options, String classPath) {
     }
     options.addAll(EXTRA_OPTIONS);
     CURRENT_JVM_ARGS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
+    // Tells the simulator that it runs any project's @SimulatedTest, not a graded lab run.
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.races());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));

@@ -25,7 +25,7 @@ final class SeedSweep {
   private final TestLifecycle test;
   private final Harness harness;
 
-  /** Calls that the simulator does not support ("refusals"), whose exception a test swallowed. */
+  /** Calls that the simulator does not support, where the test swallowed the exception. */
   private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private volatile long currentSeed;
@@ -45,7 +45,7 @@ final class SeedSweep {
     }
     test = new TestLifecycle(classes, job.method());
     harness =
-        Standalone.hasLabHarness()
+        Standalone.hasLabHarness() // whether the labs' test harness is on the class path
             ? new LabHarness(classes.getFirst(), job.method())
             : new PlainHarness();
   }
@@ -82,14 +82,14 @@ final class SeedSweep {
 
   private Body prepare(long seed, Duration timeLimit, boolean isDetailed) {
     currentSeed = seed;
-    JvmState.reset(isDetailed);
+    JvmState.reset(/* isOutputShown= */ isDetailed);
     return harness.supervise(test::run, seed, timeLimit, isDetailed);
   }
 
   private static Optional<Throwable> failureOf(Outcome outcome) {
     return Optional.ofNullable(outcome.failure())
         .filter(thrown -> !(thrown instanceof TestAbortedException))
-        .map(RemoteThrowable::sanitize);
+        .map(RemoteThrowable::sanitize); // copies a throwable whose own methods misbehave
   }
 
   private void tally(Outcome outcome) {

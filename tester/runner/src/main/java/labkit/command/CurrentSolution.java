@@ -26,7 +26,6 @@ final class CurrentSolution {
   private List<String> errors = List.of("Compiling your solution...");
   private List<Syntax> syntax = List.of();
 
-  /** A script's result, and the version of the solution that ran it. */
   record VersionedResult(int version, Result result) {}
 
   /** Switches to a newly compiled solution, given the player that runs scripts on it. */

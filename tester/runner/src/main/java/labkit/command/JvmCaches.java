@@ -78,8 +78,8 @@ record JvmCaches(ProjectLayout project) {
   }
 
   /**
-   * Records missing caches in a low-priority process that outlives this one. An empty {@code AOT=}
-   * turns this off.
+   * If any cache is missing or outdated, records them all in a low-priority process that outlives
+   * this one. An empty {@code AOT=} turns this off.
    */
   static void recordInBackground(Variables variables) {
     if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {

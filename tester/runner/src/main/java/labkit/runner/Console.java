@@ -94,7 +94,6 @@ final class Console {
     currentTest = enclosingTest;
   }
 
-  /** Prints the overall result. */
   synchronized void commandEnded(Result result, double elapsedSeconds) {
     println(result.name());
     summarize(result, elapsedSeconds);

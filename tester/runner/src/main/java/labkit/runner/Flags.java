@@ -36,7 +36,8 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The configuration of a test run: the {@code go test} flags that the labs need, plus the kit's
- * own. Flags take one dash or two, and override the corresponding {@link Variable}.
+ * own. Flags take one dash or two, and override the corresponding {@link Variable}. Flags in the
+ * RUN variable come last, so they override the command line.
  *
  * <p>Immutable once {@link #parse} returns. The fields can't be final because Picocli assigns them,
  * so {@code FlagsTest} checks that no other class does.
@@ -111,7 +112,10 @@ public final class Flags {
   /** The scripted fault scenarios in {@link #scriptFile}, if any; they replace the tests. */
   List<ScriptFile> scripts = List.of();
 
-  /** What to do about invariant violations; null selects the test class's default. */
+  /**
+   * What an invariant violation does: trigger a rerun with a fault at that moment (attack), fail
+   * the test (strict) or only explain a failure (explain). Null selects the test class's default.
+   */
   @Option(names = "-monitors", paramLabel = "attack|strict|explain")
   @Nullable MonitorMode monitors;
 
@@ -127,7 +131,7 @@ public final class Flags {
   @Option(names = "-vis-file", paramLabel = "FILE")
   @Nullable Path visFile;
 
-  /** Whether servers, or servers and clerks, run as separate processes. */
+  /** What runs in separate processes: each server (1), or each server and each clerk (all). */
   @Option(names = "-process", paramLabel = "1|all")
   Which processes = Which.NONE;
 
@@ -168,7 +172,7 @@ public final class Flags {
         .setOverwrittenOptionsAllowed(true);
   }
 
-  /** Whether this flag takes the next command-line argument as its value. */
+  /** Whether this flag takes the next argument as its value. An unknown flag is assumed to. */
   public static boolean needsValue(String flag) {
     OptionSpec option = OptionSpecs.BY_NAME.get(flag.replaceFirst("^--", "-"));
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
@@ -182,7 +186,10 @@ public final class Flags {
         .collect(Collectors.toSet());
   }
 
-  /** Whether the kit accepts this value. If not, the variable may belong to another program. */
+  /**
+   * Whether the kit accepts this value. If not, another program may have set an environment
+   * variable of the same name.
+   */
   public static boolean isValidValue(Variable variable, String value) {
     OptionSpec option = variable.flag == null ? null : OptionSpecs.BY_NAME.get(variable.flag);
     if (option == null) {
@@ -248,7 +255,7 @@ public final class Flags {
     return flags;
   }
 
-  /** Also turns on simulation. Without a seed, injects no faults, so the run is easy to follow. */
+  /** Turns on simulation too. With no seed, adds no random faults, so the run is easy to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = List.copyOf(ScriptFile.find(file, packageName()));
@@ -258,6 +265,7 @@ public final class Flags {
     sim = true;
     if (!isSeedGiven && seeds == null && runFilter.seeds().isEmpty()) {
       seed = 1;
+      // ONLY= limits the random faults and delays. Left empty, it would allow all of them.
       simulation.only = simulation.only.isEmpty() ? ChoiceList.NONE : simulation.only;
     }
   }
@@ -352,6 +360,7 @@ public final class Flags {
     return wantsParallel() && whyNotParallel().isEmpty();
   }
 
+  /** Whether -j asks for parallel real-time tests. A FOLDER= run, real time only, ignores it. */
   private boolean wantsParallel() {
     return !sim && !launch.isRealTimeOnly() && jobs != null && jobs > 1;
   }

@@ -80,7 +80,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     return hasFailed;
   }
 
-  /** Prints FAIL, PASS, or SKIP if no test applied to this solution. */
+  /** Prints FAIL if anything failed, else PASS if any run passed, else SKIP. */
   final synchronized void printResult(double seconds) {
     progressLine.clear();
     console.commandEnded(

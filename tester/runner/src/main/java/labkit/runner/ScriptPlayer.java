@@ -30,7 +30,7 @@ import org.apache.commons.lang3.StringUtils;
  */
 public final class ScriptPlayer implements AutoCloseable {
 
-  /** How long a thread may run without yielding. Short, because the user is waiting. */
+  /** How long a thread may run before it counts as hung. Short, because the user is waiting. */
   private static final Duration HANG_TIMEOUT = Duration.ofSeconds(3);
 
   private static final int MAX_OUTPUT_LINES = 200;
@@ -101,8 +101,8 @@ public final class ScriptPlayer implements AutoCloseable {
   }
 
   /**
-   * Runs a script with seed 1 and no injected faults, so that editing a line never changes what the
-   * earlier lines do.
+   * Runs a script with seed 1 and no faults but the script's own, so that editing a line never
+   * changes what the earlier lines do.
    */
   public Result play(ScriptFile script) throws IOException, Worker.NotStartedException {
     try {

@@ -13,7 +13,6 @@ import labkit.runner.execution.TestMethod;
  */
 final class StartOrder {
 
-  /** A run and its index in the {@link RunList}. */
   record Entry(long index, Run run, boolean runsAlone) {}
 
   private final RunList runs;

@@ -3,12 +3,12 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * A fault, delay or reordering that happened in a run: a choice that took its seeded
- * (<em>adverse</em>) value instead of its default; see {@link Choices}.
+ * A fault, delay or reordering that happened in a run: a choice for which the seed picked an
+ * <em>adverse</em> value instead of the harmless default; see {@link Choices}.
  *
- * @param drawIndex its index among the run's adverse draws, counting those that {@link
- *     AllowedChoices} suppressed
- * @param id identifies the choice across runs and seeds
+ * @param drawIndex its position among the run's adverse choices, including those that {@link
+ *     AllowedChoices} turned off
+ * @param id a hash of the chooser, the kind and a per-kind counter; independent of the seed
  * @param value the chosen value, in the unit of its kind
  * @param nanos virtual time since the start of the run
  * @param chooserName the thread or simulated machine that drew it; empty unless details are kept

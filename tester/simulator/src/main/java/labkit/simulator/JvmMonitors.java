@@ -23,7 +23,6 @@ final class JvmMonitors {
 
   private static final long POLL_NANOS = 50_000;
 
-  /** A monitor and the threads blocked on it. */
   private static final class Contention {
 
     final Object monitor;
@@ -66,7 +65,7 @@ final class JvmMonitors {
     }
     do {
       thread.run();
-    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && tryResumeBlocked(thread));
+    } while (JdkInternals.isBlockedOnMonitor(thread.thread()) && awaitUnblocked(thread));
     for (Contention contention : contended) {
       awaitSuccessorIfPossible(contention).ifPresent(onRunnable);
     }
@@ -85,8 +84,8 @@ final class JvmMonitors {
    * Waits for the monitor to be released, unless a simulated thread owns it. Returns whether the
    * JVM then unblocked this thread, rather than another one.
    */
-  private boolean tryResumeBlocked(SimulatedThread thread) {
-    // If the JVM has already unblocked the thread, the thread stands in for the unknown monitor.
+  private boolean awaitUnblocked(SimulatedThread thread) {
+    // If the JVM has already unblocked the thread, the monitor is unknown, so key by the thread.
     Contention contention = contentionFor(JdkInternals.blockedOn(thread.thread()).orElse(thread));
     contention.blocked.add(thread);
     Optional<SimulatedThread> next = awaitSuccessorIfPossible(contention);
@@ -106,7 +105,10 @@ final class JvmMonitors {
     return contention;
   }
 
-  /** Returns empty at once if the JVM has no reason to unblock another thread yet. */
+  /**
+   * Waits for the JVM to unblock a thread. Returns empty at once if it already has, if none is
+   * blocked, or if a simulated thread owns the monitor.
+   */
   private Optional<SimulatedThread> awaitSuccessorIfPossible(Contention contention) {
     if (contention.successor != null
         || contention.blocked.isEmpty()

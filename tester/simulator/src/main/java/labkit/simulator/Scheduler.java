@@ -113,7 +113,9 @@ final class Scheduler {
     return thread == null ? idleChooser : thread;
   }
 
-  /** Reads the possibly skewed clock of the thread's host (machine). Reads help detect polling. */
+  /**
+   * Reads the possibly skewed clock of the thread's machine, and records that to detect polling.
+   */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {

@@ -107,7 +107,7 @@ public final class Simulation {
    */
   public static void prepare(String... rootClasses) {
     if (isRunning()) {
-      return; // called from a static initializer, which every run repeats
+      return; // already prepared: the caller is a static initializer, which each run executes again
     }
     if (!isAvailable()) {
       throw new IllegalStateException(

@@ -52,7 +52,7 @@ public final class Watchdog {
    * <p>The first check runs before this method returns, to load the classes that the watchdog
    * needs. Loading them later could deadlock with class initialization in a simulation.
    *
-   * @param timeout the CPU time that a thread may use without yielding
+   * @param timeout how long a thread may run (CPU time) or block (real time) without yielding
    * @param onHang called at most once, with a throwable that carries the stuck thread's stack
    */
   public static void start(Duration timeout, Consumer<Throwable> onHang) {

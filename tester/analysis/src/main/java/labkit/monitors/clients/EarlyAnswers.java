@@ -13,9 +13,10 @@ import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
- * A clerk (client) must return the reply to its current call. A clerk that times out and takes
- * whichever reply comes next will return a late reply to an earlier request. With several Raft
- * groups, {@link ShardMonitors} runs one instance that sees all of them.
+ * Reports a clerk (client) that returns before the reply to its current call arrives. A clerk that
+ * times out and takes whichever reply comes next will return a late reply to an earlier request.
+ * With several Raft groups, {@link Monitor.SingleGroup} turns off the per-group instances, and
+ * {@link ShardMonitors} runs one that sees all groups.
  */
 public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Monitor.SingleGroup {
 
@@ -73,10 +74,11 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
 
   private void checkReturn(Call call, Event.Returned returned) {
     if (call.sendCount == 0 && returned.answer() == Event.Answer.REFUSED) {
-      return; // an earlier reply may have shown that the version is stale
+      return; // ErrVersion needs no request if an earlier reply showed that the version is stale
     }
     int client = call.called.client();
     boolean hasLateReply = clientsWithLateReply.contains(client);
+    // ErrMaybe implies that the clerk resent, unless servers forward requests to each other.
     boolean isErrMaybeWithoutRetry =
         returned.answer() == Event.Answer.MAYBE
             && call.sendCount == 1

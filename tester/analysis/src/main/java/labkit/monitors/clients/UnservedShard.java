@@ -16,7 +16,7 @@ final class UnservedShard {
 
   private UnservedShard() {}
 
-  /** Blames a controller if the stored configurations point to one, and otherwise the group. */
+  /** Blames a controller if the stored configurations show its mistake, or else the group. */
   static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
     return controllerFault(shard, configs).orElseGet(() -> groupFaultOf(shard, askedGroup));
   }
@@ -24,9 +24,9 @@ final class UnservedShard {
   /** Like {@link #diagnose}, for a 10 s outage. {@code server} sent the last ErrWrongGroup. */
   static Evidence explain(ShardFacts shard, int server, StoredConfigs configs) {
     int askedGroup = ServerId.groupOf(server);
-    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
+    Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
     boolean usesWrongOwner =
-        lastMove.flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move)).isPresent();
+        lastStep.flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move)).isPresent();
     Optional<Evidence> fault = controllerFault(shard, configs);
     Evidence groupFault = groupFaultOf(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
@@ -52,18 +52,18 @@ final class UnservedShard {
   }
 
   private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
-    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
-    return lastMove
+    Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
+    return lastStep
         .flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
         .or(() ->
-            lastMove
+            lastStep
                 .filter(move -> configs.isChangeUnfinished(move.configNum()))
                 .map(move -> Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, move.configNum())))
         .or(() ->
             configs
                 .published()
-                .filter(it -> lastMove.isPresent() && !isWhereAssigned(lastMove.get(), it))
+                .filter(it -> lastStep.isPresent() && !isWhereAssigned(lastStep.get(), it))
                 .map(it ->
                     Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, it.num(), shard.number)));
   }
@@ -87,24 +87,25 @@ final class UnservedShard {
             : Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, freeze.shard()));
   }
 
-  private static boolean isWhereAssigned(ShardStep lastMove, StoredConfigs.Config config) {
-    int assigned = config.groupOf(lastMove.shard());
+  private static boolean isWhereAssigned(ShardStep lastStep, StoredConfigs.Config config) {
+    int assigned = config.groupOf(lastStep.shard());
     return assigned == StoredConfigs.Config.UNKNOWN
-        || (lastMove.kind() == ShardStep.Kind.INSTALL && assigned == lastMove.group());
+        || (lastStep.kind() == ShardStep.Kind.INSTALL && assigned == lastStep.group());
   }
 
   private static Evidence groupFaultOf(ShardFacts shard, int askedGroup) {
-    Optional<ShardStep> lastMove = shard.lastMove().map(StepRecord::step);
+    Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
     int shardNumber = shard.number;
-    if (lastMove.isEmpty()) {
+    if (lastStep.isEmpty()) {
       return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, askedGroup, shardNumber);
     }
-    int group = lastMove.get().group();
-    if (lastMove.get().kind() == ShardStep.Kind.FREEZE) {
+    int group = lastStep.get().group();
+    if (lastStep.get().kind() == ShardStep.Kind.FREEZE) {
       return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, shardNumber, group);
     }
     if (group == askedGroup && shard.isRefusedBeforeFirstApply) {
-      // Entries from earlier terms commit only along with a new operation (§5.4.2).
+      // The server has applied nothing since it started. Its old entries commit only along with a
+      // new one (§5.4.2), so refusing requests without submitting them to Raft keeps it stuck.
       return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, shardNumber);
     }
     return group == askedGroup

@@ -5,7 +5,8 @@ import java.util.Optional;
 
 /**
  * The entries that are certainly committed: a majority has them, up to an entry of the leader's
- * term (§5.4.2), or a leader announced a commit index that it was allowed to reach.
+ * term (§5.4.2), or a leader sent them as committed (leaderCommit) and had grounds to: the replies
+ * that it received, or commits that it learned of earlier as a follower.
  */
 public final class CommittedEntries {
 

@@ -21,7 +21,10 @@ public abstract class Monitor {
   /** The sender and the receiver of requests between two servers. */
   public record Link(int from, int to) {}
 
-  /** Marks a monitor that assumes a single Raft log, and so does not apply to Lab 5's groups. */
+  /**
+   * Marks a monitor that is dropped from each group's monitors if there are several groups, as in
+   * Lab 5, because it must see all operations.
+   */
   public interface SingleGroup {}
 
   /** A placeholder until {@link Subscribers} injects the shared instance. */

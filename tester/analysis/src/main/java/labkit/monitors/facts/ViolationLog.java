@@ -16,13 +16,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Unless its monitor says how long it lasts, a suspected violation ends once the servers
  * involved have caught up and applied an entry that is newer than the violation. A certain
- * violation ends once all servers have done so.
+ * violation ends once all servers have done so. Either kind lasts forever if it names no servers.
  */
 final class ViolationLog {
 
   /**
-   * At this limit, a new violation replaces the rule's newest one that needs a crash to do harm, or
-   * else its newest of all. So the earliest violations and the latest survive.
+   * Each rule keeps its earliest violations and its latest. To make room, it drops the newest one
+   * that needs a crash to do harm, or else the newest of all.
    */
   private static final int MAX_PER_RULE = 3;
 

@@ -13,6 +13,7 @@ import java.util.stream.Stream;
  *
  * @param submission the hash of the audited files
  * @param kit the hash of the kit that ran the audit
+ * @param isolation how strictly the student's code was sandboxed from the machine
  */
 public record AuditFile(
     String submission, String kit, Isolation isolation, List<Finding> findings) {

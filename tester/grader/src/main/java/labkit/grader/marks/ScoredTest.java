@@ -10,7 +10,10 @@ import java.util.Optional;
  */
 record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
 
-  /** The most frequent reason for skipping if all runs were skipped; empty if the test counts. */
+  /**
+   * The most frequent reason for skipping if all runs were skipped; empty if the test counts toward
+   * the grade. Results in file format 1 stored skipped runs as failures.
+   */
   Optional<String> skipReason() {
     return result.seeds() == 0
         ? skipped.stream().max(Comparator.comparingInt(SkippedRuns::count)).map(SkippedRuns::reason)

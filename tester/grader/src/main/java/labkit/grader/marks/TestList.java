@@ -48,7 +48,6 @@ public final class TestList {
     all.forEach(test -> byName.putIfAbsent(test.name(), test));
   }
 
-  /** A test, its source file, and the lab that it belongs to. */
   private record Entry(String name, Path file, Lab lab) {
 
     Part part() {

@@ -81,7 +81,6 @@ final class ReplayCommands {
         && Plan.buildsOnRaft(testList.lab(test.name()));
   }
 
-  /** Quotes a word for the shell if necessary. */
   private static String shellQuote(String word) {
     String safe = PlainText.sanitizeLine(word, MAX_COMMAND_LENGTH);
     return safe.matches("[A-Za-z0-9_./-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";

@@ -18,9 +18,11 @@ public final class Triage {
 
   /** Why a submission needs attention, most urgent first: missing grades before low ones. */
   public enum Concern {
+    /** Failed the audit, which reruns tests with each server in its own process. */
     NEEDS_REVIEW,
     NO_RESULT,
     INCOMPLETE,
+    /** The grade is outdated: it was computed with an earlier grading plan. */
     EARLIER_PLAN,
     REFUSED,
     NOT_COMPILED,

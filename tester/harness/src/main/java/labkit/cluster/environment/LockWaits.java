@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  * For a real-time test, finds what each indefinitely blocked thread is waiting for, and which
  * thread holds that resource.
  *
- * <p>The JVM knows who holds a java.util.concurrent lock, except for read locks. It can safely
- * report who holds a monitor only if both threads are platform threads; see {@link AllThreads}.
+ * <p>The JVM knows who holds a java.util.concurrent lock, except for read locks. For a monitor,
+ * ThreadMXBean names the holder only if both threads are platform threads; otherwise the holder
+ * stays unknown, because a full thread dump can crash the JVM. See {@link AllThreads}.
  *
  * <p>This needs {@code --add-opens java.base/java.util.concurrent.locks=ALL-UNNAMED}, which
  * build/jvm.args sets.

@@ -61,10 +61,11 @@ public final class NetworkActions {
   private record Candidate(int server, int term, AtomicInteger requests, Set<Integer> receivers) {
 
     /**
-     * A server that is not the leader contacts several peers only to request votes. An unrecognized
-     * request to a single peer could be a reply or a forwarded client request.
+     * Whether this is a vote request. An unrecognized request counts once such requests have gone
+     * to two peers, since a non-leader contacts several only to request votes. One to a single peer
+     * could be a reply sent as a separate RPC, or a forwarded client request.
      */
-    boolean isVoteRequest(Request request) {
+    boolean recordAndCheckVoteRequest(Request request) {
       RaftMessage message = MessageKinds.parse(request);
       if (message.kind == RaftMessage.Kind.OTHER) {
         receivers.add(request.to());
@@ -99,6 +100,7 @@ public final class NetworkActions {
       }
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);
       case Disturb disturb -> {
+        // Unrecognized RPCs are classified by whether their sender is the leader.
         messageKinds.refreshRole(disturb.from());
         addPendingFault(disturb);
       }
@@ -113,7 +115,8 @@ public final class NetworkActions {
             ? Optional.empty()
             : Optional.of("it has sent no such request");
       }
-      case SkipIfUnreachable() -> {} // a setting, which ScriptPlay reads
+      // A setting: ScriptPlay skips the test if the solution never reaches the scripted scenario.
+      case SkipIfUnreachable() -> {}
     }
     return Optional.empty();
   }
@@ -136,7 +139,7 @@ public final class NetworkActions {
             fault.from().isClient() ? "C" : "S", fault.from().number(), fault.method(), fault.to());
   }
 
-  /** Called before each action, because {@link ExpectCalled} looks only at later requests. */
+  /** Makes {@link ExpectCalled} see only the requests sent since the last action line began. */
   void clearObservedRequests() {
     observedRequests.clear();
   }
@@ -175,7 +178,9 @@ public final class NetworkActions {
     messageKinds.observe(request);
     observedRequests.add(new ExpectCalled(senderOf(request), request.to()));
     Candidate watched = candidate;
-    if (watched != null && isFrom(request, watched.server) && watched.isVoteRequest(request)) {
+    if (watched != null
+        && isFrom(request, watched.server)
+        && watched.recordAndCheckVoteRequest(request)) {
       watched.requests.incrementAndGet();
     }
     Integer allowed = onlyAllowedSender;
@@ -213,6 +218,7 @@ public final class NetworkActions {
     return new Party(request.from().kind() != Caller.Kind.SERVER, request.from().number());
   }
 
+  /** Whether the fault applies. Only a hold tells a pre-vote from the RequestVote that it names. */
   private boolean matches(Disturb fault, Request request) {
     return senderOf(request).equals(fault.from())
         && request.to() == fault.to()

@@ -36,7 +36,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   private final Class<?> testClass;
   private final SimulationOptions options;
-  private final Runs runs;
+  private final Runs runsPerSeed;
 
   /** Held back until the run has ended, so that printing them cannot change it. */
   private final Set<String> pendingNotes = new LinkedHashSet<>();
@@ -48,10 +48,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
   /** Whether the running test's script pauses a server. */
   private volatile boolean scriptHasPause;
 
-  public SimulatedTestExecutor(Class<?> testClass, SimulationOptions options, Runs runs) {
+  public SimulatedTestExecutor(Class<?> testClass, SimulationOptions options, Runs runsPerSeed) {
     this.testClass = testClass;
     this.options = options;
-    this.runs = runs;
+    this.runsPerSeed = runsPerSeed;
     EventLog.setListenerFactory(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
@@ -157,7 +157,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     Body body = body(type, test, settings);
     SimulationOptions runOptions = withFaultProfile(type, options);
     Outcome run =
-        switch (runs) {
+        switch (runsPerSeed) {
           case ONCE -> Simulation.run(settings.seed(), runOptions, body);
           case TWICE -> simulateTwice(settings.seed(), runOptions, body);
         };

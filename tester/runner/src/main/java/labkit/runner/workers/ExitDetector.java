@@ -22,7 +22,10 @@ public final class ExitDetector extends Handler {
     /** The status is 128 plus the signal's number. */
     void signalReceived(int status, String name);
 
-    /** The fallback for any other exit, for example if the solution has reset the loggers. */
+    /**
+     * The fallback for any other exit. Exit calls are detected through the JDK's log of them, so
+     * they end up here too if the solution has reset the loggers.
+     */
     void shuttingDown();
   }
 

@@ -65,7 +65,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
   }
 
-  /** Reads the prefix for its messages and the setup, then serves until the process ends. */
+  /** Reads two lines, its message prefix and then the setup, and serves until the process ends. */
   static void serve(InputStream from, OutputStream to) throws IOException, InterruptedException {
     BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
     String linePrefix = in.readLine();
@@ -127,7 +127,8 @@ public final class WorkerMain implements ExitDetector.Listener {
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
     }
-    return new SimulatedTestExecutor(testClass, simulation.options(), simulation.runs());
+    return new SimulatedTestExecutor(
+        testClass, simulation.options(), /* runsPerSeed= */ simulation.runs());
   }
 
   private void requireScriptsSupported(Class<?> testClass) throws RefusedException {

@@ -22,7 +22,7 @@ public final class FieldHooks {
 
   private FieldHooks() {}
 
-  /** Called while rewriting a class that uses a VarHandle or field updater. */
+  /** Called while rewriting a class that uses a VarHandle, a field updater or Unsafe. */
   public static void markHandlesUsed() {
     areHandlesUsed = true;
   }

@@ -21,6 +21,7 @@ import labkit.simulator.rewriting.HookEmitter.Arguments;
  */
 final class CallInstrumenter {
 
+  /** The field name of an access site that is a call rather than a field access. */
   private static final String NO_FIELD = "";
 
   private static final Set<String> LIST_MUTATORS =
@@ -40,7 +41,7 @@ final class CallInstrumenter {
   private final InvokeInstruction call;
   private final AccessSite site;
 
-  /** The first local variable that the method does not use. */
+  /** The first local variable that the calling method does not use. */
   private final int freeSlot;
 
   private final String owner;
@@ -167,6 +168,7 @@ final class CallInstrumenter {
     return switch (owner) {
       case "java/util/Collections" ->
           method.startsWith("unmodifiable") || method.startsWith("synchronized");
+      // These replace parallel() and parallelStream(), and return a stream over the argument.
       case "labkit/simulator/hooks/Hooks" -> method.startsWith("parallel");
       default -> false;
     };

@@ -32,9 +32,10 @@ import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Adds hooks that report happens-before edges to the race detector. They go at the volatile reads
- * and writes in java.util.concurrent, so that we need not list the guarantees of each method.
- * Concurrent maps are the exception; see {@link labkit.simulator.hooks.MapHooks}.
+ * Adds hooks that report happens-before edges to the race detector. Most go at the volatile reads
+ * and writes in java.util.concurrent, which covers a class without listing its methods' guarantees.
+ * Locks, synchronizers, threads and a few other classes are hooked by method instead. For
+ * concurrent maps, see {@link labkit.simulator.hooks.MapHooks}.
  */
 public final class ConcurrencyRewriter {
 
@@ -54,7 +55,7 @@ public final class ConcurrencyRewriter {
   private static final Set<String> STATE_ACCESSORS =
       Set.of("getState", "setState", "compareAndSetState");
 
-  /** Keyed by class and method name. Each hook is given by the name of its method. */
+  /** Keyed by JDK class and method name. The strings in the values name hook methods. */
   private static final Map<String, CodeTransform> METHOD_HOOKS =
       Map.ofEntries(
           Map.entry(JOIN_NANOS_METHOD, atReturn("afterJoin")),
@@ -159,8 +160,8 @@ public final class ConcurrencyRewriter {
   }
 
   /**
-   * Whether a class's volatile accesses create edges. For a synchronizer only its state does,
-   * because waiting in its queue publishes nothing.
+   * Whether a class's volatile accesses create edges. False for a synchronizer, because waiting in
+   * its queue publishes nothing; its state is hooked separately.
    */
   private static boolean hasEdges(String owner) {
     // Only @SimulatedTest (standalone mode) supports fork/join tasks, whose joins need edges.

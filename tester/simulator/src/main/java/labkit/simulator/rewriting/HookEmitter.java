@@ -107,7 +107,6 @@ final class HookEmitter {
     hook(name).call(code);
   }
 
-  /** Calls a hook with a constant as its last argument. */
   static void call(CodeBuilder code, String name, ConstantDesc lastArgument) {
     call(code.loadConstant(lastArgument), name);
   }

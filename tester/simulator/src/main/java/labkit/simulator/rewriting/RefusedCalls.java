@@ -131,7 +131,6 @@ final class RefusedCalls {
                   words -> Set.copyOf(words.subList(1, words.size())),
                   (_, later) -> later));
 
-  /** Packages that are refused entirely. */
   private static final List<String> REFUSED_PACKAGES =
       List.of(
           "java/net/http/",
