@@ -171,7 +171,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   @Override
-  public synchronized Optional<Job> joinJob() {
+  public synchronized Optional<Job> helpWithTest() {
     return running.keySet().stream()
         .filter(batch -> seedNumbersLeft(batch).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()

@@ -15,12 +15,12 @@ import picocli.CommandLine.Option;
 /** The {@code --submissions} option, shared by the commands that grade all students' work. */
 final class SubmissionsOption {
 
-  /** A folder or a zip, such as an LMS export. */
   @Option(
       names = "--submissions",
       paramLabel = "FOLDER",
       required = true,
-      description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
+      description =
+          "An LMS export, or a folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
   /**

@@ -55,7 +55,7 @@ final class WorkQueue {
     Optional<Job> claimJob();
 
     /** Helps with a test that other threads are working on; empty if they need no help. */
-    Optional<Job> joinJob();
+    Optional<Job> helpWithTest();
 
     /** Whether all of the submission's runs have completed. */
     boolean isDone();
@@ -148,9 +148,9 @@ final class WorkQueue {
             JobSource::isDone, source -> Optional.ofNullable(finalJobBySource.remove(source)))
         .or(() -> firstJob(isQuick, JobSource::claimJob))
         .or(() -> Optional.ofNullable(initialJobs.poll()))
-        .or(() -> firstJob(isQuick, JobSource::joinJob))
+        .or(() -> firstJob(isQuick, JobSource::helpWithTest))
         .or(() -> firstJob(_ -> true, JobSource::claimJob))
-        .or(() -> firstJob(_ -> true, JobSource::joinJob));
+        .or(() -> firstJob(_ -> true, JobSource::helpWithTest));
   }
 
   private Optional<Job> firstJob(

@@ -46,7 +46,7 @@ class WorkQueueTest {
     }
 
     @Override
-    public Optional<Job> joinJob() {
+    public Optional<Job> helpWithTest() {
       return jobIf(jobsLeft == 1, "shares ");
     }
 

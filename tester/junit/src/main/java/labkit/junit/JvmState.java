@@ -41,12 +41,12 @@ final class JvmState {
   private JvmState() {}
 
   /** Prints a line that is shown even while the test's own output is discarded. */
-  static void println(String line) {
+  static void printUnmuted(String line) {
     new PrintStream(STDOUT, true, UTF_8).println(line);
   }
 
   /** Prepares for a run, and either shows or discards its output. */
-  static void reset(boolean isOutputShown) {
+  static void resetGlobals(boolean isOutputShown) {
     destination = isOutputShown ? STDOUT : OutputStream.nullOutputStream();
     // A new stream, since a thread abandoned by the previous run may still hold the old one's lock.
     System.setOut(new PrintStream(TEST_OUTPUT, true, UTF_8));

@@ -82,7 +82,7 @@ final class SeedSweep {
 
   private Body prepare(long seed, Duration timeLimit, boolean isDetailed) {
     currentSeed = seed;
-    JvmState.reset(/* isOutputShown= */ isDetailed);
+    JvmState.resetGlobals(/* isOutputShown= */ isDetailed);
     return harness.supervise(test::run, seed, timeLimit, isDetailed);
   }
 
@@ -103,11 +103,11 @@ final class SeedSweep {
   }
 
   private Verdict summarize() {
-    unsupportedCalls.forEach(call -> JvmState.println("note: " + call));
+    unsupportedCalls.forEach(call -> JvmState.printUnmuted("note: " + call));
     if (passed == 0 && failedAssumption != null) {
       return new Verdict(new TestAbortedException(failedAssumption.getMessage()), true);
     }
-    JvmState.println(
+    JvmState.printUnmuted(
         "%s: %s passed%s (run hash %016x)"
             .formatted(
                 job.name(),
@@ -135,7 +135,7 @@ final class SeedSweep {
     if (failureOf(again).isEmpty()) {
       lines.add("note: the seed passed when rerun; look for state outside the simulation");
     } else if (again.races().isEmpty() && !JvmCommand.isDebugged()) {
-      lines.addAll(FailureMinimizer.explainStandalone(this::rerun, seed));
+      lines.addAll(FailureMinimizer.explainSimulatedTest(this::rerun, seed));
     }
     lines.add("run hash: %016x".formatted(again.hash()));
     return failed(lines, failure, !(failure instanceof VirtualMachineError));

@@ -71,6 +71,6 @@ final class SimulatorMain {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    JvmState.println(Verdict.MARKER + Base64.getEncoder().encodeToString(bytes.toByteArray()));
+    JvmState.printUnmuted(Verdict.MARKER + Base64.getEncoder().encodeToString(bytes.toByteArray()));
   }
 }

@@ -19,7 +19,7 @@ public final class CommittedEntries {
 
   /** Records that the leader has committed its log through {@code upTo}. */
   void add(ServerFacts leader, int upTo) {
-    int last = Math.min(upTo, leader.leadership.indexCapacity() - 1);
+    int last = Math.min(upTo, leader.leadership.sentIndexBound() - 1);
     if (last >= entryTerms.length) {
       entryTerms = Arrays.copyOf(entryTerms, 2 * last);
       committers = Arrays.copyOf(committers, 2 * last);

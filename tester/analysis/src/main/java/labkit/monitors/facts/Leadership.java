@@ -32,7 +32,7 @@ public final class Leadership {
   }
 
   /** An exclusive upper bound on the indices that the leader has sent. */
-  int indexCapacity() {
+  int sentIndexBound() {
     return termsPlusOne.length;
   }
 

@@ -104,10 +104,10 @@ public final class ClassView {
   /** The submissions with unimplemented lab parts, keyed by those parts: {@code 3C to 3D}. */
   public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
-        .filter(result -> !missingParts.unimplementedRanges(result).isEmpty())
+        .filter(result -> !missingParts.describeUnimplemented(result).isEmpty())
         .collect(
             groupingBy(
-                missingParts::unimplementedRanges, TreeMap::new, mapping(this::link, toList())));
+                missingParts::describeUnimplemented, TreeMap::new, mapping(this::link, toList())));
   }
 
   /**

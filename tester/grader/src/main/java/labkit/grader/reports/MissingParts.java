@@ -154,7 +154,7 @@ public final class MissingParts {
   }
 
   /** The unimplemented parts as ranges, such as {@code 3A to 3C, 4B}; empty if there are none. */
-  String unimplementedRanges(SubmissionResult result) {
+  String describeUnimplemented(SubmissionResult result) {
     SortedSet<String> parts = unimplemented(result);
     List<String> ranges = new ArrayList<>();
     int first = 0; // where the current range starts

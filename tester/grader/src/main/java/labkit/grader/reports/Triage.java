@@ -94,7 +94,7 @@ public final class Triage {
   /** The unimplemented parts, and the cause of failure in the test that lost the most points. */
   private List<String> lowScoreReasons(SubmissionResult result) {
     List<String> reasons = new ArrayList<>();
-    String unimplemented = missingParts.unimplementedRanges(result);
+    String unimplemented = missingParts.describeUnimplemented(result);
     if (!unimplemented.isEmpty()) {
       reasons.add("Not implemented: " + unimplemented);
     }

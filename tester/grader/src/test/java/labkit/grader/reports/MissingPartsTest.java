@@ -71,7 +71,7 @@ class MissingPartsTest {
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new MissingParts(ClassResults.read(out)).unimplementedRanges(result))
+    assertThat(new MissingParts(ClassResults.read(out)).describeUnimplemented(result))
         .isEqualTo("3B");
   }
 

@@ -76,7 +76,7 @@ public final class FailureText {
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
-  public static Failure ofProcessExit(String reason, Throwable thrown) {
+  public static Failure ofFatalError(String reason, Throwable thrown) {
     List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + reason));
     lines.addAll(frames(thrown));
     return new Failure(Kind.PANIC, reason, topLocation(thrown), truncate(lines));

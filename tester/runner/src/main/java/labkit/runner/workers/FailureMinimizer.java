@@ -99,7 +99,7 @@ public final class FailureMinimizer {
   }
 
   /** Minimizes and explains a failure of a {@code @SimulatedTest}, which runs outside any lab. */
-  public static List<String> explainStandalone(TestRerun test, long seed) {
+  public static List<String> explainSimulatedTest(TestRerun test, long seed) {
     return minimize(test, seed, Budget.STANDALONE).lines(message -> message);
   }
 

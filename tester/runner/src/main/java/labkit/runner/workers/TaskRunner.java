@@ -260,7 +260,7 @@ final class TaskRunner {
   /**
    * Names the running test, as in {@code during TestBasic4A (1.20s)}; empty unless fully traced.
    */
-  String duringClause() {
+  String describeRunningTest() {
     return setup.traces() == TraceLevel.FULL
         ? " during " + Objects.toString(running, "no test")
         : "";

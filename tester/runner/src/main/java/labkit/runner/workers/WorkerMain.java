@@ -95,7 +95,7 @@ public final class WorkerMain implements ExitDetector.Listener {
       Duration timeout = Duration.ofMillis(setup.simulation().hangTimeoutMillis());
       Watchdog.start(
           timeout,
-          hang -> abort(FailureText.ofProcessExit(String.valueOf(hang.getMessage()), hang)));
+          hang -> abort(FailureText.ofFatalError(String.valueOf(hang.getMessage()), hang)));
     }
     Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
     Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
@@ -106,7 +106,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         sendUnlessEnding(WorkerMessage.result(taskRunner.run(tasks.take())));
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
-      abort(FailureText.ofProcessExit("internal error in the lab kit: " + e, e));
+      abort(FailureText.ofFatalError("internal error in the lab kit: " + e, e));
     }
   }
 
@@ -206,8 +206,8 @@ public final class WorkerMain implements ExitDetector.Listener {
   @Override
   public void exitCalled(String call, Throwable stack) {
     TaskRunner taskRunner = runner;
-    String when = taskRunner == null ? "" : taskRunner.duringClause();
-    abort(FailureText.ofProcessExit(call + " was called by the code under test" + when, stack));
+    String when = taskRunner == null ? "" : taskRunner.describeRunningTest();
+    abort(FailureText.ofFatalError(call + " was called by the code under test" + when, stack));
   }
 
   @Override

@@ -23,7 +23,7 @@ public final class FieldHooks {
   private FieldHooks() {}
 
   /** Called while rewriting a class that uses a VarHandle, a field updater or Unsafe. */
-  public static void markHandlesUsed() {
+  public static void enableHandleEdges() {
     areHandlesUsed = true;
   }
 

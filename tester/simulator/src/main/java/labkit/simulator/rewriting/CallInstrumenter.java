@@ -73,7 +73,7 @@ final class CallInstrumenter {
     if (method.equals("<init>")) {
       emitConstructor();
     } else if (owner.startsWith("java/util/concurrent/atomic/") && owner.endsWith("FieldUpdater")) {
-      FieldHooks.markHandlesUsed();
+      FieldHooks.enableHandleEdges();
       code.with(call);
     } else if (ignoresEdges()) {
       emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
@@ -223,7 +223,7 @@ final class CallInstrumenter {
 
   /** A VarHandle or Unsafe method's name gives its memory order. Plain access needs no hook. */
   private void emitVarHandleCall() {
-    FieldHooks.markHandlesUsed();
+    FieldHooks.enableHandleEdges();
     boolean reads = method.matches("get.*Volatile|getAcquire");
     boolean writes = method.matches("(set|put).*Volatile|setRelease|putOrdered.*");
     boolean updates =
