@@ -82,8 +82,7 @@ public final class ServerPrograms {
     boolean mustReport = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
-      return method.invoke(
-          node.load(factory, serialized, argumentClasses, mustReport), arguments);
+      return method.invoke(node.load(factory, serialized, argumentClasses, mustReport), arguments);
     } catch (InvocationTargetException thrown) {
       TestOutput.print("note: thrown while " + node + " was starting");
       throw thrown.getCause();
