@@ -17,7 +17,7 @@ COURSE := $(filter-out torture%,$(LABS))
 TEST_OF = $(shell awk '$$1 == "$(1)" { print $$3 }' build/labs)
 # Runs benchmark $(1) with JVM flags $(2), in a separate simulator process for each lab.
 IN_EACH_LAB = $(foreach lab,$(filter-out extension%,$(COURSE)),$(call IN_LAB,$(lab)) @build/sim.args $(2) \
-  bench.$(1) $(lab) $(call TEST_OF,$(lab)) $(if $(filter raft1,$(lab)),head) &&) true
+  bench.$(1) $(lab) $(call TEST_OF,$(lab)) $(if $(filter $(firstword $(COURSE)),$(lab)),head) &&) true
 
 # How long students wait for the first line of output. HANDOUTS lists the zips to compare, such as earlier releases.
 HANDOUTS ?= target/handout/raft-labs.zip

@@ -18,6 +18,9 @@ public final class Headlines {
   /** A placeholder in a headline's format; group 1 is {@code d} or {@code s}. */
   private static final Pattern PLACEHOLDER = Pattern.compile("%(?:\\d\\$)?,?([ds])");
 
+  /** What {@code %s} stands for. A colon ends it, except before a line number. */
+  private static final String TEXT = "[^:\\n]+(?::\\d+)?";
+
   private record Template(ViolationKind kind, Pattern pattern, int fixedCharacters) {}
 
   /** Longest first, because one headline can extend another. */
@@ -57,7 +60,7 @@ public final class Headlines {
     int end = 0;
     while (placeholder.find()) {
       regex.append(Pattern.quote(format.substring(end, placeholder.start())));
-      regex.append(placeholder.group(1).equals("d") ? "-?[\\d,]+" : "[^:\\n]+");
+      regex.append(placeholder.group(1).equals("d") ? "-?[\\d,]+" : TEXT);
       end = placeholder.end();
     }
     return regex.append(Pattern.quote(format.substring(end))).toString();
