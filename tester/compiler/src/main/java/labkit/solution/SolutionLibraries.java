@@ -85,7 +85,7 @@ final class SolutionLibraries {
         }
       }
     }
-    addNote(jar, kitClasses, "ignored, because the kit uses its own classes");
+    addNote(jar, kitClasses, "ignored, because the kit provides these classes itself");
     addNote(
         jar,
         kitLibraryClasses,

@@ -148,8 +148,7 @@ public enum ViolationKind {
   SKIPPED_FIRST_ENTRIES(
       "%s skips ahead to entry %d without applying the entries before it", index(2)),
   APPLIED_OUT_OF_ORDER(
-      "%s applies entry %d out of order; the last entry that it applied was %d",
-      index(2), index(3)),
+      "%s applies entry %d out of order; it last applied entry %d", index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
       "a stale snapshot rolls S%d's service back from index %d to index %d",
       server(1), index(2), index(3)),
@@ -259,7 +258,7 @@ public enum ViolationKind {
   SUBMIT_RETURNED_EARLY("submit() on %s returns before %1$s has applied the operation"),
   SUBMIT_RETURNED_WRONG_RESULT("submit() on S%d returns the wrong result", server(1)),
   LATE_REPLY_MISTAKEN(
-      "a clerk mistakes a late reply to an earlier request for the reply to its %s"),
+      "a clerk completes its %s with a late reply that belongs to an earlier request"),
   RETURNED_WITHOUT_REPLY("a %s returned before any server had replied"),
   DUPLICATE_CLIENT_ID("clients %d and %d use the same client ID"),
   RETRY_GOT_DIFFERENT_REPLY("%s replies %s to a retry, although the original request got %s"),
