@@ -3,12 +3,13 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * A fault, delay or reordering that happened in a run: a choice for which the seed picked an
- * <em>adverse</em> value instead of the harmless default; see {@link Choices}.
+ * An injected fault or delay: a choice that took the value drawn from the seed instead of its
+ * default; see {@link Choices}. Scheduling a thread out of turn counts as a delay.
  *
- * @param drawIndex its position among the run's adverse choices, including those that {@link
+ * @param drawIndex its position among the run's injections, including those that {@link
  *     AllowedChoices} turned off
- * @param id a hash of the chooser, the kind and a per-kind counter; independent of the seed
+ * @param id a hash of the thread or simulated machine, the kind and a per-kind counter; independent
+ *     of the seed
  * @param value the chosen value, in the unit of its kind
  * @param nanos virtual time since the start of the run
  * @param chooserName the thread or simulated machine that drew it; empty unless details are kept

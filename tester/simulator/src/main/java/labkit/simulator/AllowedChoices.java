@@ -3,9 +3,8 @@ package labkit.simulator;
 import java.util.Set;
 
 /**
- * Selects which {@link Choices} may take their seeded (<em>adverse</em>) value, such as a lost
- * message; the rest take their defaults. Minimization uses this to find the faults that a failure
- * needs. Disallowing one choice does not change the values of the others.
+ * Selects which of a seed's faults and delays are injected; the other {@link Choices} take their
+ * defaults. Minimization uses this to find the injections that a failure needs.
  */
 @SuppressWarnings("ClassInitializationDeadlock") // the records have no static initializers
 public sealed interface AllowedChoices {
@@ -30,13 +29,13 @@ public sealed interface AllowedChoices {
     }
   }
 
-  /** Only the first {@code count} adverse choices of the run. */
+  /** Only the first {@code count} injections of the run. */
   record Prefix(long count) implements AllowedChoices {}
 
   AllowedChoices ALL = new All();
   AllowedChoices NONE = new None();
 
-  /** Whether a choice may be adverse. {@code drawIndex} is the number of earlier adverse draws. */
+  /** {@code drawIndex} is the number of injections drawn earlier in the run, allowed or not. */
   default boolean allows(long drawIndex, long id, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;

@@ -13,7 +13,7 @@ public enum ChoiceKind {
   PRIORITY(Unit.NONE),
   /** A thread is preempted and rejoins the run queue at once. */
   YIELD(Unit.NONE),
-  /** A thread is preempted and is absent from the run queue for a while (a stall). */
+  /** A thread is preempted and stays out of the run queue for a while (a stall). */
   ABSENCE(Unit.NANOS),
   /** Which waiting thread {@code notify} wakes. Default: the one that has waited longest. */
   WAKE(Unit.POSITION),

@@ -1,6 +1,6 @@
 package labkit.simulator;
 
-/** How much a run records about each {@link AdverseChoice} (an injected fault or delay). */
+/** How much a run records about each injected fault or delay. */
 public enum ChoiceRecordingLevel {
   NONE,
   /** Omits thread names and source locations, which are expensive to collect. */

@@ -10,14 +10,15 @@ import java.util.function.ToIntFunction;
 
 /**
  * Makes every nondeterministic choice in a run. A choice has a <em>default</em> value, such as
- * typical latency or no loss, and an <em>adverse</em> value, which is derived from a hash of the
- * seed and the choice's ID. The ID combines the kind, the {@link Chooser} and a per-kind counter,
- * so resetting one choice to its default does not change the others.
+ * typical latency or no loss, and a value drawn from a hash of the seed and the choice's ID. If the
+ * two differ, using the drawn value is an <em>injection</em>: an injected fault or delay. The ID
+ * combines the kind, the {@link Chooser} and a per-kind counter, so resetting one choice to its
+ * default does not change the others.
  *
  * <p>Random numbers for the solution and the test are keyed by thread in the same way, but have no
  * default.
  *
- * <p>Threading: used only by the running simulated thread.
+ * <p>Threading: used by the scheduler and the running simulated thread, which never run at once.
  */
 public final class Choices {
 
@@ -30,7 +31,7 @@ public final class Choices {
   private final Timers timers;
   private final Map<String, Integer> hostCounts = new HashMap<>();
   private final List<AdverseChoice> recorded = new ArrayList<>();
-  private long adverseDrawCount;
+  private long injectionsDrawn;
 
   Choices(long seed, AllowedChoices allowed, ChoiceRecordingLevel recordingLevel, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
@@ -50,9 +51,9 @@ public final class Choices {
     return HashRandom.mix(seed, id);
   }
 
-  /** Returns whether a choice may take its adverse value, and records the choice if so. */
+  /** Returns whether the caller may inject the fault or delay that it drew; if so, records it. */
   boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
-    long drawIndex = adverseDrawCount++;
+    long drawIndex = injectionsDrawn++;
     boolean isAllowed = allowed.allows(drawIndex, id, kind);
     if (isAllowed && recordingLevel != ChoiceRecordingLevel.NONE) {
       boolean hasDetails = recordingLevel == ChoiceRecordingLevel.DETAILS;
@@ -103,7 +104,7 @@ public final class Choices {
     };
   }
 
-  /** The recorded adverse choices, in order. */
+  /** The injections so far, in order; none if recording is off. */
   List<AdverseChoice> recorded() {
     return List.copyOf(recorded);
   }

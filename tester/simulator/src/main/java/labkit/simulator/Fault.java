@@ -22,7 +22,7 @@ public enum Fault {
   /** The requested faults, plus those that the run's seed turns on through its parameters. */
   public static Set<Fault> of(Set<Fault> requested, ScheduleParameters parameters) {
     return Arrays.stream(values())
-        .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault.ordinal()))
+        .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault))
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(Fault.class)));
   }
 

@@ -17,24 +17,20 @@ import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
 
-/**
- * Collects <em>findings</em>, which are warnings about deadlocks, busy loops and locks held across
- * an RPC, and <em>refusals</em>, which are calls that the simulator does not support.
- */
+/** Collects warnings about deadlocks, busy loops, locks held across RPCs and unsupported calls. */
 final class FindingCollector {
 
   private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
   private static final int MAX_REPORTED_PER_KIND = 5;
-  private static final int MAX_REPORTED_HOLDERS = 5;
 
   private final Scheduler scheduler;
   private final Map<SimulatedThread, Event.Warned> busyLoops = new LinkedHashMap<>();
 
-  /** One finding per source location. */
+  /** One warning per source location. */
   private final Set<Event.Warned> locksAcrossRpcs = new LinkedHashSet<>();
 
-  /** Messages about unsupported calls, including their source locations. */
-  private final Set<String> refusals = new LinkedHashSet<>();
+  /** Messages about the first few unsupported calls, including their source locations. */
+  private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private long nextCheckNanos;
   private Optional<Event.Warned> suspectedDeadlock = Optional.empty();
@@ -45,15 +41,15 @@ final class FindingCollector {
   }
 
   /** Records the exception, which the code under test may swallow, and returns it for throwing. */
-  NotSimulatedException recordRefusal(NotSimulatedException refusal) {
-    if (refusals.size() < MAX_REPORTED_PER_KIND) {
-      refusals.add(String.valueOf(refusal.getMessage()));
+  NotSimulatedException recordRefusal(NotSimulatedException exception) {
+    if (unsupportedCalls.size() < MAX_REPORTED_PER_KIND) {
+      unsupportedCalls.add(String.valueOf(exception.getMessage()));
     }
-    return refusal;
+    return exception;
   }
 
   Set<String> refusals() {
-    return Collections.unmodifiableSet(refusals);
+    return Collections.unmodifiableSet(unsupportedCalls);
   }
 
   void onRpc(SimulatedThread thread) {
@@ -161,7 +157,7 @@ final class FindingCollector {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.waitsByHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
-        .limit(MAX_REPORTED_HOLDERS)
+        .limit(MAX_REPORTED_PER_KIND)
         .map(holder -> describeBlocker(holder.getKey(), holder.getValue()))
         .toList();
   }

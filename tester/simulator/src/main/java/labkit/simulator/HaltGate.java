@@ -15,7 +15,7 @@ final class HaltGate {
   /** A simulated thread may compute for a long time before it yields. */
   private static final long MAX_WAIT_NANOS = 1_000_000_000;
 
-  /** Held by the scheduler's thread, except during an inspection. */
+  /** Held by the scheduler's thread throughout a run, except while it is halted. */
   private final ReentrantLock runLock = new ReentrantLock();
 
   private volatile boolean isHaltRequested;

@@ -4,7 +4,6 @@ package labkit.simulator;
 final class HashRandom {
 
   private static final long GOLDEN_GAMMA = 0x9E37_79B9_7F4A_7C15L;
-  private static final double TWO_TO_THE_MINUS_53 = 0x1.0p-53;
 
   private HashRandom() {}
 
@@ -18,7 +17,7 @@ final class HashRandom {
 
   /** Maps a hash to a uniform number in [0, 1), using as many top bits as a double holds. */
   static double toUnitInterval(long hash) {
-    return (hash >>> 11) * TWO_TO_THE_MINUS_53;
+    return (hash >>> 11) * 0x1.0p-53;
   }
 
   /** Uniform in [0, bound). */

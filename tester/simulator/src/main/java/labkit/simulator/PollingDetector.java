@@ -4,9 +4,9 @@ package labkit.simulator;
  * Detects a thread that polls in a loop instead of blocking. Virtual time must advance while it
  * polls, or its condition might never become true.
  *
- * <p>Only the thread's own running time counts, not pauses, slow writes or other threads' work. A
- * loop that reads no shared state counts as computation, however long, and is charged per
- * iteration.
+ * <p>At most {@link #STEP_NANOS} per yield counts as polling, so pauses, slow writes and other
+ * threads' work add little. A loop that rarely reads shared state counts as computation, and is
+ * charged per iteration.
  */
 final class PollingDetector {
 
@@ -16,7 +16,7 @@ final class PollingDetector {
   /** The step once they are all in busy loops. Small steps would take minutes of real time. */
   static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
-  /** Every loop is forced to yield this often, whether or not it polls. */
+  /** A loop is forced to yield this often, even if it does not poll. */
   private static final int ITERATIONS_PER_YIELD = 1000;
 
   /** After this many polling iterations, a thread is probably waiting for another one. */

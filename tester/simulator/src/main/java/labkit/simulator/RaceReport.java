@@ -38,12 +38,12 @@ public record RaceReport(
 
   public static RaceReport of(DataRace race) {
     // Blame the access that holds no lock; if that does not decide it, blame the later access.
-    boolean isFirstCulprit = race.first().locks().isEmpty() && !race.second().locks().isEmpty();
-    Side culprit = isFirstCulprit ? race.first() : race.second();
-    Side other = isFirstCulprit ? race.second() : race.first();
+    boolean blamesFirst = race.first().locks().isEmpty() && !race.second().locks().isEmpty();
+    Side culprit = blamesFirst ? race.first() : race.second();
+    Side other = blamesFirst ? race.second() : race.first();
     Diagnosis diagnosis = diagnose(race, culprit, other);
     String server =
-        actor(culprit).server().equals(actor(other).server()) ? serverSuffix(culprit) : "";
+        thread(culprit).server().equals(thread(other).server()) ? serverSuffix(culprit) : "";
     String title = "data race: " + fullName(race) + server + " " + diagnosis.problem;
 
     List<String> lines = new ArrayList<>(List.of(title));
@@ -86,8 +86,8 @@ public record RaceReport(
   }
 
   private static Diagnosis diagnose(DataRace race, Side culprit, Side other) {
-    OptionalInt first = actor(race.first()).server();
-    OptionalInt second = actor(race.second()).server();
+    OptionalInt first = thread(race.first()).server();
+    OptionalInt second = thread(race.second()).server();
     if (first.isPresent() && second.isPresent() && !first.equals(second)) {
       return new Diagnosis(
           "is shared by S%d and S%d".formatted(first.getAsInt(), second.getAsInt()),
@@ -142,8 +142,8 @@ public record RaceReport(
             .formatted(
                 location(side),
                 verb(side),
-                actor(side).name(),
-                actor(side).number(),
+                thread(side).name(),
+                thread(side).number(),
                 serverSuffix(side),
                 describeLocks(side));
     return caller(side)
@@ -153,11 +153,13 @@ public record RaceReport(
   }
 
   private static ThreadSentence describeAccess(Side side) {
-    Actor actor = actor(side);
+    Actor thread = thread(side);
     return ThreadSentence.of(
         "data race: ",
         new ServerThread(
-            actor.server().orElse(Caller.TESTER), actor.name(), actor.name() + serverSuffix(side)),
+            thread.server().orElse(Caller.TESTER),
+            thread.name(),
+            thread.name() + serverSuffix(side)),
         " %s at %s (%s); %s"
             .formatted(
                 verb(side),
@@ -166,7 +168,7 @@ public record RaceReport(
                 describeLocks(side)));
   }
 
-  private static Actor actor(Side side) {
+  private static Actor thread(Side side) {
     return side.access().context().actor();
   }
 
@@ -188,7 +190,7 @@ public record RaceReport(
 
   /** Such as " of S2"; empty for a test thread. */
   private static String serverSuffix(Side side) {
-    OptionalInt server = actor(side).server();
+    OptionalInt server = thread(side).server();
     return server.isPresent() ? " of S" + server.getAsInt() : "";
   }
 

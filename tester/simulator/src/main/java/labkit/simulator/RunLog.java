@@ -9,8 +9,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs every context switch and all data sent or persisted. Two runs of the same seed must produce
- * equal logs.
+ * Logs every context switch, and checksums of the RPC messages and the persisted Raft state. Two
+ * runs of the same seed must produce equal logs.
  */
 final class RunLog {
 

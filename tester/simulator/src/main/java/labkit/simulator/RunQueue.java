@@ -5,10 +5,9 @@ import java.util.List;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
- * The runnable threads, in the order they will run. Each random decision is a "choice", with its
- * own ID and random number, so changing one does not shift the others. A choice that departs from
- * first-in, first-out order is "adverse", and takes effect only if {@link Choices#tryAdverse}
- * allows it; forbidding choices is how a failure is minimized.
+ * The runnable threads, in the order they will run. Each random decision has its own ID and random
+ * number, so changing one does not shift the others. A preemption or a random departure from FIFO
+ * order is an injected delay, which {@link Choices} may veto to minimize a failure.
  */
 final class RunQueue {
 
@@ -52,8 +51,8 @@ final class RunQueue {
     /** Starts small, or short-lived threads would never be preempted. */
     double meanSliceSteps = 1;
 
-    Entry(long choiceIdSeed) {
-      super(choiceIdSeed);
+    Entry(long key) {
+      super(key);
     }
   }
 
@@ -102,16 +101,16 @@ final class RunQueue {
     }
     drawTimeSlice(thread);
     if (parameters.policy() == SchedulingPolicy.THREAD_PRIORITIES) {
-      thread.rank = drawPriority(thread, DEFAULT_RANK);
+      thread.rank = drawPriority(thread);
     } else if (parameters.policy() == SchedulingPolicy.WEIGHTS) {
-      thread.weight = StrictMath.pow(MAX_WEIGHT, drawPriority(thread, DEFAULT_RANK));
+      thread.weight = StrictMath.pow(MAX_WEIGHT, drawPriority(thread));
     }
   }
 
-  private double drawPriority(SimulatedThread thread, double defaultValue) {
+  private double drawPriority(SimulatedThread thread) {
     long id = thread.nextChoiceId(ChoiceKind.PRIORITY);
     double drawn = HashRandom.toUnitInterval(choices.hashFor(id));
-    return choices.tryAdverse(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : defaultValue;
+    return choices.tryAdverse(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : DEFAULT_RANK;
   }
 
   void add(SimulatedThread thread) {
@@ -247,8 +246,7 @@ final class RunQueue {
     double rank = isDemoted ? maxRank + 1 : thread.rank;
     boolean isPreempted =
         timers.hasDueTimer() || (!threads.isEmpty() && threads.getFirst().rank < rank);
-    boolean isAdverse = isDemoted || isPreempted;
-    if (!isAdverse
+    if (!(isDemoted || isPreempted)
         || !choices.tryAdverse(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
@@ -257,7 +255,7 @@ final class RunQueue {
     return isPreempted ? 0 : NOT_PREEMPTED;
   }
 
-  /** Under EVENT_PRIORITIES each step has a new rank. Preempts if another thread's is lower. */
+  /** Under EVENT_PRIORITIES: preempts if the new rank is behind a queued thread or a due timer. */
   private long preemptByFreshRank(SimulatedThread thread, long id, double rank) {
     boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)

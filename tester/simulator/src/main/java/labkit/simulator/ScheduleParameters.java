@@ -8,8 +8,9 @@ import java.util.Locale;
  * from one preemption point to the next.
  *
  * <p>Consecutive seeds cover each parameter's range evenly rather than randomly, so that a few
- * seeds go a long way. Each parameter is the fractional part of the seed times its own irrational
- * constant (a Weyl sequence, with the constants of Roberts' R-sequence).
+ * seeds go a long way. The policies take turns, and each timing parameter comes from the fractional
+ * part of the seed times its own irrational constant (a Weyl sequence, with the constants of
+ * Roberts' R-sequence).
  *
  * @param policy how the next runnable thread is picked
  * @param messageNanos the typical message latency
@@ -30,8 +31,8 @@ public record ScheduleParameters(
   public enum SchedulingPolicy {
     UNIFORM("random"),
     /**
-     * Each step gets a random priority, and the highest runs next (partial order sampling, Yuan et
-     * al., CAV 2018).
+     * A thread gets a new random priority each time it joins the run queue, and the highest runs
+     * next (partial order sampling, Yuan et al., CAV 2018).
      */
     EVENT_PRIORITIES("POS"),
     /**
@@ -166,9 +167,8 @@ public record ScheduleParameters(
     return policy == SchedulingPolicy.EVENT_PRIORITIES ? 1.1 : 1.5;
   }
 
-  /** Whether the seed injects the {@link Fault} with this ordinal. */
-  public boolean injectsFault(int ordinal) {
-    return (faults >> ordinal & 1) == 1;
+  public boolean injectsFault(Fault fault) {
+    return (faults >> fault.ordinal() & 1) == 1;
   }
 
   /** Maps a uniform number in [0, 1) to the length of a stall. */

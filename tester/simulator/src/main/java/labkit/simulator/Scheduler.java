@@ -38,7 +38,7 @@ final class Scheduler {
       };
 
   private final JvmMonitors jvmMonitors;
-  private long durationAtStopNanos; // zero until stopClock()
+  private long testDurationNanos; // zero until the test has ended
 
   // Read by the watchdog.
   private volatile @Nullable SimulatedThread running;
@@ -113,9 +113,7 @@ final class Scheduler {
     return thread == null ? idleChooser : thread;
   }
 
-  /**
-   * Reads the possibly skewed clock of the thread's machine, and records that to detect polling.
-   */
+  /** Reads the running thread's possibly skewed clock, and tells its polling detector. */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {
@@ -127,10 +125,10 @@ final class Scheduler {
 
   /** Excludes everything after the end of the test from {@link #elapsedNanos}. */
   void stopClock() {
-    durationAtStopNanos = timers.sinceStartNanos();
+    testDurationNanos = timers.sinceStartNanos();
   }
 
   long elapsedNanos() {
-    return durationAtStopNanos > 0 ? durationAtStopNanos : timers.sinceStartNanos();
+    return testDurationNanos > 0 ? testDurationNanos : timers.sinceStartNanos();
   }
 }

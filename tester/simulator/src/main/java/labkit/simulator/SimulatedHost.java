@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * A simulated machine. Its threads share a clock and stop together when it crashes. A thread starts
  * on its parent's host, and {@link #adoptCurrentThread} moves it.
  *
- * <p>Threading: used only by the running simulated thread.
+ * <p>Threading: used by the scheduler and the running simulated thread, which never run at once.
  */
 public final class SimulatedHost extends Chooser {
 
@@ -75,7 +75,7 @@ public final class SimulatedHost extends Chooser {
     return percent / 100.0;
   }
 
-  /** Draws a value, or returns the default if this run is restricted to other faults. */
+  /** Draws a value, or returns the default if {@link AllowedChoices} rules it out. */
   private int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     return scheduler.choices.choose(this, kind, defaultValue, draw);
   }
@@ -140,11 +140,7 @@ public final class SimulatedHost extends Chooser {
     return isSuspended || crashed;
   }
 
-  /**
-   * Calls {@link #suspend} on the calling thread's host, if it has one.
-   *
-   * @return an action that resumes the host; run it once
-   */
+  /** Suspends the calling thread's host, if it has one. Run the result once to resume it. */
   public static Runnable suspendCurrentHost() {
     SimulatedHost host = Simulation.scheduler().running().host;
     if (host == null) {
@@ -237,7 +233,7 @@ public final class SimulatedHost extends Chooser {
     if (crashed) {
       return;
     }
-    if (ms > 0) { // zero if this run is restricted to other faults
+    if (ms > 0) { // zero if the run does not allow this pause
       isPausedByFault = true;
       scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {

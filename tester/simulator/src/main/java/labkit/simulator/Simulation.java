@@ -40,16 +40,15 @@ public final class Simulation {
   }
 
   /**
-   * The result of a run.
+   * The result of a run. It lists the injected faults and delays only if they were recorded.
    *
    * @param failure what the body threw, or why it could not finish; null if it returned normally
    * @param switches the number of context switches
    * @param hash a hash of the run's log; always the same for a given seed
    * @param difference where the run first diverged from an earlier one, if they were compared
    * @param parameters the latency, scheduling policy and faults that the seed selected
-   * @param choices the injected faults and delays, if they were recorded
    * @param races the data races found, if race detection is on
-   * @param unsupportedCalls all of them, even if their exceptions were swallowed
+   * @param unsupportedCalls the first few, even if their exceptions were swallowed
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -216,7 +215,7 @@ public final class Simulation {
 
   // ---- Called from outside the simulation
 
-  /** Pauses the current simulation, if any, so that the inspection can read its state safely. */
+  /** Pauses the current simulation, if any, for the inspection; see {@link HaltGate}. */
   public static <T> T whileHalted(Supplier<T> inspection) {
     return isRunning() ? inspection.get() : HALT_GATE.whileHalted(inspection);
   }
@@ -283,17 +282,16 @@ public final class Simulation {
     Scheduler scheduler = scheduler();
     String faults =
         scheduler.faults.stream()
-            .filter(fault -> scheduler.parameters.injectsFault(fault.ordinal()))
+            .filter(scheduler.parameters::injectsFault)
             .map(Fault::label)
             .collect(Collectors.joining(", "));
     return scheduler.parameters + (faults.isEmpty() ? "" : "; " + faults);
   }
 
   /**
-   * Makes a seeded decision for the calling thread, such as whether to inject a fault or delay; see
-   * {@link Choices}.
+   * Draws a fault or delay for the calling thread from the seed; see {@link Choices}.
    *
-   * @param defaultValue the result if this run turns the decision off; see {@link AllowedChoices}
+   * @param defaultValue the result if {@link AllowedChoices} rules this fault or delay out
    * @param draw computes the seeded value from a generator dedicated to this choice
    */
   public static int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
@@ -315,7 +313,7 @@ public final class Simulation {
     return scheduler().findings.all();
   }
 
-  /** The unsupported calls that the code under test has made so far. */
+  /** The first few unsupported calls that the code under test has made. */
   public static Set<String> unsupportedCalls() {
     return scheduler().findings.refusals();
   }

@@ -85,16 +85,11 @@ final class Timers extends ScheduledThreadPoolExecutor {
         : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.clockHost());
   }
 
-  /** Runs a command after a delay in virtual time. */
   ScheduledFuture<?> runAfter(long nanos, Runnable command) {
     return runAfter(nanos, command, null);
   }
 
-  /**
-   * Schedules a timer that {@link #expedite} can move.
-   *
-   * @param host the host whose clock the timer follows, if any
-   */
+  /** Runs a command after a virtual delay, which {@link #expedite} shortens for the given host. */
   ScheduledFuture<?> runAfter(long nanos, Runnable command, @Nullable SimulatedHost host) {
     long delayNanos = Math.max(1, nanos);
     long atNanos = nowNanos + Math.min(delayNanos, Long.MAX_VALUE - nowNanos);

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class Watchdog {
 
   private static final int CHECKS_PER_TIMEOUT = 10;
-  private static final int GRACE_TIMEOUTS = 10;
+  private static final int TIMEOUTS_UNTIL_ASSUMED_BLOCKED = 10;
   private static final Path LINUX_THREADS_DIRECTORY = Path.of("/proc/self/task");
 
   private final Duration timeout;
@@ -108,7 +108,9 @@ public final class Watchdog {
   /** If the operating system cannot tell us, assumes true until several timeouts have passed. */
   private boolean isProcessRunnable() {
     return isOtherThreadRunnable()
-        .orElseGet(() -> System.nanoTime() - lastSwitchNanos < GRACE_TIMEOUTS * timeout.toNanos());
+        .orElseGet(() ->
+            System.nanoTime() - lastSwitchNanos
+                < TIMEOUTS_UNTIL_ASSUMED_BLOCKED * timeout.toNanos());
   }
 
   private Throwable describe(SimulatedThread hanging) {

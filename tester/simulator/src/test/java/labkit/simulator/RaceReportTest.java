@@ -28,14 +28,14 @@ class RaceReportTest {
   /** An access in the given class, called from Ticker.java:53. */
   private static DataRace.Side access(
       Kind kind, int server, String type, int line, String... locks) {
-    Actor actor = new TestActor(7 + server, OptionalInt.of(server));
+    Actor thread = new TestActor(7 + server, OptionalInt.of(server));
     AccessSite site = new AccessSite("Log.entries", type + ".java", line, "raft/" + type, "does");
     List<StackTraceElement> frames =
         List.of(
             new StackTraceElement("raft." + type, "does", "", 1),
             new StackTraceElement("raft.Ticker", "tick", "Ticker.java", 53));
     return new DataRace.Side(
-        new Access(kind, site, new AccessContext(actor, new Object[0])),
+        new Access(kind, site, new AccessContext(thread, new Object[0])),
         List.of(locks),
         Optional.of(new DataRace.Stack(0, frames)));
   }

@@ -67,11 +67,9 @@ class ScheduleParametersTest {
     assertThat(count(of(1, 50, FaultProfile.TORTURE), messages, 3, 10)).isGreaterThan(5);
     for (Fault fault : Fault.values()) {
       assertThat(of(1, 50, FaultProfile.COURSE))
-          .noneMatch(parameters -> parameters.injectsFault(fault.ordinal()));
+          .noneMatch(parameters -> parameters.injectsFault(fault));
       assertThat(
-              of(1, 50, FaultProfile.TORTURE).stream()
-                  .filter(w -> w.injectsFault(fault.ordinal()))
-                  .count())
+              of(1, 50, FaultProfile.TORTURE).stream().filter(w -> w.injectsFault(fault)).count())
           .as(fault.label())
           .isBetween(10L, 40L);
     }

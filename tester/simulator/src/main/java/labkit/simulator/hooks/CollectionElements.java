@@ -24,12 +24,8 @@ final class CollectionElements {
     return found;
   }
 
-  /**
-   * Checks and records a read of all elements, or a write of one.
-   *
-   * @param site the ID of the {@link AccessSite} that makes the access
-   */
-  void access(Access.Kind kind, ThreadState thread, int site, Object collection) {
+  /** Checks and records a read of all elements, or a write of one. */
+  void access(Access.Kind kind, ThreadState thread, int siteId, Object collection) {
     boolean isRead = kind == Access.Kind.READ;
     if (isRead && bulkReads.contains(thread.epoch)) {
       return;
@@ -39,14 +35,14 @@ final class CollectionElements {
     Access.Kind conflictingKind = isRead ? Access.Kind.WRITE : Access.Kind.READ;
     for (int i = 0; i < conflicting.count(); i++) {
       if (!thread.hasSeen(conflicting.epoch(i))) {
-        Access current = thread.newAccess(kind, site);
+        Access current = thread.newAccess(kind, siteId);
         Access earlier = conflicting.access(conflictingKind, i);
         thread.detector.report(conflicting, earlier, current, collection, VariableState.NO_INDEX);
       }
     }
     if (thread.initializerDepth == 0 && !sameKind.contains(thread.epoch)) {
-      thread.onAccess(sameKind, site); // for later happens-before edges, and for stack traces
-      sameKind.add(thread, thread.epoch, site, thread.heldLocks.context());
+      thread.onAccess(sameKind, siteId); // for later happens-before edges, and for stack traces
+      sameKind.add(thread, thread.epoch, siteId, thread.heldLocks.context());
     }
   }
 }

@@ -21,11 +21,7 @@ public record DataRace(String variable, String containerType, int index, Side fi
    */
   public record Side(Access access, List<String> locks, Optional<Stack> stack) {}
 
-  /**
-   * The stack trace of an access.
-   *
-   * @param nanos virtual time since the start of the run
-   */
+  /** The stack trace of an access, and its virtual time since the start of the run. */
   public record Stack(long nanos, List<StackTraceElement> frames) {
 
     static Stack now(Actor actor) {

@@ -61,7 +61,7 @@ public abstract class HookHandler {
     monitor.wait(millis);
   }
 
-  /** Replaces {@link Object#notify}. */
+  /** Replaces {@link Object#notify}. Does nothing unless the caller holds the real monitor. */
   public void signal(Object monitor) {
     if (Thread.holdsLock(monitor)) {
       monitor.notify();
@@ -102,7 +102,7 @@ public abstract class HookHandler {
     return 0;
   }
 
-  /** Runs a task in place of the common pool. Returns false outside a simulation. */
+  /** Runs a task in place of the common pool. */
   public boolean tryRunAsync(Runnable task) {
     return false;
   }
@@ -114,11 +114,7 @@ public abstract class HookHandler {
 
   public void beforeUnpark(Thread thread) {}
 
-  /**
-   * Replaces {@link Thread#join(long)}, because JDK 27's version waits on a real JVM monitor.
-   *
-   * @return false, without waiting, if the thread is not simulated
-   */
+  /** Joins a simulated thread, because JDK 27's {@link Thread#join} waits on a real monitor. */
   public boolean tryJoin(Thread thread, long millis) throws InterruptedException {
     return false;
   }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The hooks for time, monitors and threads, which rewritten code calls in place of JDK methods. On
- * an unsimulated thread they behave like the originals. Most are documented in {@link HookHandler}.
+ * an unsimulated thread, most call the original or do nothing. {@link HookHandler} documents those
+ * that delegate to it.
  */
 public final class Hooks {
 
@@ -46,7 +47,6 @@ public final class Hooks {
     return running != REAL && Thread.currentThread().isVirtual() ? running : REAL;
   }
 
-  /** In a simulation, throws because the named operation is unsupported. */
   public static void refuse(String operation) {
     active().refuse(operation);
   }

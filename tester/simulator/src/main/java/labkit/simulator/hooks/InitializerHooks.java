@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * runs before it.
  *
  * <p>In a process's first run, the JVM itself calls some initializers, and a thread cannot be
- * suspended inside those. To make later runs match, no initializer is preempted or takes virtual
- * time.
+ * suspended inside those. To make later runs match, no initializer is preempted, and its loops take
+ * no virtual time.
  */
 public final class InitializerHooks {
 

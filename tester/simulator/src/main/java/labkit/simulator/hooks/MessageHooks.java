@@ -28,10 +28,10 @@ public final class MessageHooks {
   private MessageHooks() {}
 
   private static Field[] fieldsOf(Class<?> type) {
-    List<Field> fields = new ArrayList<>();
     if (type.getClassLoader() == null || type.isEnum()) {
       return new Field[0];
     }
+    List<Field> fields = new ArrayList<>();
     for (Class<?> next = type; next != null && next != Object.class; next = next.getSuperclass()) {
       for (Field field : next.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers())
@@ -45,31 +45,30 @@ public final class MessageHooks {
     return fields.toArray(new Field[0]);
   }
 
-  /** {@code site} is the ID of the calling source location, for race reports. */
-  public static void beforeEncode(@Nullable Object message, int site) {
+  public static void beforeEncode(@Nullable Object message, int siteId) {
     if (RaceDetector.running != null && !(message instanceof byte[])) {
-      readRecursively(message, site, 0);
+      readRecursively(message, siteId, 0);
     }
   }
 
-  private static void readRecursively(@Nullable Object object, int site, int depth) {
+  private static void readRecursively(@Nullable Object object, int siteId, int depth) {
     if (object == null || depth > MAX_DEPTH || TrackedCollections.isJdkValue(object)) {
       return;
     }
-    CollectionHooks.readAll(object, site);
+    CollectionHooks.readAll(object, siteId);
     if (object instanceof List<?> list
         && list instanceof RandomAccess
         && TrackedCollections.isJdkObject(list)) {
       for (int i = 0; i < list.size(); i++) {
-        readRecursively(list.get(i), site, depth + 1);
+        readRecursively(list.get(i), siteId, depth + 1);
       }
     }
     for (Field field : FIELDS.get(object.getClass())) {
       Object value = JdkMembers.get(field, object);
       if (value instanceof VariableState variable) {
-        FieldHooks.readField(variable, site); // reports a read of the field that it shadows
+        FieldHooks.readField(variable, siteId); // reports a read of the field that it shadows
       } else {
-        readRecursively(value, site, depth + 1);
+        readRecursively(value, siteId, depth + 1);
       }
     }
   }

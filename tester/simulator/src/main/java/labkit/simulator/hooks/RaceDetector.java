@@ -97,12 +97,7 @@ public final class RaceDetector {
                 .formatted(release, FIRST_JDK));
   }
 
-  /**
-   * Checks that this JVM lets us store IDs in object headers, and that they survive garbage
-   * collection.
-   *
-   * @throws IllegalStateException if it does not
-   */
+  /** Throws unless we can store IDs in object headers, and they survive garbage collection. */
   public static void selfTest() {
     ShadowTable table = new ShadowTable();
     Object[] objects = {new Object(), new int[1], new Object()};
@@ -121,11 +116,7 @@ public final class RaceDetector {
     table.clear();
   }
 
-  /**
-   * Starts a run with race detection.
-   *
-   * @param knownRaces races from an earlier run of the same seed, whose stacks should be captured
-   */
+  /** Starts a run, which captures stack traces for the races known from an earlier one. */
   public static void beginRun(List<DataRace> knownRaces) {
     if (current != null) {
       current.shadows.clear();
@@ -138,7 +129,7 @@ public final class RaceDetector {
     return Objects.requireNonNull(current);
   }
 
-  /** The races found so far, one for each pair of source locations. */
+  /** The races found so far, one for each field and pair of source locations. */
   public static List<DataRace> races() {
     return current == null ? List.of() : List.copyOf(current.races.values());
   }
@@ -230,7 +221,7 @@ public final class RaceDetector {
   }
 
   /**
-   * Records a race, unless one is already known for the same two source locations.
+   * Records a race, unless one is already known for the same field and source locations.
    *
    * @param variable identifies the variable, to look up the first access's stack
    * @param container the array or collection; null for a field

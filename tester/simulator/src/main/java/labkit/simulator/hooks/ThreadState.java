@@ -80,14 +80,14 @@ public final class ThreadState {
     return otherEpoch != 0 && slotOf(otherEpoch) != slot;
   }
 
-  Access newAccess(Access.Kind kind, int site) {
-    return Access.of(kind, site, heldLocks.context());
+  Access newAccess(Access.Kind kind, int siteId) {
+    return Access.of(kind, siteId, heldLocks.context());
   }
 
-  /** Notes an access, which the next release must publish. {@code site} is its code location. */
-  void onAccess(Object variable, int site) {
+  /** Notes an access, which the next release must publish. */
+  void onAccess(Object variable, int siteId) {
     hasUnreleasedWork = true;
-    detector.stacks.record(variable, this, site);
+    detector.stacks.record(variable, this, siteId);
   }
 
   /**

@@ -74,7 +74,7 @@ final class TrackedCollections {
     return type == ArrayList.class || type == HashMap.class || IS_TRACKED.get(type);
   }
 
-  /** Whether the object's class belongs to the JDK, so that calling it runs no user code. */
+  /** Whether the object's class belongs to the JDK, so that no user code overrides its methods. */
   static boolean isJdkObject(Object object) {
     return object.getClass().getClassLoader() == null;
   }

@@ -96,11 +96,7 @@ public final class VariableState {
     }
   }
 
-  /**
-   * Checks and records a read.
-   *
-   * @param container the enclosing array or collection; null for a field
-   */
+  /** Checks and records a read. The container is the array or collection; null for a field. */
   void read(ThreadState thread, int site, @Nullable Object container, int index) {
     resetIfNewRun(thread);
     long epoch = thread.epoch;

@@ -12,8 +12,8 @@
  * a happens-before edge.
  *
  * <p>JDK classes call these hooks too, so the package is on the boot class path and may use only
- * the JDK. It needs no locks, because only one simulated thread runs at a time, and it never calls
- * the code under test.
+ * the JDK. The race detector needs no locks, because only one simulated thread runs at a time, and
+ * it never calls the code under test.
  */
 @NullMarked
 package labkit.simulator.hooks;

@@ -22,7 +22,7 @@ import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.RewrittenClass.HookLevel;
 
 /**
- * Rewrites a class under test for simulation, preserving its behavior.
+ * Rewrites a class under test for simulation.
  *
  * <ul>
  *   <li>Monitors are simulated, because the JVM picks a real one's next owner unpredictably.

@@ -18,6 +18,10 @@ final class CollectionInstrumenter {
   private static final Set<String> BULK_METHODS =
       Set.of("addAll", "putAll", "removeAll", "retainAll", "containsAll", "equals");
 
+  /** Methods that run the caller's function to get the new value. */
+  private static final Set<String> REMAPPING_METHODS =
+      Set.of("compute", "computeIfAbsent", "computeIfPresent", "merge");
+
   private final CodeBuilder code;
   private final InvokeInstruction call;
   private final String owner;
@@ -32,7 +36,7 @@ final class CollectionInstrumenter {
    *
    * @param owner the JDK collection type that the called class is or extends
    * @param siteId identifies the call's source location to the hooks
-   * @param freeSlot the first local variable that the method does not use
+   * @param freeSlot the first local variable that the calling method does not use
    */
   CollectionInstrumenter(
       CodeBuilder code, InvokeInstruction call, String owner, int siteId, int freeSlot) {
@@ -57,7 +61,7 @@ final class CollectionInstrumenter {
     }
     arguments.loadAll().with(call);
     if (mayBeConcurrentMap) {
-      boolean runsFunction = CollectionMethods.isRemapping(method);
+      boolean runsFunction = REMAPPING_METHODS.contains(method);
       HookEmitter.call(loadReceiverAndKey(), runsFunction ? "afterMapCompute" : "afterMapCall");
     }
     emitAfter(effect);

@@ -65,10 +65,7 @@ final class CollectionMethods {
               + " sorted peek limit skip takeWhile dropWhile boxed asLongStream asDoubleStream"
               + " sequential parallel unordered onClose gather iterator spliterator");
 
-  private static final Set<String> REMAPPING_METHODS =
-      Set.of("compute", "computeIfAbsent", "computeIfPresent", "merge");
-
-  /** Every other class directly in java.util is assumed to be a collection. */
+  /** Apart from these and the Optionals, a class directly in java.util counts as a collection. */
   private static final Set<String> NON_COLLECTIONS =
       words(
           "Objects Timer TimerTask UUID Random SplittableRandom Scanner Locale Date Calendar"
@@ -151,11 +148,6 @@ final class CollectionMethods {
   /** Whether the call returns an element. That may be a map entry, which is a view of its map. */
   static boolean returnsElement(String owner, String method) {
     return isIterator(owner) && method.equals("next");
-  }
-
-  /** Whether the method applies the caller's function to the current value. */
-  static boolean isRemapping(String method) {
-    return REMAPPING_METHODS.contains(method);
   }
 
   /** Whether a call involves a collection's elements. */

@@ -91,10 +91,8 @@ public final class ConcurrencyRewriter {
   private ConcurrencyRewriter() {}
 
   /**
-   * Finds the volatile fields, and checks that every hooked method exists so that no edge is
+   * Finds the volatile fields, and throws if a hooked method is missing, so that no edge is
    * silently lost. Must be called before any rewriting.
-   *
-   * @throws IllegalStateException if a method is missing
    */
   public static void load() {
     Path root = FileSystems.getFileSystem(URI.create("jrt:/")).getPath("/modules/java.base/");
@@ -160,7 +158,7 @@ public final class ConcurrencyRewriter {
   }
 
   /**
-   * Whether a class's volatile accesses create edges. False for a synchronizer, because waiting in
+   * Whether a class's volatile accesses create edges. A synchronizer's do not, because waiting in
    * its queue publishes nothing; its state is hooked separately.
    */
   private static boolean hasEdges(String owner) {
@@ -253,10 +251,10 @@ public final class ConcurrencyRewriter {
                 || owner.equals("jdk/internal/misc/Unsafe"))
             && !parameters.isEmpty()
             && !parameters.getFirst().isPrimitive();
-    return accessesObject ? hookForAccessMethod(call.name().stringValue()) : null;
-  }
-
-  private static @Nullable String hookForAccessMethod(String method) {
+    if (!accessesObject) {
+      return null;
+    }
+    String method = call.name().stringValue();
     if (method.startsWith("compareAnd")
         || method.startsWith("weakCompareAnd")
         || method.startsWith("getAnd")) {

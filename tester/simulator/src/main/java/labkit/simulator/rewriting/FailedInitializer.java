@@ -22,7 +22,6 @@ public record FailedInitializer(String className, Throwable thrown) {
     return !UserCode.jarOf(className).isEmpty();
   }
 
-  /** One line with the class, the exception and where it was thrown. */
   public String describe() {
     return "static initialization of %s failed%s: %s"
         .formatted(

@@ -36,7 +36,7 @@ import labkit.simulator.hooks.RandomHooks;
 /** Emits calls to hooks: the static methods through which rewritten code calls the simulator. */
 final class HookEmitter {
 
-  /** Their public methods are the hooks. No two classes may have hooks of the same name. */
+  /** Hooks are public methods of these classes. No two may have a hook of the same name. */
   private static final List<Class<?>> HOOK_CLASSES =
       List.of(
           ArrayHooks.class,

@@ -122,7 +122,7 @@ final class HookedCalls {
             .anyMatch(name -> name.startsWith(CONCURRENT + "atomic/"));
   }
 
-  /** Whether the call targets a collection, which other threads may be using without a lock. */
+  /** Whether the call targets a common collection type, which threads may share without a lock. */
   static boolean isCollectionCall(InvokeInstruction call) {
     return call.opcode() != Opcode.INVOKESTATIC
         && COLLECTIONS.contains(call.owner().asInternalName());

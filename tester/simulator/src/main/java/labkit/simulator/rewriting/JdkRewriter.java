@@ -18,9 +18,10 @@ import java.util.Set;
 import labkit.Standalone;
 
 /**
- * Rewrites the few JDK classes that read a clock, start a thread, draw a random number, hash
- * objects, or call user code while holding a monitor, as printf does. They behave normally on real
- * threads. Test libraries that need the virtual clock are rewritten too.
+ * Rewrites the JDK classes that read a clock, start a thread, draw a random number, hash objects,
+ * or call user code while holding a monitor, as printf does. On real threads they behave normally,
+ * apart from a fixed iteration order for Set.of and Map.of and fixed hashes for enums outside the
+ * JDK. Test libraries that need the virtual clock are rewritten too.
  */
 public final class JdkRewriter {
 
@@ -76,7 +77,7 @@ public final class JdkRewriter {
         || OTHER_CLASSES.contains(internalName);
   }
 
-  /** Preloads classes that might otherwise load during a transformation and escape rewriting. */
+  /** Sets the level, and preloads classes: one loaded during a rewrite would escape rewriting. */
   public static void load(RaceInstrumentation level) {
     instrumentation = level;
     try {

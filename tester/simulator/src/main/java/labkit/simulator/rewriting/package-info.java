@@ -1,6 +1,6 @@
 /**
- * Rewrites classes as they load, so that all their use of threads and time goes through {@link
- * labkit.simulator.hooks.Hooks}.
+ * Rewrites classes as they load, so that their use of threads, time and randomness goes through the
+ * hooks in {@code labkit.simulator.hooks}.
  *
  * <p>Read first: {@link labkit.simulator.rewriting.ClassRewriter} (the code under test), {@link
  * labkit.simulator.rewriting.HookedCalls} (which calls are replaced) and {@link
