@@ -20,14 +20,9 @@ public final class GivenPackages {
 
   private GivenPackages() {}
 
-  /** A given package's jar, relative to the folder of any project. */
-  public static Path jar(String packageName) {
-    return ProjectLayout.CURRENT.lib().resolve(packageName + ".jar");
-  }
-
   /** Whether a jar in {@code lib} holds a given package rather than a library. */
-  static boolean isGiven(Path jar) {
-    return Lab.allPackages().stream().anyMatch(name -> jar.endsWith(jar(name)));
+  static boolean isGiven(ProjectLayout project, Path jar) {
+    return Lab.allPackages(project).stream().map(project::givenJar).anyMatch(jar::equals);
   }
 
   /**
@@ -40,13 +35,13 @@ public final class GivenPackages {
         project.root().resolve(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     Map<String, Path> used = new TreeMap<>();
     if (!Files.exists(project.lib())) {
-      return used; // as in a grading sandbox, where Lab.allPackages() would fail
+      return used; // as in a grading sandbox, where Lab.allPackages would fail
     }
-    for (String name : Lab.allPackages()) {
-      Path jar = project.root().resolve(jar(name));
+    for (String name : Lab.allPackages(project)) {
+      Path jar = project.givenJar(name);
       boolean isOverridden = name.equals(RAFT) && variables.containsKey("RAFT");
       if (Files.exists(jar) && !isOverridden && !hasSourceFor(jar, solution, name)) {
-        used.put(name, jar(name));
+        used.put(name, jar);
       }
     }
     return used;

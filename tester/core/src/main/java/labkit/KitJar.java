@@ -16,8 +16,14 @@ import java.util.stream.Stream;
  */
 public final class KitJar {
 
-  private static final Path IN_HANDOUT = ProjectLayout.CURRENT.lib().resolve("kit.jar");
-  private static final Path BUILT = ProjectLayout.CURRENT.target().resolve("kit.jar");
+  /**
+   * The project that this JVM's kit is installed in. Use it only for files that must match the
+   * running kit.jar, such as its JVM flags and caches.
+   */
+  public static final ProjectLayout HOME = ProjectLayout.CURRENT;
+
+  private static final Path IN_HANDOUT = HOME.lib().resolve("kit.jar");
+  private static final Path BUILT = HOME.target().resolve("kit.jar");
 
   /** The kit's other jars in a handout, which must not be mistaken for a student's libraries. */
   private static final List<String> OTHER_KIT_JARS = List.of("hooks.jar", "kit-sources.jar");
@@ -71,7 +77,7 @@ public final class KitJar {
           .filter(file -> !file.getFileName().toString().startsWith("."))
           .filter(file -> !kitJars.contains(file))
           .filter(file -> !OTHER_KIT_JARS.contains(file.getFileName().toString()))
-          .filter(file -> !GivenPackages.isGiven(file)) // a lab that the course precompiled
+          .filter(file -> !GivenPackages.isGiven(HOME, file)) // a lab that the course precompiled
           .sorted()
           .toList();
     } catch (IOException e) {

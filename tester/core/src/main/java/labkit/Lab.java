@@ -3,7 +3,6 @@ package labkit;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
@@ -45,31 +44,14 @@ public record Lab(
   /** The suffix of a test class that runs scenario scripts ({@code .play} files). */
   public static final String SCRIPT_TEST = ".ScriptTest";
 
+  /** The method that runs a user's script, and the prefix of those that run the kit's scripts. */
+  public static final String SCRIPT_METHOD = "TestScript";
+
   /** The suffix of a test class that runs a solution on the user's files (make FOLDER=...). */
   private static final String FOLDER_TEST = ".FolderTest";
 
-  // The current project's source roots.
-  public static final Path MAIN = ProjectLayout.CURRENT.mainSources();
-  public static final Path TESTS = ProjectLayout.CURRENT.testSources();
-  public static final Path SKELETONS = ProjectLayout.CURRENT.skeletons();
-
   private static final int COLUMNS = 5;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
-
-  /** A lab of the current project. */
-  public Lab(
-      String name,
-      String part,
-      String testClass,
-      Set<String> packages,
-      Set<String> otherPackages,
-      String description) {
-    this(ProjectLayout.CURRENT, name, part, testClass, packages, otherPackages, description);
-  }
-
-  public static List<Lab> all() throws IOException {
-    return all(ProjectLayout.CURRENT);
-  }
 
   /** The labs whose tests are present. A handout may include only some. */
   public static List<Lab> all(ProjectLayout project) throws IOException {
@@ -96,9 +78,9 @@ public record Lab(
   }
 
   /** The packages that any lab needs, in the order of the labs. */
-  public static Set<String> allPackages() {
+  public static Set<String> allPackages(ProjectLayout project) {
     try {
-      return packagesOf(all());
+      return packagesOf(all(project));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -180,6 +162,6 @@ public record Lab(
 
   /** Whether a test method runs one of the kit's scripts, judging by its name. */
   public static boolean isScriptTest(String test) {
-    return test.startsWith("TestScript");
+    return test.startsWith(SCRIPT_METHOD);
   }
 }

@@ -5,7 +5,10 @@ import java.nio.file.Path;
 /** The paths in a project: the kit's repository, a student handout or an exported autograder. */
 public record ProjectLayout(Path root) {
 
-  /** The project in the working directory. Its paths are relative, as messages show them. */
+  /**
+   * The project in the working directory. Its paths are relative, as messages show them. Read it
+   * where a process starts, and pass it down. For the running kit's own files, see {@link KitJar}.
+   */
   public static final ProjectLayout CURRENT = new ProjectLayout(Path.of(""));
 
   /** The default for the make variable SOLUTION, as users and replay commands spell it. */
@@ -29,6 +32,7 @@ public record ProjectLayout(Path root) {
     return root.resolve("src/skeleton/java");
   }
 
+  /** The editable copies of the kit's scripts, in one subfolder per lab package. */
   public Path scripts() {
     return root.resolve("scripts");
   }
@@ -38,9 +42,19 @@ public record ProjectLayout(Path root) {
     return root.resolve("lib");
   }
 
+  /** The jar of a package that a handout provides precompiled. */
+  public Path givenJar(String packageName) {
+    return lib().resolve(packageName + ".jar");
+  }
+
   /** Where builds and runs write everything. */
   public Path target() {
     return root.resolve("target");
+  }
+
+  /** Where the grader keeps its compiled tests and temporary files. */
+  public Path graderTarget() {
+    return target().resolve("grader");
   }
 
   /** One of the configuration files in {@code build}, such as {@code sim.args}. */

@@ -19,8 +19,11 @@ class GivenPackagesTest {
 
   @BeforeEach
   void createHandoutWithTwoJars() throws IOException {
+    ProjectLayout project = new ProjectLayout(folder);
+    Files.writeString(FileTree.withParents(project.labList()), "both 1 raft.RaftTest raft,kvsrv x");
+    write("src/test/java/raft/RaftTest.java");
     for (String name : new String[] {"raft", "kvsrv"}) {
-      Path jar = FileTree.withParents(folder.resolve(GivenPackages.jar(name)));
+      Path jar = FileTree.withParents(project.givenJar(name));
       try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
         zip.putNextEntry(new ZipEntry(name + "/Given.class"));
       }

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -95,7 +96,7 @@ class CodeOriginTest {
 
   @Test
   void classifiesLabTestsAsUserCode() throws IOException {
-    Set<String> labs = Lab.packagesOf(Lab.all());
+    Set<String> labs = Lab.packagesOf(Lab.all(ProjectLayout.CURRENT));
     assertThat(classesUnder(SourceRoots.TESTS))
         .filteredOn(name -> labs.contains(packageOf(name)))
         .hasSizeGreaterThan(50)

@@ -12,16 +12,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.KitJar;
-import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
 
 /** Imports the project's classes for ArchUnit, and tells which source root each came from. */
 final class SourceRoots {
 
-  static final List<Path> MAIN = List.of(Lab.MAIN);
+  static final List<Path> MAIN = List.of(ProjectLayout.CURRENT.mainSources());
   static final List<Path> TESTER = testerRoots();
-  static final List<Path> TESTS = List.of(Lab.TESTS);
+  static final List<Path> TESTS = List.of(ProjectLayout.CURRENT.testSources());
 
   private static final List<Path> INTEGRATION_TESTS = List.of(Path.of("tester/it/src/test/java"));
 

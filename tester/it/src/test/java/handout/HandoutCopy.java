@@ -1,6 +1,7 @@
 package handout;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static labkit.ProjectLayout.CURRENT;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -9,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.runner.ChildProcess;
 import mistakes.SolutionSources;
 
@@ -91,24 +91,24 @@ final class HandoutCopy {
   HandoutCopy withReference() throws IOException {
     for (Path file : SolutionSources.studentFiles()) {
       if (hasSkeletonIn(file.getName(0))) {
-        Path copy = folder.resolve(Lab.MAIN).resolve(file);
-        Files.copy(Lab.MAIN.resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
+        Path copy = folder.resolve(CURRENT.mainSources()).resolve(file);
+        Files.copy(CURRENT.mainSources().resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
       }
     }
     return this;
   }
 
   private boolean hasSkeletonIn(Path packageName) throws IOException {
-    try (Stream<Path> skeletons = Files.list(Lab.SKELETONS.resolve(packageName))) {
+    try (Stream<Path> skeletons = Files.list(CURRENT.skeletons().resolve(packageName))) {
       return skeletons
-          .map(Lab.SKELETONS::relativize)
-          .allMatch(file -> Files.exists(folder.resolve(Lab.MAIN).resolve(file)));
+          .map(CURRENT.skeletons()::relativize)
+          .allMatch(file -> Files.exists(folder.resolve(CURRENT.mainSources()).resolve(file)));
     }
   }
 
   /** Replaces the skeletons with a mutant from the catalog. */
   HandoutCopy withMutant(String title) throws IOException {
-    SolutionSources.writeMutant(title, folder.resolve(Lab.MAIN));
+    SolutionSources.writeMutant(title, folder.resolve(CURRENT.mainSources()));
     return this;
   }
 

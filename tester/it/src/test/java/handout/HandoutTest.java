@@ -1,5 +1,6 @@
 package handout;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -17,7 +18,6 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
-import labkit.Lab;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -61,14 +61,14 @@ class HandoutTest {
     HandoutCopy handout = HandoutCopy.shared();
     List<Path> unchanged = new ArrayList<>();
     contracts().stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
-    KitFiles.tests().stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
+    KitFiles.tests(CURRENT).stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
     for (Path file : unchanged) {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(file);
     }
     List<Path> skeletons =
-        FileTree.files(Lab.SKELETONS).stream().filter(HandoutTest::isInDefaultLabs).toList();
+        FileTree.files(CURRENT.skeletons()).stream().filter(HandoutTest::isInDefaultLabs).toList();
     for (Path skeleton : skeletons) {
-      Path file = Lab.MAIN.resolve(Lab.SKELETONS.relativize(skeleton));
+      Path file = CURRENT.mainSources().resolve(CURRENT.skeletons().relativize(skeleton));
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(skeleton);
     }
     assertThat(handout.files().stream().filter(file -> file.startsWith("src")))
@@ -189,7 +189,7 @@ class HandoutTest {
     ReferenceLines reference = referenceLines();
     assertThat(reference.size()).isGreaterThan(400);
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "kvraft/Clerk.java")) {
-      assertThat(reference.leakedIn(Lab.MAIN.resolve(file))).hasSizeGreaterThan(10);
+      assertThat(reference.leakedIn(CURRENT.mainSources().resolve(file))).hasSizeGreaterThan(10);
     }
   }
 
@@ -281,7 +281,7 @@ class HandoutTest {
     assertThat(newer.folder().resolve("scripts/mine.play")).hasContent("elect S0");
     assertThat(newer.folder().resolve(bundled)).hasSameBinaryContentAs(bundled);
     assertThat(newer.folder().resolve("src/main/java/raft/Raft.java"))
-        .hasSameBinaryContentAs(Lab.MAIN.resolve("raft/Raft.java"));
+        .hasSameBinaryContentAs(CURRENT.mainSources().resolve("raft/Raft.java"));
   }
 
   // ---- Instructor's options
@@ -301,7 +301,7 @@ class HandoutTest {
 
     // A student's own Raft overrides the one in lib/. This one never elects a leader.
     Files.copy(
-        Lab.SKELETONS.resolve("raft/Raft.java"),
+        CURRENT.skeletons().resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
     assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
@@ -347,13 +347,13 @@ class HandoutTest {
       kit.addAll(FileTree.files(root));
     }
     kit.addAll(contracts());
-    kit.addAll(KitFiles.tests());
+    kit.addAll(KitFiles.tests(CURRENT));
     return new ReferenceLines(kit);
   }
 
   private static List<Path> contracts() throws IOException {
-    return FileTree.files(Lab.MAIN).stream()
-        .filter(file -> KitFiles.isContract(Lab.MAIN.relativize(file)))
+    return FileTree.files(CURRENT.mainSources()).stream()
+        .filter(file -> KitFiles.isContract(CURRENT.mainSources().relativize(file)))
         .toList();
   }
 

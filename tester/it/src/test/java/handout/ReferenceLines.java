@@ -9,7 +9,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
-import labkit.Lab;
+import labkit.ProjectLayout;
 import mistakes.SolutionSources;
 
 /** The distinctive lines of the reference solution, none of which may leak into a handout. */
@@ -53,7 +53,7 @@ final class ReferenceLines {
       publicLines.addAll(strippedLines(file));
     }
     for (Path file : SolutionSources.studentFiles()) {
-      Files.readAllLines(Lab.MAIN.resolve(file)).stream()
+      Files.readAllLines(ProjectLayout.CURRENT.mainSources().resolve(file)).stream()
           .map(String::strip)
           .filter(line -> isDistinctive(line) && !publicLines.contains(line))
           .forEach(lines::add);

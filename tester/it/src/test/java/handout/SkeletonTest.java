@@ -1,5 +1,6 @@
 package handout;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
@@ -26,7 +27,6 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.KitJar;
-import labkit.Lab;
 import labkit.cluster.LabTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -150,9 +150,9 @@ class SkeletonTest {
   /** The skeleton classes that implement an interface. */
   static List<String> contractImplementations() throws IOException {
     List<String> names = new ArrayList<>();
-    for (Path file : FileTree.files(Lab.SKELETONS)) {
+    for (Path file : FileTree.files(CURRENT.skeletons())) {
       if (Files.readString(file).contains(" implements ")) {
-        String name = Lab.SKELETONS.relativize(file).toString();
+        String name = CURRENT.skeletons().relativize(file).toString();
         names.add(name.replace(".java", "").replace(File.separatorChar, '.'));
       }
     }
@@ -192,7 +192,7 @@ class SkeletonTest {
               null,
               options,
               null,
-              files.getJavaFileObjectsFromPaths(FileTree.files(Lab.SKELETONS)))
+              files.getJavaFileObjectsFromPaths(FileTree.files(CURRENT.skeletons())))
           .call();
     }
     return messages.toString();
@@ -200,7 +200,7 @@ class SkeletonTest {
 
   @Test
   void usesOneFormatForPlaceholders() throws IOException {
-    for (Path file : FileTree.files(Lab.SKELETONS)) {
+    for (Path file : FileTree.files(CURRENT.skeletons())) {
       assertThat(Files.readAllLines(file).stream().filter(line -> line.contains("// Your")))
           .isNotEmpty()
           .allMatch(line -> PLACEHOLDER.matcher(line).matches());

@@ -1,9 +1,11 @@
 package mistakes;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import labkit.Lab;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.LabPart;
@@ -20,13 +22,13 @@ class DefaultPlanTest {
 
   @Test
   void hasEnoughSeedsForEveryMeasuredMutant() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS);
+    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS);
     List<PatchedSolution> mutants = Catalog.mutants();
     assertThat(TestPower.all())
         .hasSizeGreaterThan(100)
         .allSatisfy(power -> {
           Detector detector = PatchedSolution.named(power.mutant(), mutants).detector();
-          assertThat(TestList.isScript(power.test()) || power.test().equals(detector.test()))
+          assertThat(Lab.isScriptTest(power.test()) || power.test().equals(detector.test()))
               .as(power.toLine())
               .isTrue();
           assertThat(plan.test(power.test()).orElseThrow().seeds())
@@ -37,7 +39,7 @@ class DefaultPlanTest {
 
   @Test
   void includesTheFirstFailingSeedOfEveryMutant() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
+    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
     assertThat(Catalog.mutants())
         .filteredOn(mutant -> mutant.detector().failsWithoutRaceDetection())
         .hasSizeGreaterThan(100)
@@ -52,7 +54,7 @@ class DefaultPlanTest {
 
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
+    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
     assertThat(plan.parts())
         .extracting(LabPart::failureMultiplier)
         .containsOnly(FAILURE_MULTIPLIER);
@@ -60,7 +62,7 @@ class DefaultPlanTest {
 
   @Test
   void omitsTheSampleExtensionUnlessRequested() throws IOException {
-    TestList tests = TestList.read();
+    TestList tests = TestList.read(CURRENT);
     assertThat(DefaultPlan.of(tests, List.of("5"), 1).parts())
         .extracting(LabPart::name)
         .containsExactly("5A", "5B", "5C");
@@ -70,7 +72,7 @@ class DefaultPlanTest {
   // Otherwise a part could earn points even though every test that counts has failed.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
+    Plan plan = DefaultPlan.of(TestList.read(CURRENT), LABS, DefaultPlan.DEFAULT_SEEDS);
     assertThat(plan.parts())
         .allSatisfy(part ->
             assertThat(part.tests())

@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
@@ -21,7 +22,12 @@ record Detector(Symptom symptom, Lab lab, String test, int seed, List<LabelRule>
 
   /** For solutions that are not mutants. */
   static final Detector NONE =
-      new Detector(Symptom.FAILURE, new Lab("", "", "", Set.of(), Set.of(), ""), "", 0, List.of());
+      new Detector(
+          Symptom.FAILURE,
+          new Lab(ProjectLayout.CURRENT, "", "", "", Set.of(), Set.of(), ""),
+          "",
+          0,
+          List.of());
 
   /** How the test reveals the bug. */
   enum Symptom {

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.LabPart;
@@ -34,9 +35,9 @@ final class GradeTable {
         .filter(solution -> solution.base() == BaseSolution.REFERENCE)
         .forEach(solutions::add);
     solutions.addAll(Catalog.nonRaceMutants());
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(ProjectLayout.CURRENT);
     Plan plan = DefaultPlan.of(testList, List.of("2", "3", "4", "5"), DefaultPlan.DEFAULT_SEEDS);
-    String kitHash = KitClasses.open().hash();
+    String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();
     System.out.println(header(plan));

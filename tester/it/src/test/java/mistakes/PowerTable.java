@@ -9,7 +9,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.grader.marks.TestList;
+import labkit.ProjectLayout;
 import labkit.grader.marks.TestPower;
 import labkit.runner.workers.WorkerSetup.Minimization;
 
@@ -79,7 +79,7 @@ final class PowerTable {
     Path classes = mutant.compile();
     String testPackage = mutant.detector().lab().testPackage();
     List<String> testClasses =
-        Lab.all().stream()
+        Lab.all(ProjectLayout.CURRENT).stream()
             .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
             .map(Lab::testClass)
             .distinct()
@@ -88,7 +88,7 @@ final class PowerTable {
       try (SimulationWorker process = new SimulationWorker(Optional.of(classes), testClass)) {
         Optional<String> found =
             process.tests().stream()
-                .filter(TestList::isScript)
+                .filter(Lab::isScriptTest)
                 .filter(test ->
                     IntStream.rangeClosed(1, seeds)
                         .allMatch(seed -> process.run(test, seed).isFailure()))

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.workers.TaskResult;
 
 /**
@@ -23,7 +24,7 @@ final class RunHashes {
   private static int print(TableOptions options) throws Exception {
     int lastSeed = options.lastSeed.orElse(LAST_SEED);
     options.printRows(
-        Lab.all().stream().map(Lab::testClass).distinct().toList(),
+        Lab.all(ProjectLayout.CURRENT).stream().map(Lab::testClass).distinct().toList(),
         testClass -> lines(testClass, lastSeed),
         lines -> String.join("\n", lines));
     return 0;

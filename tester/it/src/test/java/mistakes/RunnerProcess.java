@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.ChildProcess;
 
 /** Starts the runner in a separate process, to capture its output as a student would see it. */
@@ -19,7 +20,7 @@ final class RunnerProcess {
 
   private static List<Lab> labs() {
     try {
-      return Lab.all();
+      return Lab.all(ProjectLayout.CURRENT);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

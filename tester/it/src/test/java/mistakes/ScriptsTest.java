@@ -1,5 +1,6 @@
 package mistakes;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -88,7 +89,7 @@ class ScriptsTest {
 
   @Test
   void everyScriptHasATest() throws IOException {
-    TestList tests = TestList.read();
+    TestList tests = TestList.read(CURRENT);
     List<String> names =
         tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
     assertThat(TARGETS)
@@ -98,7 +99,7 @@ class ScriptsTest {
 
   /** The lab packages that have scripts. Each has a folder of the same name under scripts/. */
   static List<String> packages() throws IOException {
-    return Lab.all().stream()
+    return Lab.all(CURRENT).stream()
         .map(Lab::testPackage)
         .distinct()
         .filter(folder -> Files.isDirectory(SCRIPTS.resolve(folder)))
@@ -111,7 +112,7 @@ class ScriptsTest {
   void theReferencePasses(String lab) throws Exception {
     try (SimulationWorker process = SimulationWorker.forScripts(Optional.empty(), lab, "")) {
       List<TaskResult> results = new ArrayList<>();
-      for (ScriptFile script : ScriptFile.find(SCRIPTS.resolve(lab), lab)) {
+      for (ScriptFile script : ScriptFile.find(CURRENT, SCRIPTS.resolve(lab), lab)) {
         for (int seed = 1; seed <= 3; seed++) {
           results.add(process.run(script, seed));
         }
@@ -202,7 +203,7 @@ class ScriptsTest {
     for (String lab : packages()) {
       if (Files.exists(solution.resolve(lab))) {
         Lab first =
-            Lab.all().stream()
+            Lab.all(CURRENT).stream()
                 .filter(each -> each.testPackage().equals(lab))
                 .findFirst()
                 .orElseThrow();

@@ -1,11 +1,12 @@
 package mistakes;
 
+import static labkit.ProjectLayout.CURRENT;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import labkit.FileTree;
-import labkit.Lab;
 import labkit.solution.KitFiles;
 
 /** Writes the sources of the reference or of a mutant, for tests that need a submission. */
@@ -22,14 +23,16 @@ public final class SolutionSources {
   public static void writeReference(Path sourceRoot) throws IOException {
     for (Path file : studentFiles()) {
       FileTree.copy(
-          Lab.MAIN.resolve(file), sourceRoot.resolve(file), StandardCopyOption.REPLACE_EXISTING);
+          CURRENT.mainSources().resolve(file),
+          sourceRoot.resolve(file),
+          StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
   /** The files in src/main/java that students write, as opposed to the kit's contracts. */
   public static List<Path> studentFiles() throws IOException {
-    return FileTree.files(Lab.MAIN).stream()
-        .map(Lab.MAIN::relativize)
+    return FileTree.files(CURRENT.mainSources()).stream()
+        .map(CURRENT.mainSources()::relativize)
         .filter(file -> !KitFiles.isContract(file))
         .toList();
   }

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.solution.AllowList;
 import labkit.solution.Finding;
 import labkit.solution.Verifier;
@@ -43,7 +44,7 @@ class VerifierAcceptsMutantsTest {
 
   private static void assertAccepted(PatchedSolution mutant) throws IOException {
     Path classes = mutant.compileUninstrumented(Path.of("target", "mistakes", mutant.title()));
-    List<Finding> rejections = Verifier.verify(AllowList.ofKit(), classes);
+    List<Finding> rejections = Verifier.verify(AllowList.read(ProjectLayout.CURRENT), classes);
     assertThat(rejections).isEmpty();
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
@@ -46,7 +47,7 @@ class CommandsTest {
   private static boolean needsLab4(String command) throws IOException {
     List<String> words = List.of(command.split(" "));
     return command.matches(PART_OF_LAB_4)
-        || Lab.all().stream()
+        || Lab.all(ProjectLayout.CURRENT).stream()
             .anyMatch(lab -> lab.packages().contains("rsm") && words.contains(lab.name()));
   }
 

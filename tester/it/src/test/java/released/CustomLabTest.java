@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
-import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
@@ -33,7 +33,8 @@ class CustomLabTest {
   void stillCompiles(Path lab) throws IOException {
     List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
     arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    for (Path root : List.of(Lab.MAIN, Lab.TESTS)) {
+    for (Path root :
+        List.of(ProjectLayout.CURRENT.mainSources(), ProjectLayout.CURRENT.testSources())) {
       FileTree.files(lab.resolve(root)).forEach(file -> arguments.add(file.toString()));
     }
 

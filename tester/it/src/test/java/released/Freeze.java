@@ -1,5 +1,7 @@
 package released;
 
+import static labkit.ProjectLayout.CURRENT;
+
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,7 +47,7 @@ final class Freeze {
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
     Files.write(release.file("contracts.txt"), Signatures.promised());
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
-    FileTree.copy(Lab.MAIN, release.file("java"));
+    FileTree.copy(CURRENT.mainSources(), release.file("java"));
     Files.write(release.file("commands.txt"), commands());
     FileTree.copy(Path.of("scripts"), release.file("scripts"));
     Freeze freeze = new Freeze(release, scratch);
@@ -59,7 +61,7 @@ final class Freeze {
 
   /** The documents' simulated commands that pass, excluding those for custom labs. */
   private static List<String> commands() throws IOException {
-    Set<String> labs = Lab.all().stream().map(Lab::name).collect(Collectors.toSet());
+    Set<String> labs = Lab.all(CURRENT).stream().map(Lab::name).collect(Collectors.toSet());
     List<String> commands = new ArrayList<>();
     for (Path document : Release.sortedEntries(Path.of("docs"))) {
       if (document.toString().endsWith(".md")) {
@@ -126,7 +128,7 @@ final class Freeze {
 
   /** The grades of the reference, the skeleton, and a solution to which a script does not apply. */
   private void freezeGrades() throws IOException, InterruptedException {
-    FileTree.copy(Lab.SKELETONS, scratch.resolve("class/skeleton"));
+    FileTree.copy(CURRENT.skeletons(), scratch.resolve("class/skeleton"));
     SolutionSources.writeReference(scratch.resolve("class/reference"));
     writeWithOtherRpcNames(scratch.resolve("class/other-names"));
     Path plan = scratch.resolve("plan.json");

@@ -1,5 +1,6 @@
 package released;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -49,11 +50,11 @@ class NamesTest {
 
   @Test
   void reservesNoNewPackage() throws IOException {
-    Set<String> reserved = new TreeSet<>(foldersWithSources(Lab.MAIN));
+    Set<String> reserved = new TreeSet<>(foldersWithSources(CURRENT.mainSources()));
     for (Path root : TesterSources.roots()) {
       reserved.addAll(foldersWithSources(root));
     }
-    reserved.removeAll(Lab.allPackages()); // an instructor may add labs
+    reserved.removeAll(Lab.allPackages(CURRENT)); // an instructor may add labs
     assertThat(reserved).containsExactlyInAnyOrder("codec", "labkit", "labrpc", "runner", "trace");
   }
 
@@ -78,8 +79,8 @@ class NamesTest {
 
   /** The contracts and lab test classes that share a package with students' code. */
   private static List<String> kitClassesInStudentPackages() throws IOException {
-    List<Path> contracts = filesUnder(Lab.MAIN, KitFiles::isContract);
-    List<Path> tests = filesUnder(Lab.TESTS, KitFiles::isLabTest);
+    List<Path> contracts = filesUnder(CURRENT.mainSources(), KitFiles::isContract);
+    List<Path> tests = filesUnder(CURRENT.testSources(), KitFiles::isLabTest);
     return Stream.concat(contracts.stream(), tests.stream())
         .map(file -> file.toString().replace(".java", "").replace('/', '.'))
         .filter(name -> RESERVED_PACKAGES.contains(name.replaceFirst("\\..*", "")))

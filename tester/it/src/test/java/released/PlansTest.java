@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.grader.GradeCommand;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.PlanFile;
@@ -33,7 +34,7 @@ class PlansTest {
   @ParameterizedTest
   @MethodSource("plans")
   void everyTestThatAPlanNamesStillExists(Path file) throws IOException {
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(ProjectLayout.CURRENT);
 
     Plan plan = PlanFile.read(file, testList);
 

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.ShellCommand;
 import labkit.script.Script;
 import labkit.script.ScriptFile;
@@ -44,7 +45,7 @@ class ScriptsTest {
   @MethodSource("folders")
   void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
     Lab lab =
-        Lab.all().stream()
+        Lab.all(ProjectLayout.CURRENT).stream()
             .filter(each -> folder.endsWith(each.testPackage()))
             .findFirst()
             .orElseThrow();

@@ -25,9 +25,9 @@ public final class AllowList {
 
   private AllowList() {}
 
-  /** Reads the current project's allow list. */
-  public static AllowList ofKit() throws IOException {
-    return parse(Files.readAllLines(ProjectLayout.CURRENT.buildFile("allowed")));
+  /** Reads a project's allow list. */
+  public static AllowList read(ProjectLayout project) throws IOException {
+    return parse(Files.readAllLines(project.buildFile("allowed")));
   }
 
   static AllowList parse(List<String> lines) {

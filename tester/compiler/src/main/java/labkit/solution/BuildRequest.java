@@ -51,7 +51,7 @@ record BuildRequest(
     Path solution =
         path("SOLUTION", variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     require(Files.isDirectory(solution), "SOLUTION: no such folder: " + solution);
-    Set<String> packages = new TreeSet<>(Lab.allPackages());
+    Set<String> packages = new TreeSet<>(Lab.allPackages(project));
     if (!hasPackage(solution, packages)) {
       throw SolutionRejectedException.usageError(
           "SOLUTION=%s: this folder contains none of the lab packages (%s)%s"

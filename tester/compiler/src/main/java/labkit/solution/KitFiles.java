@@ -27,15 +27,14 @@ import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells the kit's files and packages apart from a solution's. Paths are relative to a source root.
+ * Tells the running kit's files and packages apart from a solution's. Paths are relative to a
+ * source root.
  *
  * <p>A contract is a kit file that students program against, such as {@code raft/RaftPeer.java}.
  * Contracts live in the same packages as the solution's files. A handout is the kit as students
  * receive it.
  */
 public final class KitFiles {
-
-  private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
 
   private static final List<PathMatcher> LISTED_CONTRACTS = readPatterns("kit-files", "");
 
@@ -81,12 +80,12 @@ public final class KitFiles {
   private KitFiles() {}
 
   /**
-   * Reads the globs in a file in the project's {@code build} folder.
+   * Reads the globs in a file in the kit's {@code build} folder.
    *
    * @param prefix "!" to read only the exclusions, which start with it, or "" for the other lines
    */
   private static List<PathMatcher> readPatterns(String fileName, String prefix) {
-    Path file = PROJECT.buildFile(fileName);
+    Path file = KitJar.HOME.buildFile(fileName);
     try {
       return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
           .stream()
@@ -118,12 +117,12 @@ public final class KitFiles {
     if (folder == null
         || !folder.endsWith("rpc")
         || isCompiledIntoKit(file)
-        || !Files.exists(PROJECT.mainSources().resolve(file))) {
+        || !Files.exists(KitJar.HOME.mainSources().resolve(file))) {
       return false;
     }
     // A package-info.java has no class file, so the other files of its package decide.
     return !file.endsWith("package-info.java")
-        || SourceFolder.read(PROJECT.mainSources().resolve(folder)).files().stream()
+        || SourceFolder.read(KitJar.HOME.mainSources().resolve(folder)).files().stream()
             .noneMatch(sibling -> isCompiledIntoKit(folder.resolve(sibling)));
   }
 
@@ -145,7 +144,7 @@ public final class KitFiles {
             && file.getNameCount() == 2
             && TestPackages.ALL.contains(file.getName(0).toString())
             && !file.getFileName().toString().startsWith(KIT_TEST_PREFIX)
-            && Files.exists(PROJECT.testSources().resolve(file)));
+            && Files.exists(KitJar.HOME.testSources().resolve(file)));
   }
 
   /** Holder class, so that {@code build/labs} is read only when it is needed. */
@@ -155,7 +154,7 @@ public final class KitFiles {
 
     private static Set<String> read() {
       try {
-        return Lab.all().stream().map(Lab::testPackage).collect(Collectors.toSet());
+        return Lab.all(KitJar.HOME).stream().map(Lab::testPackage).collect(Collectors.toSet());
       } catch (IOException e) {
         throw new UncheckedIOException(e);
       }
@@ -178,7 +177,7 @@ public final class KitFiles {
    * inside the kit's own source folder.
    */
   static boolean isOriginalContract(Path actualPath, Path relativePath) {
-    Path original = PROJECT.mainSources().resolve(relativePath);
+    Path original = KitJar.HOME.mainSources().resolve(relativePath);
     try {
       return isContract(relativePath)
           && Files.exists(original)
@@ -213,10 +212,10 @@ public final class KitFiles {
 
   /** The kit's version of a file; empty if the kit no longer has it. */
   private static String originalText(Path file, @Nullable ZipFile jar) throws IOException {
-    List<Path> roots = new ArrayList<>(List.of(PROJECT.testSources()));
+    List<Path> roots = new ArrayList<>(List.of(KitJar.HOME.testSources()));
     // In a handout the main sources may have been edited, so the originals come from the jar.
     if (!KitJar.isInHandout()) {
-      roots.addFirst(PROJECT.mainSources());
+      roots.addFirst(KitJar.HOME.mainSources());
       roots.addAll(TesterSources.roots());
     }
     for (Path root : roots) {
@@ -235,10 +234,10 @@ public final class KitFiles {
   }
 
   /** The source files of the labs' tests. */
-  public static List<Path> tests() {
-    return SourceFolder.read(PROJECT.testSources()).files().stream()
+  public static List<Path> tests(ProjectLayout project) {
+    return SourceFolder.read(project.testSources()).files().stream()
         .filter(KitFiles::isLabTest)
-        .map(PROJECT.testSources()::resolve)
+        .map(project.testSources()::resolve)
         .toList();
   }
 
@@ -249,11 +248,11 @@ public final class KitFiles {
 
   private static boolean isUnedited(Path file, String text) {
     return isExistingContract(file)
-        && haveSameLines(SourceText.of(PROJECT.mainSources().resolve(file)).text(), text);
+        && haveSameLines(SourceText.of(KitJar.HOME.mainSources().resolve(file)).text(), text);
   }
 
   private static boolean isExistingContract(Path file) {
-    return isContract(file) && Files.exists(PROJECT.mainSources().resolve(file));
+    return isContract(file) && Files.exists(KitJar.HOME.mainSources().resolve(file));
   }
 
   /**

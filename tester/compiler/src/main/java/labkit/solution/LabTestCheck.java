@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
+import labkit.ProjectLayout;
 
 /**
  * Checks that the labs' tests compile against a solution, without keeping the classes. This reveals
@@ -35,8 +36,8 @@ public final class LabTestCheck {
   }
 
   /** The labs that a compiled solution implements, except those that only extend another lab. */
-  public static List<Lab> labsOf(Path classes) throws IOException {
-    List<Lab> all = Lab.all();
+  public static List<Lab> labsOf(ProjectLayout project, Path classes) throws IOException {
+    List<Lab> all = Lab.all(project);
     List<Lab> labs = new ArrayList<>();
     for (Lab lab : all) {
       if (hasLabPackage(classes, lab.testPackage()) && !lab.extendsOneOf(all)) {
@@ -73,7 +74,7 @@ public final class LabTestCheck {
       throws SolutionRejectedException, IOException {
     List<Path> classPath = new ArrayList<>(request.libraries());
     classPath.add(classes);
-    List<Lab> labs = labsOf(classes);
+    List<Lab> labs = labsOf(request.project(), classes);
     List<String> tests = labs.stream().map(Lab::testClass).toList();
     Map<String, String> problems = problems(tests, request.project().testSources(), classPath);
     if (!problems.isEmpty()) {

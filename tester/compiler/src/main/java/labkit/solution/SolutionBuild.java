@@ -135,7 +135,7 @@ public final class SolutionBuild {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
-    sources.addAll(KitFiles.tests());
+    sources.addAll(KitFiles.tests(request.project()));
     for (Path file : sources) {
       hash.addFile(file.toString(), Files.readAllBytes(file));
     }
@@ -157,7 +157,7 @@ public final class SolutionBuild {
       new Compilation(request.project(), files, List.of(), request.libraries(), Compilation.FLAGS)
           .compileInto(classFolder, notes);
       notes.addAll(SharedStatics.notes(classFolder, files));
-      printIfChanged(VerifierCommand.rejectionWarning(classFolder).orElse(""));
+      printIfChanged(VerifierCommand.rejectionWarning(request.project(), classFolder).orElse(""));
       addTests();
       TaskInstrumenter.instrumentFolder(classFolder, request.libraries());
       Optional<Path> raftJar = request.raftJar();

@@ -63,10 +63,11 @@ public final class SolutionCommand {
       Path folder)
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(project, variables);
+    Set<String> labPackages = Lab.allPackages(project);
     Set<String> nonRaftPackages = new TreeSet<>(packages);
     if (nonRaftPackages.remove(RAFT)) {
       compileRaft(request, Files.createDirectories(folder.resolve(RAFT)));
-      for (String labPackage : Lab.allPackages()) { // a jar may hold the solutions of all labs
+      for (String labPackage : labPackages) { // a jar may hold the solutions of all labs
         if (!labPackage.equals(RAFT)) {
           FileTree.delete(folder.resolve(RAFT).resolve(labPackage));
         }
@@ -78,7 +79,6 @@ public final class SolutionCommand {
     Path allClasses = Files.createTempDirectory(folder, "solution-");
     extractPackages(request, allClasses);
     compile(SolutionSources.of(request), request, allClasses, Compilation.FLAGS_FOR_HANDOUT);
-    Set<String> labPackages = Lab.allPackages();
     for (String name : nonRaftPackages) {
       List<Path> omitted =
           labPackages.stream().filter(other -> !other.equals(name)).map(Path::of).toList();
@@ -95,9 +95,9 @@ public final class SolutionCommand {
   /**
    * Compiles a whole solution, and checks that its labs' tests compile against it. Prints notes.
    */
-  public static void compileAll(Map<String, String> variables, Path folder)
+  public static void compileAll(ProjectLayout project, Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {
-    BuildRequest request = BuildRequest.from(ProjectLayout.CURRENT, variables);
+    BuildRequest request = BuildRequest.from(project, variables);
     extractPackages(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
     LabTestCheck.requireTestsCompile(folder, request);

@@ -8,6 +8,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import labkit.ProjectLayout;
 
 /**
  * Reports what the grader would reject. Both {@code make check-submission} and the grader run it.
@@ -55,13 +56,14 @@ public final class VerifierCommand {
 
   public static void main(String[] arguments) throws IOException {
     List<String> allowed = Arrays.asList(arguments).subList(1, arguments.length);
-    System.exit(verify(Path.of(arguments[0]), allowed) ? 0 : 1);
+    System.exit(verify(ProjectLayout.CURRENT, Path.of(arguments[0]), allowed) ? 0 : 1);
   }
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
-  public static Optional<String> rejectionWarning(Path folder) throws IOException {
+  public static Optional<String> rejectionWarning(ProjectLayout project, Path folder)
+      throws IOException {
     List<Finding> rejected =
-        Verifier.verify(AllowList.ofKit(), folder).stream()
+        Verifier.verify(AllowList.read(project), folder).stream()
             .filter(each -> !isHarmless(each))
             .toList();
     if (rejected.isEmpty()) {
@@ -79,8 +81,9 @@ public final class VerifierCommand {
    *
    * @param allowed extra classes and members that this solution may use
    */
-  public static boolean verify(Path folder, Collection<String> allowed) throws IOException {
-    List<Finding> found = new ArrayList<>(Verifier.verify(AllowList.ofKit(), folder));
+  public static boolean verify(ProjectLayout project, Path folder, Collection<String> allowed)
+      throws IOException {
+    List<Finding> found = new ArrayList<>(Verifier.verify(AllowList.read(project), folder));
     found.addAll(SharedStatics.find(folder));
     boolean isRejected = false;
     for (Finding each : found.stream().sorted().toList()) {

@@ -9,6 +9,7 @@ import java.lang.classfile.ClassModel;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,7 +20,7 @@ class AllowListTest {
 
   @Test
   void everyListedClassAndMemberExists() throws IOException {
-    AllowList allowList = AllowList.ofKit();
+    AllowList allowList = AllowList.read(ProjectLayout.CURRENT);
     assertThat(allowList.classes.keySet())
         .hasSizeGreaterThan(200)
         .allSatisfy(name -> {

@@ -191,7 +191,8 @@ class SolutionSourcesTest {
   @Test
   void suggestsTheSourceRootWhenGivenAProjectFolder(@TempDir Path elsewhere) throws IOException {
     Map<String, String> value = Map.of("SOLUTION", elsewhere.toString());
-    String packages = String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all())));
+    String packages =
+        String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all(ProjectLayout.CURRENT))));
     assertThat(rejections(() -> request(value)))
         .singleElement()
         .asString()

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -101,7 +102,9 @@ class VerifierCommandTest {
         void g() { synchronized (Raft.class) { System.exit(0); } }
         """;
     String rejected = runVerifier(members + READS_A_SETTING, List.of("raft.Raft.allowed"));
-    String summary = VerifierCommand.rejectionWarning(folder.resolve("classes")).orElseThrow();
+    String summary =
+        VerifierCommand.rejectionWarning(ProjectLayout.CURRENT, folder.resolve("classes"))
+            .orElseThrow();
 
     GoldenFile.assertMatches(
         "check-submission", String.join("\n", summary, rejected, runVerifier("", List.of())));
@@ -123,7 +126,7 @@ class VerifierCommandTest {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
     try {
-      boolean isAccepted = VerifierCommand.verify(classes, allowed);
+      boolean isAccepted = VerifierCommand.verify(ProjectLayout.CURRENT, classes, allowed);
       return printed.toString(StandardCharsets.UTF_8) + isAccepted;
     } finally {
       System.setOut(before);

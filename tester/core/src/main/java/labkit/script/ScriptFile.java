@@ -24,9 +24,6 @@ import org.apache.commons.lang3.Strings;
  */
 public record ScriptFile(String name, String text) {
 
-  /** The editable copies of the kit's scripts, in one subfolder per lab package. */
-  private static final Path SCRIPTS_FOLDER = ProjectLayout.CURRENT.scripts();
-
   public static final String EXTENSION = ".play";
 
   /** Far more than any handwritten script. */
@@ -44,8 +41,9 @@ public record ScriptFile(String name, String text) {
    * of the lab's scripts. Longer paths are not looked up there, so a typo cannot run the wrong
    * script.
    */
-  public static List<ScriptFile> find(Path argument, String labPackage) throws ScriptException {
-    Path labFolder = SCRIPTS_FOLDER.resolve(labPackage);
+  public static List<ScriptFile> find(ProjectLayout project, Path argument, String labPackage)
+      throws ScriptException {
+    Path labFolder = project.scripts().resolve(labPackage);
     boolean isBareName = argument.getParent() == null;
     if (Files.isRegularFile(argument)) {
       return List.of(of(argument));
@@ -160,10 +158,10 @@ public record ScriptFile(String name, String text) {
   }
 
   /** The files in a lab's folder whose steps differ from the kit's script of the same name. */
-  public static List<Path> editedCopies(String labPackage) {
+  public static List<Path> editedCopies(ProjectLayout project, String labPackage) {
     try {
       List<Path> edited = new ArrayList<>();
-      for (Path file : filesIn(SCRIPTS_FOLDER.resolve(labPackage), SCRIPT_NAME)) {
+      for (Path file : filesIn(project.scripts().resolve(labPackage), SCRIPT_NAME)) {
         String name = baseName(file);
         if (ScriptFile.class.getResource(resourceOf(labPackage, name)) != null
             && !of(file).actions().equals(bundled(labPackage, name).actions())) {
@@ -177,7 +175,7 @@ public record ScriptFile(String name, String text) {
   }
 
   private static String resourceOf(String labPackage, String name) {
-    return "/%s/%s/%s%s".formatted(SCRIPTS_FOLDER, labPackage, name, EXTENSION);
+    return "/scripts/%s/%s%s".formatted(labPackage, name, EXTENSION);
   }
 
   /** The script's lines, without comments and blank lines. */

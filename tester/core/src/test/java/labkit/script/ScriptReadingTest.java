@@ -3,6 +3,7 @@ package labkit.script;
 import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -170,22 +171,22 @@ class ScriptReadingTest {
     }
     Files.createSymbolicLink(folder.resolve(".#a.play"), Path.of("nowhere"));
     Files.createDirectory(folder.resolve("old.play"));
-    assertThat(ScriptFile.find(folder, "raft"))
+    assertThat(ScriptFile.find(CURRENT, folder, "raft"))
         .extracting(ScriptFile::name)
         .containsExactly("B.PLAY", "a.play", "c.play.txt");
 
     Files.writeString(folder.resolve("d.play.rtf"), "{\\rtf1 heal}");
-    assertThatThrownBy(() -> ScriptFile.find(folder, "raft"))
+    assertThatThrownBy(() -> ScriptFile.find(CURRENT, folder, "raft"))
         .isInstanceOf(ScriptException.class)
         .hasMessageContaining("d.play.rtf");
   }
 
   @Test
   void onlyABareNameFallsBackToTheBundledScripts() throws ScriptException {
-    assertThat(ScriptFile.find(Path.of("minority"), "raft")).hasSize(1);
-    assertThat(ScriptFile.find(Path.of("scripts/raft/minority"), "raft")).hasSize(1);
+    assertThat(ScriptFile.find(CURRENT, Path.of("minority"), "raft")).hasSize(1);
+    assertThat(ScriptFile.find(CURRENT, Path.of("scripts/raft/minority"), "raft")).hasSize(1);
     for (String path : List.of("no/such/minority.play", "./minority", "/minority.play")) {
-      assertThatThrownBy(() -> ScriptFile.find(Path.of(path), "raft"))
+      assertThatThrownBy(() -> ScriptFile.find(CURRENT, Path.of(path), "raft"))
           .isInstanceOf(ScriptException.class)
           .hasMessageContaining(path);
     }
@@ -218,7 +219,7 @@ class ScriptReadingTest {
         String.join(
             "\n",
             errorOf(() -> ScriptFile.of(large)),
-            errorOf(() -> ScriptFile.find(empty, "raft")),
+            errorOf(() -> ScriptFile.find(CURRENT, empty, "raft")),
             errorOf(() -> parse("heal\n".repeat(2001))),
             errorOf(() -> parse("# nothing")));
     GoldenFile.assertMatches("script-errors/files", errors.replace(folder + File.separator, ""));
@@ -227,7 +228,7 @@ class ScriptReadingTest {
         .startsWith("a.play:1: ")
         .contains("'?[2Jxxx")
         .hasSizeLessThan(450);
-    assertThat(errorOf(() -> ScriptFile.find(Path.of("no-such"), "raft")))
+    assertThat(errorOf(() -> ScriptFile.find(CURRENT, Path.of("no-such"), "raft")))
         .contains("no-such", "scripts/raft", "figure-8");
   }
 

@@ -3,16 +3,14 @@ package labkit.grader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Callable;
 import java.util.stream.Collectors;
-import labkit.ProjectLayout;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
-import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Submission;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -34,22 +32,23 @@ import picocli.CommandLine.Option;
       RunCommand.HELP_EXIT_INCOMPLETE,
       "130:Ctrl-C"
     })
-final class CalibrateCommand implements Callable<Integer> {
+final class CalibrateCommand extends GraderCommand.Subcommand {
 
   private static final String SKELETON = "skeleton";
 
   @Mixin private RunOptions options = new RunOptions();
 
   @Option(names = "--out", description = "The folder for the skeleton's runs.", hidden = true)
-  private Path out = ProjectLayout.CURRENT.target().resolve("grader").resolve("calibration");
+  private @Nullable Path out;
 
   @Override
   public Integer call() throws Exception {
-    ResultsFolder results = new ResultsFolder(out);
+    Path folder = out == null ? project().graderTarget().resolve("calibration") : out;
+    ResultsFolder results = new ResultsFolder(folder);
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
-    GradingSettings settings = options.createSettings(out);
-    List<Submission> skeleton = List.of(KitClasses.skeleton());
+    GradingSettings settings = options.createSettings(project(), folder);
+    List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
         Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()))
             .map(GradingSummary::exitStatus)

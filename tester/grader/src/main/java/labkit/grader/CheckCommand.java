@@ -8,10 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import labkit.FileTree;
 import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
@@ -41,7 +39,7 @@ import picocli.CommandLine.Parameters;
       "1:some submissions would be refused or do not compile",
       GraderCommand.HELP_EXIT_USAGE
     })
-final class CheckCommand implements Callable<Integer> {
+final class CheckCommand extends GraderCommand.Subcommand {
 
   @Parameters(
       paramLabel = "SUBMISSION",
@@ -64,15 +62,15 @@ final class CheckCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project());
     Optional<Plan> plan =
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
     Set<RaftImplementation> rafts =
         plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
     List<String> precompiled = plan.map(Plan::given).orElse(List.of());
-    KitClasses kit = KitClasses.open();
-    Map<String, Optional<Submission>> all = read(plan.isPresent() ? planLabs : Lab.all());
+    KitClasses kit = KitClasses.open(project());
+    Map<String, Optional<Submission>> all = read(plan.isPresent() ? planLabs : Lab.all(project()));
     all.replaceAll((_, found) -> found.map(each -> kit.addGivenPackages(each, precompiled)));
 
     int rejectedCount = 0;
@@ -104,14 +102,14 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** Prints the submission's notes after the prefix, and returns the reasons to reject it. */
-  private static List<String> check(
+  private List<String> check(
       SubmissionPreparation preparation,
       Submission submission,
       List<String> allowedCode,
       List<Lab> labs,
       String prefix)
       throws IOException {
-    Path workFolder = Files.createDirectories(ProjectLayout.CURRENT.target().resolve("grader"));
+    Path workFolder = Files.createDirectories(project().graderTarget());
     Path folder = Files.createTempDirectory(workFolder, "check-");
     try {
       List<String> reasons = preparation.prepare(submission, folder, allowedCode, labs).why();
@@ -127,9 +125,9 @@ final class CheckCommand implements Callable<Integer> {
   /** Maps each submission's display name to the submission; empty if its file does not exist. */
   private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
-    if (sources.size() == 1 && Submission.containsSeveral(sources.getFirst())) {
+    if (sources.size() == 1 && Submission.containsSeveral(project(), sources.getFirst())) {
       List<Submission> submissions =
-          Submission.readAll(sources.getFirst(), /* hasResults= */ _ -> false, labs);
+          Submission.readAll(project(), sources.getFirst(), /* hasResults= */ _ -> false, labs);
       boolean shareOneArchive =
           submissions.stream().map(Submission::origin).distinct().count() == 1;
       for (Submission submission : submissions) {

@@ -3,7 +3,6 @@ package labkit.grader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
@@ -24,7 +23,7 @@ import picocli.CommandLine.Parameters;
     footer =
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
-final class ExportAutograderCommand implements Callable<Integer> {
+final class ExportAutograderCommand extends GraderCommand.Subcommand {
 
   @Parameters(index = "0", paramLabel = "HOST", description = "One of ${COMPLETION-CANDIDATES}.")
   private AutograderPackager.Host host = AutograderPackager.Host.GRADESCOPE;
@@ -51,7 +50,7 @@ final class ExportAutograderCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project());
     Plan plan = PlanFile.read(planFile, testList);
     if (!Isolation.UID.isAtLeast(plan.isolation())) {
       throw new UsageException(

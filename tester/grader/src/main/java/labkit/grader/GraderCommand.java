@@ -4,7 +4,9 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.Callable;
 import labkit.KitVersion;
+import labkit.ProjectLayout;
 import labkit.events.Plurals;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Plan;
@@ -23,6 +25,7 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.ParentCommand;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
@@ -80,7 +83,23 @@ public final class GraderCommand {
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
-  private GraderCommand() {}
+  private final ProjectLayout project;
+
+  private GraderCommand(ProjectLayout project) {
+    this.project = project;
+  }
+
+  /** The base of the subcommands that have their own classes. */
+  abstract static class Subcommand implements Callable<Integer> {
+
+    @ParentCommand
+    @SuppressWarnings("NullAway.Init") // picocli sets it
+    private GraderCommand parent;
+
+    final ProjectLayout project() {
+      return parent.project;
+    }
+  }
 
   public static void main(String[] arguments) {
     Locale.setDefault(Locale.US); // other locales' digits would break commands and stored files
@@ -95,7 +114,7 @@ public final class GraderCommand {
 
   static int run(String... arguments) {
     CommandLine line =
-        new CommandLine(new GraderCommand())
+        new CommandLine(new GraderCommand(ProjectLayout.CURRENT))
             .registerConverter(Path.class, MakeVariables::resolvePath)
             .setDefaultValueProvider(MakeVariables::valueFor)
             .setCaseInsensitiveEnumValuesAllowed(true)
@@ -192,7 +211,7 @@ public final class GraderCommand {
       })
   int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) Path path) throws IOException {
     ResultsFolder out = ResultsFolder.open(path);
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project);
     ResultsFolder.Metadata metadata = out.readMetadata();
     Plan plan = out.readPlan(testList);
     out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
@@ -257,7 +276,7 @@ public final class GraderCommand {
       @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
           Path key)
       throws IOException {
-    System.out.println(HiddenSeedReplays.open(out, key).command(id, test, seedNumber));
+    System.out.println(HiddenSeedReplays.open(project, out, key).command(id, test, seedNumber));
     System.err.println(
         "This command runs the student's code outside the sandbox, so read the code first.");
     return EXIT_OK;
@@ -279,7 +298,7 @@ public final class GraderCommand {
       throws IOException {
     System.out.printf(
         "revealed the seeds for %d submissions; give your next plan a different name so that it gets new seeds%n",
-        HiddenSeedReplays.open(out, key).reveal());
+        HiddenSeedReplays.open(project, out, key).reveal());
     return EXIT_OK;
   }
 }

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftImplementation;
@@ -21,7 +22,7 @@ import labkit.runner.UsageException;
 record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testList, SeedKey key) {
 
   /** Opens a results folder, and checks that it was graded with this key. */
-  static HiddenSeedReplays open(Path path, Path keyFile) throws IOException {
+  static HiddenSeedReplays open(ProjectLayout project, Path path, Path keyFile) throws IOException {
     ResultsFolder resultsFolder = ResultsFolder.open(path);
     if (Files.notExists(keyFile)) { // a new key could not match
       throw new UsageException(
@@ -33,7 +34,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
           "%s was graded with a different key; pass the original key file with --key"
               .formatted(path));
     }
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project);
     return new HiddenSeedReplays(resultsFolder, resultsFolder.readPlan(testList), testList, key);
   }
 
@@ -74,7 +75,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
       }
       new ReplaysFile(result.submission(), replays).write(all.folder(result));
     }
-    resultsFolder.writeReports(); // adds the commands to the feedback pages
+    resultsFolder.writeReports(testList); // adds the commands to the feedback pages
     return all.results().size();
   }
 }

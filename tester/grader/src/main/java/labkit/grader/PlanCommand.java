@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.PlanFile;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Spec;
       GraderCommand.HELP_EXIT_OK,
       "2:the file already exists, or the arguments are invalid"
     })
-final class PlanCommand implements Callable<Integer> {
+final class PlanCommand extends GraderCommand.Subcommand {
 
   @Parameters(
       paramLabel = "FILE",
@@ -92,7 +91,7 @@ final class PlanCommand implements Callable<Integer> {
       throw new UsageException(
           file + " already exists; use --update to change its seeds, or choose another file name");
     }
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project());
     Plan plan = createPlan(testList);
     if (areOtherLabsPrecompiled) {
       plan = plan.withGivenPackages(testList.precompiledPackagesFor(plan.labs(testList)));
@@ -108,7 +107,7 @@ final class PlanCommand implements Callable<Integer> {
       throw new UsageException(
           "--update cannot be combined with --labs; to grade different labs, create a new plan");
     }
-    Plan old = PlanFile.read(file, TestList.read());
+    Plan old = PlanFile.read(file, TestList.read(project()));
     Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
     PlanFile.write(file, plan);
     int runs = plan.tests().mapToInt(test -> test.seeds()).sum();

@@ -74,7 +74,7 @@ final class PublicSeedSearch {
       List<Job> jobs = new ArrayList<>();
       try {
         ClassResults all = ClassResults.read(settings.resultsFolder().path());
-        MissingParts missingParts = new MissingParts(all);
+        MissingParts missingParts = new MissingParts(all, settings.testList());
         for (SubmissionResult result : fastestFirst(all, ids)) {
           jobs.addAll(
               new PublicSeedSearch(settings, lastSeed, progress, result).createJobs(missingParts));

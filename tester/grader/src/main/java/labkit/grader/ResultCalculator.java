@@ -56,7 +56,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
       System.out.println(GradingSummary.lineFor(result));
     }
     resultsFolder.writeManifest();
-    resultsFolder.writeReports();
+    resultsFolder.writeReports(scorer.testList());
     System.out.println(summary.totalsLine());
     return summary.exitStatus();
   }

@@ -234,8 +234,8 @@ record ResultsFolder(Path path) {
   }
 
   /** Writes the CSV tables, the class report, and each student's feedback page. */
-  void writeReports() throws IOException {
+  void writeReports(TestList testList) throws IOException {
     Exports.write(Exports.Format.CSV, path);
-    ClassReport.write(path);
+    ClassReport.write(path, testList);
   }
 }

@@ -5,7 +5,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import labkit.grader.marks.Plan;
 import labkit.grader.reports.ClassReport;
@@ -36,7 +35,7 @@ import picocli.CommandLine.Option;
       RunCommand.HELP_EXIT_INCOMPLETE,
       "130:Ctrl-C"
     })
-final class RunCommand implements Callable<Integer> {
+final class RunCommand extends GraderCommand.Subcommand {
 
   static final String HELP_EXIT_OK = "0:all submissions were graded";
   static final String HELP_EXIT_PARTIAL =
@@ -76,7 +75,7 @@ final class RunCommand implements Callable<Integer> {
   public Integer call() throws Exception {
     MakeVariables.ignoredVariableNotes().forEach(System.err::println);
     ResultsFolder results = new ResultsFolder(out);
-    List<String> allIds = submissions.ids(results);
+    List<String> allIds = submissions.ids(project(), results);
     List<String> ids = selectedIds(allIds);
     // Check the format of only these submissions' run journals, because a batch system may run many
     // graders at once.
@@ -88,14 +87,14 @@ final class RunCommand implements Callable<Integer> {
     List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.chooseParallelRuns(settings.plan());
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
-    results.writeReports();
+    results.writeReports(settings.testList());
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
     int status = summary.get().exitStatus();
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
-      results.writeReports();
+      results.writeReports(settings.testList());
     }
     results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
     System.out.println(summary.get().totalsLine());
@@ -105,7 +104,7 @@ final class RunCommand implements Callable<Integer> {
 
   /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */
   private GradingSettings initialize(List<String> ids) throws Exception {
-    GradingSettings requested = options.createSettings(out);
+    GradingSettings requested = options.createSettings(project(), out);
     if (only.isEmpty()) {
       requested.resultsFolder().updateRoster(ids);
     }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
@@ -104,15 +105,16 @@ final class RunOptions {
   }
 
   /** Reads the plan, the key and the kit's classes. Fails early if the sandbox does not work. */
-  GradingSettings createSettings(Path out) throws IOException, MachineException {
+  GradingSettings createSettings(ProjectLayout project, Path out)
+      throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project);
     Plan plan = readOrCreatePlan(testList);
     Isolation resolvedIsolation = isolation(plan);
     SeedKey key = SeedKey.readOrCreate(keyFile());
-    KitClasses kit = KitClasses.open();
+    KitClasses kit = KitClasses.open(project);
     Sandbox.open(resolvedIsolation).close();
     return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
   }

@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.Callable;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.TestList;
@@ -34,7 +33,7 @@ import picocli.CommandLine.Option;
     },
     footer = "  build/grade slurm --submissions submissions --out marks --cpus 4",
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
-final class SlurmCommand implements Callable<Integer> {
+final class SlurmCommand extends GraderCommand.Subcommand {
 
   private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
@@ -75,9 +74,9 @@ final class SlurmCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     ResultsFolder results = new ResultsFolder(out);
-    List<String> ids = submissions.ids(results);
+    List<String> ids = submissions.ids(project(), results);
     results.requireSupportedFormats(/* includingJournals= */ true);
-    TestList testList = TestList.read();
+    TestList testList = TestList.read(project());
     Plan plan = options.readOrCreatePlan(testList);
     Isolation isolation = options.isolation(plan);
     SeedKey key = SeedKey.readOrCreate(options.keyFile()); // created once, before the jobs need it
@@ -89,7 +88,7 @@ final class SlurmCommand implements Callable<Integer> {
     }
     Map<String, Object> settings =
         Map.of(
-            "KIT", Path.of("").toAbsolutePath(),
+            "KIT", project().root().toAbsolutePath(),
             "SUBMISSIONS", submissions.folder.toAbsolutePath(),
             "PLAN", options.planFile.toAbsolutePath(),
             "KEY", options.keyFile().toAbsolutePath(),
@@ -100,7 +99,8 @@ final class SlurmCommand implements Callable<Integer> {
     // Store the plan now, because a job that grades one submission keeps any stored plan.
     DefaultFiles.hideFromGit(out);
     results.updateRoster(ids);
-    results.initialize(plan, new ResultsFolder.Metadata(KitClasses.open().hash(), key.hash()));
+    results.initialize(
+        plan, new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash()));
     System.out.println("sh " + write(out, ids, settings));
     return GraderCommand.EXIT_OK;
   }

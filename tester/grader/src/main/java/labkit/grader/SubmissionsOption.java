@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import labkit.ProjectLayout;
+import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Option;
@@ -27,13 +29,13 @@ final class SubmissionsOption {
    * The submissions' ids; throws if there are none. Earlier kits derived ids differently, so a
    * student who has results under an old id keeps that id.
    */
-  List<String> ids(ResultsFolder out) throws IOException {
+  List<String> ids(ProjectLayout project, ResultsFolder out) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }
     List<String> all;
     try {
-      all = Submission.ids(folder, out::hasSubmission);
+      all = Submission.ids(project, folder, out::hasSubmission);
     } catch (NotDirectoryException _) {
       throw new UsageException(folder + " is neither a folder nor a zip");
     }
@@ -48,10 +50,11 @@ final class SubmissionsOption {
    * students got precompiled.
    */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
+    KitClasses kit = settings.kit();
+    ResultsFolder out = settings.resultsFolder();
     Map<String, Submission> all =
-        Submission.readAll(folder, settings.resultsFolder()::hasSubmission, settings.labs())
-            .stream()
-            .map(submission -> settings.kit().addGivenPackages(submission, settings.plan().given()))
+        Submission.readAll(kit.project(), folder, out::hasSubmission, settings.labs()).stream()
+            .map(submission -> kit.addGivenPackages(submission, settings.plan().given()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
   }

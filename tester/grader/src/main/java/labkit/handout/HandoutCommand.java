@@ -108,7 +108,7 @@ public final class HandoutCommand {
       exitWithError("PARTS: no labs selected; " + choicesHint);
     }
     try {
-      AllowList.ofKit(); // validate it now, because students get a copy
+      AllowList.read(project); // validate it now, because students get a copy
     } catch (IllegalArgumentException e) {
       exitWithError(String.valueOf(e.getMessage()));
     }
@@ -228,7 +228,7 @@ public final class HandoutCommand {
     writeText(project.labList(), filteredLabList());
     writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
     Stream<String> tests =
-        KitFiles.tests().stream().map(file -> project.testSources().relativize(file) + "\n");
+        KitFiles.tests(project).stream().map(file -> project.testSources().relativize(file) + "\n");
     writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
     Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));

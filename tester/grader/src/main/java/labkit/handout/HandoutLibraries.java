@@ -20,7 +20,6 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
-import labkit.GivenPackages;
 import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.TesterSources;
@@ -99,7 +98,7 @@ final class HandoutLibraries {
     writeKit();
     writeSources();
     for (String name : precompiled) {
-      Path jar = folder.resolve(GivenPackages.jar(name).getFileName());
+      Path jar = folder.resolve(project.givenJar(name).getFileName());
       Archive.write(jar, classesRoot.resolve(name), classesRoot.resolve(name));
       kitJars.add(jar);
     }

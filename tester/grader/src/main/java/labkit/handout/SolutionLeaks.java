@@ -44,7 +44,7 @@ final class SolutionLeaks {
     }
     javaFiles(project.skeletons())
         .forEach(file -> publicSources.add(text(project.skeletons().resolve(file))));
-    KitFiles.tests().forEach(file -> publicSources.add(text(file)));
+    KitFiles.tests(project).forEach(file -> publicSources.add(text(file)));
     Set<Path> labsWithNonRpcContracts =
         contracts.stream()
             .filter(file -> !isInRpcPackage(file))
@@ -84,7 +84,8 @@ final class SolutionLeaks {
    * root.
    */
   Set<Path> privateTests() throws IOException {
-    List<Path> tests = KitFiles.tests().stream().map(project.testSources()::relativize).toList();
+    List<Path> tests =
+        KitFiles.tests(project).stream().map(project.testSources()::relativize).toList();
     Set<Path> packagesWithList =
         tests.stream()
             .filter(KitFiles::isListedTest)

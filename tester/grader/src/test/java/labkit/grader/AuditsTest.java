@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Set;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.AuditFile;
 import labkit.grader.marks.AuditFile.Finding;
 import labkit.grader.marks.Plan.RaftSetting;
@@ -54,8 +55,16 @@ class AuditsTest {
 
   @Test
   void notesThatACustomLabIsNotAudited() throws IOException {
-    Lab known = Lab.all().getFirst();
-    Lab custom = new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "");
+    Lab known = Lab.all(ProjectLayout.CURRENT).getFirst();
+    Lab custom =
+        new Lab(
+            ProjectLayout.CURRENT,
+            "backup",
+            "backup",
+            "backup.BackupTest",
+            Set.of("backup"),
+            Set.of(),
+            "");
 
     assertThat(Audits.noteUnauditedLabs(result, List.of(known))).isEqualTo(result);
     List<String> why = Audits.noteUnauditedLabs(result, List.of(known, custom)).why();

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.KitVersion;
+import labkit.ProjectLayout;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.SubmissionResult;
@@ -24,7 +25,9 @@ class KitVersionTest {
   @TempDir private Path out;
 
   private SubmissionResult merge(ResultsFolder.Metadata metadata) throws IOException {
-    new ResultsFolder(out).initialize(DefaultPlan.of(TestList.read(), List.of("3A"), 1), metadata);
+    new ResultsFolder(out)
+        .initialize(
+            DefaultPlan.of(TestList.read(ProjectLayout.CURRENT), List.of("3A"), 1), metadata);
     Path folder = out.resolve("ada");
     new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of()).write(folder);
     assertThat(GraderCommand.run("merge", out.toString()))

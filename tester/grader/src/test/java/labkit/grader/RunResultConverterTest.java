@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.events.WorkDone;
 import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.RunKey;
@@ -46,7 +47,10 @@ class RunResultConverterTest {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
     RunResultConverter results =
         new RunResultConverter(
-            RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key);
+            RunFixtures.IDENTITY,
+            Isolation.NONE,
+            TestList.read(ProjectLayout.CURRENT).lab(test),
+            key);
 
     assertThat(results.convert(result, Duration.ZERO).hasPassed()).isEqualTo(hasPassed);
   }
@@ -62,7 +66,11 @@ class RunResultConverterTest {
       String test, CompletedRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftImplementation.OWN, 1);
     CompletedRun run =
-        new RunResultConverter(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
+        new RunResultConverter(
+                RunFixtures.IDENTITY,
+                Isolation.NONE,
+                TestList.read(ProjectLayout.CURRENT).lab(test),
+                key)
             .convert(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 
     assertThat(run.outcome()).isEqualTo(outcome);

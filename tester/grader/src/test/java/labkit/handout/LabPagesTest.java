@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 
 class LabPagesTest {
@@ -14,7 +15,7 @@ class LabPagesTest {
       new LabPages(List.of(lab("4")), List.of(lab("3"), lab("4"), lab("backup")));
 
   private static Lab lab(String part) {
-    return new Lab(part, part, "p.PTest", Set.of("p"), Set.of(), "");
+    return new Lab(ProjectLayout.CURRENT, part, part, "p.PTest", Set.of("p"), Set.of(), "");
   }
 
   @Test

@@ -9,17 +9,26 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 
 class LabTextsTest {
 
   private static final Lab CUSTOM_LAB =
-      new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "of a teacher");
+      new Lab(
+          ProjectLayout.CURRENT,
+          "backup",
+          "backup",
+          "backup.BackupTest",
+          Set.of("backup"),
+          Set.of(),
+          "of a teacher");
 
   @Test
   void theRulesNameThePackagesOfAllLabs() throws IOException {
     String rules = Files.readString(Path.of("docs", "submission-rules.md"));
-    List<Lab> courseLabs = Lab.all().stream().filter(lab -> lab.part().matches("[1-5]")).toList();
+    List<Lab> courseLabs =
+        Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[1-5]")).toList();
     assertThat(LabTexts.replacePackageTable(rules, courseLabs)).isEqualTo(rules);
 
     List<Lab> all = new ArrayList<>(courseLabs);

@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import labkit.ProjectLayout;
 import labkit.grader.marks.SampleClass;
+import labkit.grader.marks.TestList;
 import labkit.grader.reports.ClassReport;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -20,7 +22,7 @@ class GraderPagesTest extends BrowserTest {
   @BeforeAll
   static void writePages() throws IOException {
     SampleClass.write(out);
-    ClassReport.write(out);
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
   }
 
   @ParameterizedTest

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import labkit.ProjectLayout;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.AboutFile;
@@ -47,7 +48,7 @@ class RegradingTest {
   /** The stored plan differs from the requested one. */
   @BeforeEach
   void gradeTwoSubmissions() throws IOException {
-    testList = TestList.read();
+    testList = TestList.read(ProjectLayout.CURRENT);
     out = new ResultsFolder(folder);
     requested = DefaultPlan.of(testList, List.of("4"), 10);
     stored = requested.withFloors(Map.of("TestBasic4A", 0.5));

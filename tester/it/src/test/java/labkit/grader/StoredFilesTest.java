@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.IntakeFile;
@@ -59,7 +60,7 @@ class StoredFilesTest {
         {"name": "small", "seeds": 2, "isolation": "none", "audit": "none", "parts": [
           {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
         """);
-    Plan read = PlanFile.read(planFile, TestList.read());
+    Plan read = PlanFile.read(planFile, TestList.read(ProjectLayout.CURRENT));
     SeedKey seeds = SeedKey.readOrCreate(Path.of(key));
     ResultsFolder stored = new ResultsFolder(out);
     stored.initialize(read, new ResultsFolder.Metadata("kit", seeds.hash()));

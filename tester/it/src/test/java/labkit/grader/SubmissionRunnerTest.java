@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.tools.ToolProvider;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.CompletedRun;
 import labkit.grader.marks.CompletedRun.Outcome;
 import labkit.grader.marks.CompletedRun.RunKey;
@@ -214,7 +215,7 @@ class SubmissionRunnerTest {
   }
 
   private CompletedRun run(String test, int seedIndex) throws Exception {
-    Lab lab = TestList.read().lab("TestInitialElection3A");
+    Lab lab = TestList.read(ProjectLayout.CURRENT).lab("TestInitialElection3A");
     return runner.run(
         classPath,
         RunFixtures.IDENTITY,

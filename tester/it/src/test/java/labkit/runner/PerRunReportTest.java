@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import labkit.GoldenFile;
+import labkit.ProjectLayout;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
@@ -44,7 +45,7 @@ class PerRunReportTest {
 
   @Test
   void noSimulationIsOfferedForATestThatCannotBeSimulated() {
-    Launch launch = new Launch("make", "", false, true, 0, List.of());
+    Launch launch = new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of());
     Flags flags = Flags.parse(Map.of(), List.of("raft.RaftTest"), launch);
     progress = new PerRunReport(flags, new Console(out, "raft", Console.Format.TEXT));
     fail("TestFails3A", "the reason");

@@ -1,5 +1,6 @@
 package labkit.solution;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -91,7 +92,7 @@ class VerifierTest {
   void acceptsTheKitsSolutions(String solution) throws Exception {
     Path classes = TestCompiler.compileSolution(folder, Path.of("src", solution));
     assertThat(classes.resolve("raft/Raft.class")).exists();
-    assertThat(Verifier.verify(AllowList.ofKit(), classes)).isEmpty();
+    assertThat(Verifier.verify(AllowList.read(CURRENT), classes)).isEmpty();
     assertThat(SharedStatics.find(classes)).isEmpty();
   }
 
@@ -104,10 +105,10 @@ class VerifierTest {
 
   private List<Finding> verify(String statements) throws IOException {
     return Verifier.verify(
-        AllowList.ofKit(), TestCompiler.compile(folder, Sample.file(statements)));
+        AllowList.read(CURRENT), TestCompiler.compile(folder, Sample.file(statements)));
   }
 
   private static List<Finding> verifyAll(Path folder, List<String> files) throws IOException {
-    return Verifier.verify(AllowList.ofKit(), TestCompiler.compileAll(folder, files));
+    return Verifier.verify(AllowList.read(CURRENT), TestCompiler.compileAll(folder, files));
   }
 }

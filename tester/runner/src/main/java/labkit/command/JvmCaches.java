@@ -186,11 +186,10 @@ record JvmCaches(ProjectLayout project) {
     }
     Locale.setDefault(Locale.US);
     return Main.run(
-        project,
         Flags.parse(
             Map.of("VIS_FILE", recordingFolder().resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),
-            Launch.of(kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
+            Launch.of(project, kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
         Main.Hooks.NONE);
   }
 }

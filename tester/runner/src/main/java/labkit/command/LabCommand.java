@@ -288,8 +288,8 @@ public final class LabCommand {
   private boolean checkSubmission() throws IOException, SolutionRejectedException {
     Path folder = Files.createTempDirectory(project.target().toAbsolutePath(), "check-");
     try {
-      SolutionCommand.compileAll(variables.values(), folder);
-      return VerifierCommand.verify(folder, List.of());
+      SolutionCommand.compileAll(project, variables.values(), folder);
+      return VerifierCommand.verify(project, folder, List.of());
     } finally {
       FileTree.delete(folder);
     }

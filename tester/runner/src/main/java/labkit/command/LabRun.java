@@ -63,6 +63,7 @@ record LabRun(
     }
     Launch launch =
         new Launch(
+            lab.project(),
             shell.program(),
             classPath(build),
             shell.isTerminal(),
@@ -70,7 +71,6 @@ record LabRun(
             serversAreProcesses ? port : 0,
             workerOptions);
     return Main.run(
-        lab.project(),
         parseFlags(values, launch),
         new Main.Hooks() {
           @Override
@@ -111,7 +111,9 @@ record LabRun(
     values.put("SIM", "1");
     Flags parsed =
         parseFlags(
-            values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
+            values,
+            new Launch(
+                lab.project(), shell.program(), classPath(build), false, false, 0, List.of()));
     if (!parsed.isSimulated()) {
       throw new UsageException("watch mode and the playground always simulate; remove -sim=false");
     }

@@ -58,7 +58,9 @@ final class Playground {
     Optional<Path> script = labRun.variables().get("SCRIPT").map(Path::of);
     String labPackage = labRun.lab().testPackage();
     try {
-      return script.isEmpty() ? "" : ScriptFile.find(script.get(), labPackage).getFirst().text();
+      return script.isEmpty()
+          ? ""
+          : ScriptFile.find(project, script.get(), labPackage).getFirst().text();
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

@@ -90,8 +90,7 @@ final class Watch {
       throws IOException, SolutionRejectedException, Worker.NotStartedException {
     SolutionBuild build = previousBuild.inNewFolder();
     Flags flags = labRun.simulatedFlags(build);
-    return new PreparedRound(
-        build, new WatchRound(labRun.lab().project(), flags, seeds, failedSeedByTest, screen));
+    return new PreparedRound(build, new WatchRound(flags, seeds, failedSeedByTest, screen));
   }
 
   /** Compiles, and returns the compiler's error messages; empty on success. */

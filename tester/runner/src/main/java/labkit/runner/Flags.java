@@ -258,7 +258,7 @@ public final class Flags {
   /** Turns on simulation too. With no seed, adds no random faults, so the run is easy to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
-      scripts = List.copyOf(ScriptFile.find(file, packageName()));
+      scripts = List.copyOf(ScriptFile.find(launch.project(), file, packageName()));
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

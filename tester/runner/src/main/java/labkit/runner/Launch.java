@@ -1,10 +1,12 @@
 package labkit.runner;
 
 import java.util.List;
+import labkit.ProjectLayout;
 
 /**
  * The settings that come from how the runner was launched rather than from flags.
  *
+ * @param project the project whose labs, scripts and output folder the run uses
  * @param program how the user invoked the kit, for the commands that rerun a failure
  * @param classPath the class path of the worker processes that run the tests
  * @param isTerminal whether stderr is a terminal that can redraw a progress line
@@ -13,6 +15,7 @@ import java.util.List;
  * @param workerOptions extra JVM options for the worker, such as a debugger's
  */
 public record Launch(
+    ProjectLayout project,
     String program,
     String classPath,
     boolean isTerminal,
@@ -21,13 +24,14 @@ public record Launch(
     List<String> workerOptions) {
 
   /** For a runner that was started directly, as editors do. */
-  static final Launch DIRECT = of(System.getProperty("java.class.path"), List.of());
+  static final Launch DIRECT =
+      of(ProjectLayout.CURRENT, System.getProperty("java.class.path"), List.of());
 
   public Launch {
     workerOptions = List.copyOf(workerOptions);
   }
 
-  public static Launch of(String classPath, List<String> workerOptions) {
-    return new Launch("make", classPath, false, false, 0, workerOptions);
+  public static Launch of(ProjectLayout project, String classPath, List<String> workerOptions) {
+    return new Launch(project, "make", classPath, false, false, 0, workerOptions);
   }
 }

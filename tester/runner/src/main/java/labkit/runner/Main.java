@@ -5,7 +5,6 @@ import java.io.FileOutputStream;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
-import labkit.ProjectLayout;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker;
 import labkit.simulator.Simulation;
@@ -43,7 +42,7 @@ public final class Main {
     int status;
     try {
       Flags flags = Flags.parse(System.getenv(), List.of(arguments));
-      status = run(ProjectLayout.CURRENT, flags, Hooks.NONE);
+      status = run(flags, Hooks.NONE);
     } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
       status = EXIT_USAGE;
@@ -55,17 +54,16 @@ public final class Main {
    * Runs the tests and returns the exit status. The caller must use {@link Runtime#halt}, because
    * {@link RunShutdown} reports any other exit as a failure.
    */
-  public static int run(ProjectLayout project, Flags flags, Hooks hooks)
-      throws IOException, InterruptedException {
+  public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
     try {
-      return runTests(project, flags, hooks);
+      return runTests(flags, hooks);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
       return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
     }
   }
 
-  private static int runTests(ProjectLayout project, Flags flags, Hooks hooks)
+  private static int runTests(Flags flags, Hooks hooks)
       throws Worker.NotStartedException, IOException, InterruptedException {
     Console console =
         new Console(
@@ -76,7 +74,7 @@ public final class Main {
         flags.isSweep() ? new SweepReport(flags, console) : new PerRunReport(flags, console);
     TestPool pool =
         reporter instanceof PerRunReport perRun && flags.isParallel()
-            ? new ParallelPool(project, flags, perRun)
+            ? new ParallelPool(flags, perRun)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
     WorkerSlot firstWorker = pool.firstSlot();
     RunShutdown shutdown = new RunShutdown(reporter, pool, hooks::beforeExit);
@@ -92,7 +90,7 @@ public final class Main {
       }
       shutdown.installHandlers();
     }
-    Suite suite = Suite.inProject(project, flags, firstWorker.ensureWorker().tests());
+    Suite suite = Suite.inProject(flags, firstWorker.ensureWorker().tests());
     if (flags.listFilter != null) {
       reporter.printList(
           suite.selected().stream()

@@ -1,5 +1,6 @@
 package labkit.runner;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -7,7 +8,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import labkit.ProjectLayout;
 import labkit.runner.OrderedOutput.PendingRun;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
@@ -42,13 +42,14 @@ final class ParallelPool implements TestPool {
   private long finishedRuns;
   private long failedRuns;
 
-  ParallelPool(ProjectLayout project, Flags flags, PerRunReport reporter) {
+  ParallelPool(Flags flags, PerRunReport reporter) {
     this.flags = flags;
     this.reporter = reporter;
     workerCommand = flags.workerCommand();
     output = new OrderedOutput(reporter);
     load = new MachineLoad(flags.maxWorkers(), flags.realTimeCapacity());
-    times = new TestTimes(project.target().resolve("test-times.properties"), flags.packageName());
+    Path timesFile = flags.launch.project().target().resolve("test-times.properties");
+    times = new TestTimes(timesFile, flags.packageName());
     idle.add(new PoolWorker());
     first = idle.getFirst().slot;
   }

@@ -51,7 +51,7 @@ final class SuggestedCommands {
     String makeVariables = flags.target.substring(0, flags.target.lastIndexOf(' ') + 1);
     String races = flags.simulation.race ? "RACE=1 " : "";
     try {
-      return Lab.all().stream()
+      return Lab.all(flags.launch.project()).stream()
           .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
           .filter(lab -> lab.forScripts().isPresent())
           .findFirst()

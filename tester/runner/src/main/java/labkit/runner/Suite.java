@@ -38,9 +38,11 @@ record Suite(
   }
 
   /** Like {@link #of}, but finds the precompiled packages itself, and notes any edited scripts. */
-  static Suite inProject(ProjectLayout project, Flags flags, List<TestMethod> all) {
+  static Suite inProject(Flags flags, List<TestMethod> all) {
+    ProjectLayout project = flags.launch.project();
     Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());
-    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
+    List<String> notes =
+        Stream.concat(suite.notes.stream(), suite.editedScriptNotes(project)).toList();
     return new Suite(suite.testClass, all, suite.selected, notes);
   }
 
@@ -48,12 +50,12 @@ record Suite(
    * A note for each edited file in scripts/. Tests that play a script use the kit's bundled copy
    * instead, which would surprise the user.
    */
-  private Stream<String> editedScriptNotes() {
+  private Stream<String> editedScriptNotes(ProjectLayout project) {
     return selected.stream()
         .filter(test -> Lab.isScriptTest(test.name()))
         .map(TestMethod::packageName)
         .distinct()
-        .flatMap(labPackage -> ScriptFile.editedCopies(labPackage).stream())
+        .flatMap(labPackage -> ScriptFile.editedCopies(project, labPackage).stream())
         .map(file ->
             ("note: %s has been edited, but the test still runs the original; use SCRIPT=%s"
                     + " to run your version")
@@ -129,7 +131,7 @@ record Suite(
             .map(name -> "; did you mean " + name + "?");
     return NO_TESTS
         + caseHint(flags)
-            .or(() -> labWithTest(flags.runFilter).map(lab -> labHint(lab, flags)))
+            .or(() -> labWithTest(flags).map(lab -> labHint(lab, flags)))
             .or(() -> similar)
             .orElse("");
   }
@@ -151,9 +153,11 @@ record Suite(
   }
 
   /** The first lab that has a matching test. */
-  private static Optional<Lab> labWithTest(TestSelection wanted) {
+  private static Optional<Lab> labWithTest(Flags flags) {
+    TestSelection wanted = flags.runFilter;
     try {
-      List<Lab> labs = Lab.all().stream().filter(lab -> !lab.isTorture()).toList();
+      List<Lab> labs =
+          Lab.all(flags.launch.project()).stream().filter(lab -> !lab.isTorture()).toList();
       return TestFinder.inSources(labs).entrySet().stream()
           .filter(lab -> lab.getValue().stream().anyMatch(test -> wanted.matches(test.name())))
           .map(Map.Entry::getKey)

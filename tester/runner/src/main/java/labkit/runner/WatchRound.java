@@ -8,7 +8,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.ProjectLayout;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
@@ -24,7 +23,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchRound {
 
-  private final ProjectLayout project;
   private final Flags flags;
   private final SeedRange seeds;
   private final Map<String, Long> failedBefore;
@@ -46,14 +44,8 @@ public final class WatchRound {
    * @param seeds the range of seeds for each test, such as {@code 1-10}
    * @param failedBefore the failing seed of each test that failed in the last round
    */
-  public WatchRound(
-      ProjectLayout project,
-      Flags flags,
-      String seeds,
-      Map<String, Long> failedBefore,
-      WatchScreen screen)
+  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
       throws Worker.NotStartedException {
-    this.project = project;
     this.flags = flags;
     try {
       this.seeds = SeedRange.parse(seeds);
@@ -69,7 +61,7 @@ public final class WatchRound {
   /** Runs the tests, and shows the result unless the round was stopped. */
   public void run() {
     try {
-      runAll(Suite.inProject(project, flags, slot.ensureWorker().tests()));
+      runAll(Suite.inProject(flags, slot.ensureWorker().tests()));
     } catch (Worker.NotStartedException e) {
       if (!isStopped) {
         screen.showError(String.valueOf(e.getMessage()));

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.UsageException;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,11 @@ import org.junit.jupiter.api.Test;
 class FolderVariableTest {
 
   private static Optional<Path> folder(String folder, String sim) throws IOException {
-    Lab lab = Lab.all().stream().filter(it -> it.name().equals("mr")).findFirst().orElseThrow();
+    Lab lab =
+        Lab.all(ProjectLayout.CURRENT).stream()
+            .filter(it -> it.name().equals("mr"))
+            .findFirst()
+            .orElseThrow();
     Variables variables = new Variables(Map.of("FOLDER", folder, "SIM", sim), List.of());
     return new LabRun(lab, variables, List.of(), UserShell.of(Map.of()), false).folder();
   }

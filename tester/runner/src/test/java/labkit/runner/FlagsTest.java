@@ -22,6 +22,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GoldenFile;
+import labkit.ProjectLayout;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
@@ -159,7 +160,8 @@ class FlagsTest {
 
   @Test
   void saysWhyTestsCannotRunInParallel() {
-    Flags debugged = parse(new Launch("make", "", false, false, 5005, List.of()), "-j=4");
+    Flags debugged =
+        parse(new Launch(ProjectLayout.CURRENT, "make", "", false, false, 5005, List.of()), "-j=4");
     assertThat(debugged.isParallel()).isFalse();
     assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
     assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow())
@@ -169,7 +171,8 @@ class FlagsTest {
 
   @Test
   void refusesToSimulateTestsThatRunOnlyInRealTime() {
-    assertThatThrownBy(() -> parse(new Launch("make", "", false, true, 0, List.of()), "-sim"))
+    assertThatThrownBy(() ->
+            parse(new Launch(ProjectLayout.CURRENT, "make", "", false, true, 0, List.of()), "-sim"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("FOLDER");
   }

@@ -3,7 +3,6 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.Map;
-import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 
 class WatchRoundTest {
@@ -12,8 +11,7 @@ class WatchRoundTest {
   void rejectsInvalidSeedRange() {
     Flags flags = Flags.parse("some.Tests", "-sim");
 
-    assertThatThrownBy(() ->
-            new WatchRound(ProjectLayout.CURRENT, flags, "few", Map.of(), new WatchScreen("rsm1")))
+    assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))
         .isInstanceOf(UsageException.class)
         .hasMessageStartingWith("SEEDS: 'few'");
   }

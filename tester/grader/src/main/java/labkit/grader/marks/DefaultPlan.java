@@ -26,8 +26,6 @@ public final class DefaultPlan {
   /** The most seeds that a test gets unless the user asks for more. */
   public static final int DEFAULT_SEEDS = 100;
 
-  private static final String CONTRACT_TEST_PREFIX = "TestContract";
-
   /** Scenario tests expose bugs sooner, so they get only this fraction of the seeds. */
   private static final double SCENARIO_SEED_SHARE = 0.25;
 
@@ -96,7 +94,7 @@ public final class DefaultPlan {
     }
     return Stream.of(
             all.stream().filter(test -> !TestList.isScenario(test)),
-            all.stream().filter(DefaultPlan::isScriptOrContractTest),
+            all.stream().filter(TestList::isScriptOrContractTest),
             TestMetadata.testsAssignedTo(part.name()).stream().filter(all::contains))
         .flatMap(tests -> tests)
         .distinct()
@@ -116,10 +114,6 @@ public final class DefaultPlan {
   /** A test's number of seeds when the course's tests get {@code seeds}. */
   static int scaledSeeds(String test, int seeds) {
     return TestList.isScenario(test) ? (int) Math.ceil(SCENARIO_SEED_SHARE * seeds) : seeds;
-  }
-
-  private static boolean isScriptOrContractTest(String test) {
-    return TestList.isScript(test) || test.startsWith(CONTRACT_TEST_PREFIX);
   }
 
   /**

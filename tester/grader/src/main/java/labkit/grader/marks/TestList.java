@@ -5,6 +5,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,9 +15,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.execution.TestFinder;
 import labkit.runner.execution.TestFinder.Found;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The tests of all labs in {@code build/labs}, by lab and part. They are found in the sources,
@@ -24,13 +25,16 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestList {
 
-  private static @Nullable TestList cached; // guarded by TestList.class
+  // Guarded by TestList.class.
+  private static final Map<ProjectLayout, TestList> CACHE = new HashMap<>();
 
+  private final ProjectLayout project;
   private final List<Lab> labs;
   private final List<Entry> all = new ArrayList<>();
   private final SequencedMap<String, Entry> byName = new LinkedHashMap<>();
 
-  TestList(List<Lab> labs) {
+  TestList(ProjectLayout project, List<Lab> labs) {
+    this.project = project;
     this.labs = labs;
     Map<Lab, List<Found<Path>>> testsByLab = TestFinder.inSources(labs);
     Set<Found<Path>> found =
@@ -79,12 +83,18 @@ public final class TestList {
     }
   }
 
-  /** Reads the kit's tests once, and caches them for the life of the process. */
-  public static synchronized TestList read() throws IOException {
-    if (cached == null) {
-      cached = new TestList(Lab.all());
+  /** Reads a project's tests once, and caches them for the life of the process. */
+  public static synchronized TestList read(ProjectLayout project) throws IOException {
+    TestList list = CACHE.get(project);
+    if (list == null) {
+      list = new TestList(project, Lab.all(project));
+      CACHE.put(project, list);
     }
-    return cached;
+    return list;
+  }
+
+  public ProjectLayout project() {
+    return project;
   }
 
   // ---- Single tests
@@ -124,11 +134,11 @@ public final class TestList {
 
   /** A sort key: by lab, with script tests first because they are quick and catch many bugs. */
   public int sortIndex(String test) {
-    return 2 * labs.indexOf(lab(test)) + (isScript(test) ? 0 : 1);
+    return 2 * labs.indexOf(lab(test)) + (Lab.isScriptTest(test) ? 0 : 1);
   }
 
-  public static boolean isScript(String test) {
-    return Lab.isScriptTest(test);
+  static boolean isScriptOrContractTest(String test) {
+    return Lab.isScriptTest(test) || test.startsWith("TestContract");
   }
 
   /**
@@ -136,7 +146,7 @@ public final class TestList {
    * one particular situation, and a run is skipped if the solution never gets there.
    */
   public static boolean isScenario(String test) {
-    return isScript(test) || test.startsWith("TestContract") || test.startsWith("TestTorture");
+    return isScriptOrContractTest(test) || test.startsWith("TestTorture");
   }
 
   /** Whether the test passes on every seed even if its own part is unimplemented. */

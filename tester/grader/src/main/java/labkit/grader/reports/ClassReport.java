@@ -16,6 +16,7 @@ import labkit.FileTree;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.TestList;
 
 /**
  * Writes the class report, {@code OUT/report.html}, and each student's feedback page, {@code
@@ -47,10 +48,10 @@ public final class ClassReport {
   }
 
   /** Writes all pages for the results stored in {@code out}. */
-  public static void write(Path out) throws IOException {
+  public static void write(Path out, TestList testList) throws IOException {
     ClassResults all = ClassResults.read(out);
-    MissingParts missingParts = new MissingParts(all);
-    ReplayCommands replays = new ReplayCommands(all);
+    MissingParts missingParts = new MissingParts(all, testList);
+    ReplayCommands replays = new ReplayCommands(all, testList);
     for (SubmissionResult result : all.results()) {
       render(
           "feedback.ftlh",

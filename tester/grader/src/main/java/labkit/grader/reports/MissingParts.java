@@ -40,11 +40,10 @@ public final class MissingParts {
   /** The parts that any service built on Raft needs. */
   private static final List<String> RAFT_BASICS = List.of("3A", "3B");
 
-  private final TestList testList = TestList.read();
+  private final TestList testList;
 
   /** The parts of the standard labs, in order. */
-  private final List<String> standardParts =
-      testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
+  private final List<String> standardParts;
 
   /** Each submission's unimplemented parts, including those that were not submitted at all. */
   private final Map<String, Set<String>> unimplementedById = new HashMap<>();
@@ -54,9 +53,12 @@ public final class MissingParts {
   /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
-  public MissingParts(ClassResults classResults) throws IOException {
+  public MissingParts(ClassResults classResults, TestList testList) throws IOException {
+    this.testList = testList;
+    standardParts =
+        testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
     plan = readPlan(classResults.resultsFolder().resolve(PlanFile.NAME));
-    UnimplementedParts detector = new UnimplementedParts();
+    UnimplementedParts detector = new UnimplementedParts(testList.project().skeletons());
     for (SubmissionResult result : classResults.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
         Path sources = classResults.folder(result).resolve("src");

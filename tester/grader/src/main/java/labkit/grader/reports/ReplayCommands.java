@@ -27,11 +27,12 @@ final class ReplayCommands {
   private static final String USE_KIT_RAFT = " RAFT=src/main/java";
 
   private final ClassResults all;
-  private final TestList testList = TestList.read();
+  private final TestList testList;
   private final Map<String, ReplaysFile> replaysById = new HashMap<>();
 
-  ReplayCommands(ClassResults all) throws IOException {
+  ReplayCommands(ClassResults all, TestList testList) throws IOException {
     this.all = all;
+    this.testList = testList;
     for (SubmissionResult result : all.results()) {
       replaysById.put(result.id(), ReplaysFile.read(all.folder(result), result));
     }

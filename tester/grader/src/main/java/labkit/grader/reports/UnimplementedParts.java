@@ -22,15 +22,12 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import labkit.ProjectLayout;
 
 /**
  * Finds the lab parts that a submission has not started, by comparing it with the starter code (the
  * skeleton). A part counts as unimplemented if none of the skeleton's methods for it has changed.
  */
 final class UnimplementedParts {
-
-  private static final Path SKELETON = ProjectLayout.CURRENT.skeletons();
 
   /**
    * The skeleton's placeholder comment. A method belongs to the first lab part that its placeholder
@@ -51,9 +48,9 @@ final class UnimplementedParts {
   private final Map<String, Method> skeleton;
 
   /** Reads the skeleton. If it is missing, no part counts as unimplemented. */
-  UnimplementedParts() throws IOException {
-    files = javaFiles(SKELETON);
-    skeleton = parseMethods(SKELETON, files);
+  UnimplementedParts(Path skeletonRoot) throws IOException {
+    files = javaFiles(skeletonRoot);
+    skeleton = parseMethods(skeletonRoot, files);
   }
 
   /** The parts, such as 3D, whose methods in these sources are still as in the skeleton. */

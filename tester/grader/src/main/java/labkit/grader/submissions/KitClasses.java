@@ -30,38 +30,40 @@ import labkit.solution.TaskInstrumenter;
  */
 public final class KitClasses {
 
-  private static final Path CACHE_FOLDER = ProjectLayout.CURRENT.target().resolve("grader");
   private static final String TEST_SOURCES = "test-sources";
 
+  private final ProjectLayout project;
   private final String hash;
   private final Submission reference;
   private final Path folder;
 
-  private KitClasses(String hash, Submission reference, Path folder) {
+  private KitClasses(ProjectLayout project, String hash, Submission reference, Path folder) {
+    this.project = project;
     this.hash = hash;
     this.reference = reference;
     this.folder = folder;
   }
 
-  /** Opens the kit in the working directory, compiling the tests if necessary. */
-  public static KitClasses open() throws IOException {
+  /** Opens the kit in a project, compiling the tests if necessary. */
+  public static KitClasses open(ProjectLayout project) throws IOException {
     // Validate the list of allowed classes now. Otherwise an error in it fails every submission.
     try {
-      AllowList.ofKit();
+      AllowList.read(project);
     } catch (IllegalArgumentException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
-    Submission reference = readKitSources(Lab.MAIN);
-    String hash = KitHash.ofThisKit().compute(reference.hash());
-    Path folder = CACHE_FOLDER.resolve("tests-" + hash);
-    FileTree.createOnce(folder, newFolder -> compileAll(reference, newFolder));
+    Submission reference = readKitSources(project, project.mainSources());
+    String hash = KitHash.of(project).compute(reference.hash());
+    Path folder = project.graderTarget().resolve("tests-" + hash);
+    KitClasses kit = new KitClasses(project, hash, reference, folder);
+    FileTree.createOnce(folder, kit::compileInto);
     // Cache the classes rewritten for simulation now, because sandboxed workers cannot write.
     RewrittenClassCache.ensureCached();
-    return new KitClasses(hash, reference, folder);
+    return kit;
   }
 
-  private static Submission readKitSources(Path sources) throws IOException {
-    Submission submission = Submission.read(sources);
+  private static Submission readKitSources(ProjectLayout project, Path sources) throws IOException {
+    Submission submission = Submission.read(sources, Lab.all(project));
     if (submission.isRefused()) {
       throw new IOException(String.join("; ", submission.refusals()));
     }
@@ -69,33 +71,38 @@ public final class KitClasses {
   }
 
   /** The starter code, as a submission. */
-  public static Submission skeleton() throws IOException {
-    Submission submission = readKitSources(Lab.SKELETONS);
+  public Submission skeleton() throws IOException {
+    Submission submission = readKitSources(project, project.skeletons());
     return new Submission(
         "skeleton", "skeleton", submission.origin(), submission.files(), List.of(), List.of());
   }
 
-  private static void compileAll(Submission reference, Path folder) throws IOException {
-    reference.writeTo(folder.resolve("src"));
-    Path referenceClasses = Files.createDirectories(folder.resolve("solution"));
-    compile(FileTree.files(folder.resolve("src")), List.of(), referenceClasses);
-    Path testClasses = Files.createDirectories(folder.resolve("tests"));
-    compile(KitFiles.tests(), List.of(referenceClasses), testClasses);
-    for (Path test : KitFiles.tests()) {
-      FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
+  private void compileInto(Path newFolder) throws IOException {
+    reference.writeTo(newFolder.resolve("src"));
+    Path referenceClasses = Files.createDirectories(newFolder.resolve("solution"));
+    compile(FileTree.files(newFolder.resolve("src")), List.of(), referenceClasses);
+    List<Path> tests = KitFiles.tests(project);
+    compile(tests, List.of(referenceClasses), Files.createDirectories(newFolder.resolve("tests")));
+    for (Path test : tests) {
+      Path relative = project.testSources().relativize(test);
+      FileTree.copy(test, newFolder.resolve(TEST_SOURCES).resolve(relative));
     }
     // Instrument the reference like a submission, so tests see what its executor tasks throw.
     TaskInstrumenter.instrumentFolder(referenceClasses, List.of());
   }
 
-  private static void compile(List<Path> sources, List<Path> libraries, Path classes)
-      throws IOException {
+  private void compile(List<Path> sources, List<Path> libraries, Path classes) throws IOException {
     List<String> options = new ArrayList<>(SandboxedCompiler.OPTIONS);
-    options.addAll(List.of("-d", classes.toString(), "-sourcepath", Lab.TESTS.toString()));
+    options.addAll(
+        List.of("-d", classes.toString(), "-sourcepath", project.testSources().toString()));
     Optional<String> errors = Compilation.compileSilently(sources, libraries, options);
     if (errors.isPresent()) {
       throw new IOException("the kit's own tests do not compile: " + errors.get());
     }
+  }
+
+  public ProjectLayout project() {
+    return project;
   }
 
   public String hash() {

@@ -32,15 +32,15 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
    */
   private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
-  static KitHash ofThisKit() throws IOException {
-    List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
-    files.add(ProjectLayout.CURRENT.buildFile("sim.args"));
-    files.add(ProjectLayout.CURRENT.buildFile("jvm.args"));
+  static KitHash of(ProjectLayout project) throws IOException {
+    List<Path> files = new ArrayList<>(KitFiles.tests(project).stream().sorted().toList());
+    files.add(KitJar.HOME.buildFile("sim.args"));
+    files.add(KitJar.HOME.buildFile("jvm.args"));
     List<Path> libraries =
         KitJar.classPath().stream()
             .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
             .toList();
-    return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all());
+    return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all(project));
   }
 
   /** Includes the reference solution's hash, because students may be given its packages. */

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.submissions.SandboxedProgram.Result;
 import labkit.solution.CompilerErrors;
 import labkit.solution.LabTestCheck;
@@ -26,7 +27,8 @@ import labkit.solution.LabTestCheck;
  * @param labs the labs to be tested; if empty, the whole submission must compile
  * @param notes receives a message if only some of the labs can be tested
  */
-record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
+record LabCompiler(
+    ProjectLayout project, Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
 
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
@@ -37,7 +39,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     Optional<String> error =
         compiler
             .compile(sources, classes)
-            .map(errors -> CompilerErrors.summarizeForSolution(errors, Lab.allPackages()));
+            .map(errors -> CompilerErrors.summarizeForSolution(errors, Lab.allPackages(project)));
     if (error.isEmpty()) {
       return error;
     }
@@ -76,7 +78,7 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
   List<String> compileTests(Path testRoot, Path classes) throws IOException {
     List<Lab> submitted =
         labs.isEmpty()
-            ? LabTestCheck.labsOf(classes)
+            ? LabTestCheck.labsOf(project, classes)
             : labs.stream()
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();

@@ -25,7 +25,7 @@ import labkit.grader.marks.Isolation;
 public abstract sealed class Sandbox implements AutoCloseable
     permits BubblewrapSandbox, OtherUserSandbox, Sandbox.None {
 
-  static final Path KIT_ROOT = Path.of("").toAbsolutePath();
+  static final Path KIT_ROOT = KitJar.HOME.root().toAbsolutePath();
 
   static final String KIT_JAR = "target/kit.jar";
 

@@ -14,6 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.Sha256;
 import labkit.grader.marks.StudentsFile.Student;
 
@@ -66,19 +67,20 @@ public record Submission(
    * @param labs only these labs' packages and their dependencies are read
    */
   public static List<Submission> readAll(
-      Path source, Predicate<String> hasResults, Collection<Lab> labs) throws IOException {
-    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+      ProjectLayout project, Path source, Predicate<String> hasResults, Collection<Lab> labs)
+      throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(project, source)) {
       return new SubmissionReader(entries, hasResults).read(Lab.packagesOf(labs));
     }
   }
 
-  public static List<Submission> readAll(Path source) throws IOException {
-    return readAll(source, _ -> false, Lab.all());
+  public static List<Submission> readAll(ProjectLayout project, Path source) throws IOException {
+    return readAll(project, source, _ -> false, Lab.all(project));
   }
 
   /** Whether a folder or archive holds several students' submissions rather than one. */
-  public static boolean containsSeveral(Path source) throws IOException {
-    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+  public static boolean containsSeveral(ProjectLayout project, Path source) throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(project, source)) {
       return entries.hasSeveralSubmissions();
     } catch (NotDirectoryException _) {
       return false;
@@ -86,14 +88,11 @@ public record Submission(
   }
 
   /** Lists a course's submission ids in order, without reading the submissions. */
-  public static List<String> ids(Path source, Predicate<String> hasResults) throws IOException {
-    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+  public static List<String> ids(ProjectLayout project, Path source, Predicate<String> hasResults)
+      throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(project, source)) {
       return new SubmissionReader(entries, hasResults).ids().values().stream().sorted().toList();
     }
-  }
-
-  public static Submission read(Path source) throws IOException {
-    return read(source, Lab.all());
   }
 
   /** Reads a folder or archive as a single submission for these labs. */

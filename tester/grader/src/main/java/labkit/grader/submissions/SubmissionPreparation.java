@@ -13,8 +13,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.FileTree;
+import labkit.KitJar;
 import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Plan.RaftImplementation;
@@ -92,8 +92,8 @@ public final class SubmissionPreparation {
   }
 
   private static String stamp(List<Lab> labs) throws IOException {
-    ShortHash hash =
-        new ShortHash().add(Files.readAllBytes(ProjectLayout.CURRENT.buildFile("allowed")));
+    // The sandboxed verifier runs in the kit's home, so that is the list it reads.
+    ShortHash hash = new ShortHash().add(Files.readAllBytes(KitJar.HOME.buildFile("allowed")));
     labs.stream().map(Lab::name).sorted().forEach(hash::add);
     return hash.toString();
   }
@@ -107,7 +107,7 @@ public final class SubmissionPreparation {
     if (raft == RaftImplementation.GIVEN) {
       kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
-    LabCompiler compiler = new LabCompiler(sandbox, job.labs, job.notes);
+    LabCompiler compiler = new LabCompiler(kit.project(), sandbox, job.labs, job.notes);
     if (raft == RaftImplementation.OWN
         && !job.submission.hasPackage(RAFT)
         && rafts.contains(RaftImplementation.GIVEN)) {
@@ -150,7 +150,9 @@ public final class SubmissionPreparation {
   private boolean compileWithoutRaft(List<Lab> labs, Path sources, Path classes)
       throws IOException {
     return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
-        && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();
+        && new LabCompiler(kit.project(), sandbox, labs, new ArrayList<>())
+            .compile(sources, classes)
+            .isEmpty();
   }
 
   /** A result that rejects the whole submission for these reasons; empty if there are none. */

@@ -19,6 +19,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.StudentsFile.Student;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -27,12 +28,16 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * The top-level entries of the folder or zip that holds a course's submissions. If a folder
  * contains nothing but such a zip or folder, the inner one is opened instead.
  *
+ * @param labPackages the packages of all labs, which mark a folder as a solution
  * @param entries sorted by name
  * @param submitters maps each submission folder to its students, in a Gradescope export
  * @param zip stays open until the entries have been read
  */
 record SubmissionsFolder(
-    List<SubmissionEntry> entries, Map<String, List<Student>> submitters, Optional<ZipFile> zip)
+    Set<String> labPackages,
+    List<SubmissionEntry> entries,
+    Map<String, List<Student>> submitters,
+    Optional<ZipFile> zip)
     implements Closeable {
 
   /** What our Gradescope and PrairieLearn scripts call the single submission that they grade. */
@@ -44,22 +49,24 @@ record SubmissionsFolder(
   private static final int MAX_METADATA_BYTES = 16 << 20;
 
   /** Lists the entries. The caller must close the result after reading them. */
-  static SubmissionsFolder open(Path source) throws IOException {
+  static SubmissionsFolder open(ProjectLayout project, Path source) throws IOException {
     boolean isFolder = Files.isDirectory(source);
     if (!isFolder
         && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.fileName(source)))) {
       throw new NotDirectoryException(source.toString());
     }
-    SubmissionsFolder found = isFolder ? inFolder(source) : inZip(source);
-    Set<String> labs = Lab.allPackages();
+    Set<String> labPackages = Lab.allPackages(project);
+    SubmissionsFolder found = isFolder ? inFolder(source, labPackages) : inZip(source, labPackages);
     boolean isSingleSubmission =
-        found.entries.stream().anyMatch(it -> it.isFolder() && labs.contains(it.name()));
+        found.entries.stream().anyMatch(it -> it.isFolder() && labPackages.contains(it.name()));
     return isSingleSubmission
-        ? new SubmissionsFolder(List.of(SubmissionEntry.of(source)), found.submitters, found.zip)
+        ? new SubmissionsFolder(
+            labPackages, List.of(SubmissionEntry.of(source)), found.submitters, found.zip)
         : found;
   }
 
-  private static SubmissionsFolder inFolder(Path folder) throws IOException {
+  private static SubmissionsFolder inFolder(Path folder, Set<String> labPackages)
+      throws IOException {
     List<SubmissionEntry> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file :
@@ -71,13 +78,14 @@ record SubmissionsFolder(
     Path metadata = folder.resolve(GradescopeStudents.FILE);
     byte[] students = Files.exists(metadata) ? Files.readAllBytes(metadata) : new byte[0];
     SubmissionsFolder found =
-        new SubmissionsFolder(all, GradescopeStudents.parse(students), Optional.empty());
+        new SubmissionsFolder(
+            labPackages, all, GradescopeStudents.parse(students), Optional.empty());
     List<SubmissionEntry> submissions = found.submissions();
-    return submissions.size() == 1 ? unwrap(submissions.getFirst()).orElse(found) : found;
+    return submissions.size() == 1 ? found.unwrap(submissions.getFirst()).orElse(found) : found;
   }
 
   /** Opens a folder's only entry, if that entry holds all students' submissions. */
-  private static Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
+  private Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
     boolean isStudentUpload =
         LmsFileName.parse(only.name(), /* isCanvas= */ true).isPresent()
             || HOSTED_SUBMISSION_NAMES.contains(only.name());
@@ -86,7 +94,10 @@ record SubmissionsFolder(
     }
     SubmissionsFolder inside;
     try {
-      inside = only.isFolder() ? inFolder(only.origin()) : inZip(only.origin());
+      inside =
+          only.isFolder()
+              ? inFolder(only.origin(), labPackages)
+              : inZip(only.origin(), labPackages);
     } catch (IOException _) {
       return Optional.empty(); // reported when the submission is read
     }
@@ -97,7 +108,7 @@ record SubmissionsFolder(
     return Optional.empty();
   }
 
-  private static SubmissionsFolder inZip(Path source) throws IOException {
+  private static SubmissionsFolder inZip(Path source, Set<String> labPackages) throws IOException {
     ZipFile zip = ZipFile.builder().setPath(source).get();
     SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
     for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
@@ -106,7 +117,7 @@ record SubmissionsFolder(
         files.put(path, entry);
       }
     }
-    String common = commonFolder(files);
+    String common = commonFolder(files, labPackages);
     Map<String, Map<String, ZipArchiveEntry>> byName = new LinkedHashMap<>();
     files.forEach((fullPath, entry) -> {
       String path = fullPath.substring(common.length());
@@ -119,7 +130,8 @@ record SubmissionsFolder(
     try (InputStream in =
         metadata == null ? InputStream.nullInputStream() : zip.getInputStream(metadata)) {
       byte[] students = in.readNBytes(MAX_METADATA_BYTES);
-      return new SubmissionsFolder(all, GradescopeStudents.parse(students), Optional.of(zip));
+      return new SubmissionsFolder(
+          labPackages, all, GradescopeStudents.parse(students), Optional.of(zip));
     }
   }
 
@@ -127,12 +139,12 @@ record SubmissionsFolder(
    * The folder that wraps all files, with a slash; empty if there is no such folder, or if it is a
    * single student's upload.
    */
-  private static String commonFolder(SortedMap<String, ZipArchiveEntry> files) {
+  private static String commonFolder(
+      SortedMap<String, ZipArchiveEntry> files, Set<String> labPackages) {
     String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");
     boolean isCommon = FileNames.filesUnder(name, files).size() == files.size();
     boolean isStudentUpload =
-        LmsFileName.parse(name, /* isCanvas= */ true).isPresent()
-            || Lab.allPackages().contains(name);
+        LmsFileName.parse(name, /* isCanvas= */ true).isPresent() || labPackages.contains(name);
     return isCommon && !isStudentUpload ? name + "/" : "";
   }
 
@@ -149,19 +161,17 @@ record SubmissionsFolder(
   }
 
   private boolean isSingleProject() {
-    Set<String> labs = Lab.allPackages();
     return entries.stream()
-        .anyMatch(it -> PROJECT_FILES.contains(it.name()) || labs.contains(it.name()));
+        .anyMatch(it -> PROJECT_FILES.contains(it.name()) || labPackages.contains(it.name()));
   }
 
   /** Whether two entries contain the same lab package, which suggests two students. */
   private boolean hasDuplicateLabPackage() {
-    Set<String> labs = Lab.allPackages();
     Set<String> found = new HashSet<>();
     for (SubmissionEntry entry : submissions()) {
       // Skip archives in a plain folder, because they may be one student's successive versions.
       if (entry.isFolder() || zip.isPresent()) {
-        SubmissionContent content = new SubmissionContent(labs);
+        SubmissionContent content = new SubmissionContent(labPackages);
         try {
           entry.reader().readInto(content, entry.name());
           if (!content.openNestedArchives().labPackagesPresent().stream().allMatch(found::add)) {

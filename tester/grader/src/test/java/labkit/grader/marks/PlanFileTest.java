@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import labkit.ProjectLayout;
 import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
@@ -49,7 +50,7 @@ class PlanFileTest {
 
   @BeforeAll
   static void readTestList() throws IOException {
-    testList = TestList.read();
+    testList = TestList.read(ProjectLayout.CURRENT);
   }
 
   @Test

@@ -2,6 +2,7 @@ package labkit.grader.marks;
 
 import java.io.IOException;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -64,6 +65,7 @@ final class RunOutcomes {
   SubmissionResult score(Plan plan) throws IOException {
     IntakeFile intake =
         new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of());
-    return new Scorer(plan, TestList.read(), "kit", "key").score(intake, journal);
+    return new Scorer(plan, TestList.read(ProjectLayout.CURRENT), "kit", "key")
+        .score(intake, journal);
   }
 }

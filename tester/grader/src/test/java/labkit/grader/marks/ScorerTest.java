@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import labkit.ProjectLayout;
 import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.AuditMode;
 import labkit.grader.marks.Plan.LabPart;
@@ -38,7 +39,7 @@ class ScorerTest {
 
   @BeforeAll
   static void readTestList() throws IOException {
-    testList = TestList.read();
+    testList = TestList.read(ProjectLayout.CURRENT);
   }
 
   @ParameterizedTest

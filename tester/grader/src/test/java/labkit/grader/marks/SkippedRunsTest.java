@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import labkit.ProjectLayout;
 import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.RaftImplementation;
@@ -109,7 +110,7 @@ class SkippedRunsTest {
     Path folder = out.resolve("ada");
 
     result.write(folder);
-    ClassReport.write(out);
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
     Exports.write(Exports.Format.CSV, out);
     Exports.write(Exports.Format.GRADESCOPE, out);
 

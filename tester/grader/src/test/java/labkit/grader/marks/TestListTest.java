@@ -48,7 +48,9 @@ class TestListTest {
             }
             """);
 
-    Plan plan = DefaultPlan.of(new TestList(List.of(backup)), List.of("backup"), 40);
+    Plan plan =
+        DefaultPlan.of(
+            new TestList(new ProjectLayout(root), List.of(backup)), List.of("backup"), 40);
 
     assertThat(plan.name()).isEqualTo("backup");
     assertThat(plan.parts()).extracting(LabPart::name).containsExactly("backup");
@@ -76,7 +78,7 @@ class TestListTest {
             "package p; class Child extends Parent { @Test void TestChild() {} }");
     Lab heir = lab("heir", "heir", "p.Heir", "package p; class Heir extends Base {}");
 
-    TestList tests = new TestList(List.of(child, parent, heir));
+    TestList tests = new TestList(new ProjectLayout(root), List.of(child, parent, heir));
 
     assertThat(List.of("TestChild", "TestParent", "TestBase"))
         .allSatisfy(test -> assertThat(tests.problemWithName(test)).isEmpty())
@@ -93,7 +95,7 @@ class TestListTest {
             "shardkv.ShardTest",
             "class ShardTest { @Test void TestJoin5A() {} @Test void TestMove5B() {} }");
 
-    TestList testList = new TestList(List.of(shards));
+    TestList testList = new TestList(new ProjectLayout(root), List.of(shards));
 
     assertThat(DefaultPlan.of(testList, List.of("5"), 1).parts())
         .extracting(LabPart::name)
@@ -107,7 +109,7 @@ class TestListTest {
     Lab one = lab("one", "one", "one.OneTest", "class OneTest { @Test void TestPut() {} }");
     Lab two = lab("two", "two", "two.TwoTest", "class TwoTest { @Test void TestPut() {} }");
 
-    TestList testList = new TestList(List.of(one, two));
+    TestList testList = new TestList(new ProjectLayout(root), List.of(one, two));
 
     assertThat(testList.problemWithName("TestPut").orElseThrow())
         .contains("TestPut")
@@ -118,7 +120,7 @@ class TestListTest {
 
   @Test
   void everyLineOfTestsTxtMatchesATest() throws IOException {
-    TestList tests = TestList.read();
+    TestList tests = TestList.read(ProjectLayout.CURRENT);
     List<String> all = tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
     assertThat(
             Files.readAllLines(

@@ -1,5 +1,6 @@
 package labkit.grader.reports;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -11,6 +12,7 @@ import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.Samples;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.submissions.ReadableFiles;
@@ -43,7 +45,8 @@ class MissingPartsTest {
   }
 
   private List<String> explanations() throws IOException {
-    return new MissingParts(ClassResults.read(out)).explainUnimplemented(result);
+    return new MissingParts(ClassResults.read(out), TestList.read(CURRENT))
+        .explainUnimplemented(result);
   }
 
   @ParameterizedTest
@@ -71,7 +74,9 @@ class MissingPartsTest {
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new MissingParts(ClassResults.read(out)).describeUnimplemented(result))
+    assertThat(
+            new MissingParts(ClassResults.read(out), TestList.read(CURRENT))
+                .describeUnimplemented(result))
         .isEqualTo("3B");
   }
 
@@ -95,7 +100,9 @@ class MissingPartsTest {
             failure);
     result.write(out.resolve("ada"));
 
-    assertThat(new MissingParts(ClassResults.read(out)).needsMissingPart(result, failure))
+    assertThat(
+            new MissingParts(ClassResults.read(out), TestList.read(CURRENT))
+                .needsMissingPart(result, failure))
         .isEqualTo(isExplained);
   }
 

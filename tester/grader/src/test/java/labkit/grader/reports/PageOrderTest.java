@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.OptionalDouble;
+import labkit.ProjectLayout;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.ReplaysFile;
@@ -17,6 +18,7 @@ import labkit.grader.marks.SubmissionResult.Cost;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.SubmissionResult.PlanId;
 import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.junit.jupiter.api.Test;
@@ -202,7 +204,7 @@ class PageOrderTest {
     for (SubmissionResult result : results) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out);
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
     return Files.readString(out.resolve(ClassReport.NAME));
   }
 

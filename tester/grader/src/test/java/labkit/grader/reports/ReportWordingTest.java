@@ -6,8 +6,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import labkit.GoldenFile;
+import labkit.ProjectLayout;
 import labkit.grader.marks.SampleClass;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.TestList;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,7 +28,7 @@ class ReportWordingTest {
     for (SubmissionResult result : results()) {
       result.write(out.resolve(result.id()));
     }
-    ClassReport.write(out);
+    ClassReport.write(out, TestList.read(ProjectLayout.CURRENT));
     StringBuilder all = new StringBuilder(text(out.resolve("report.html")));
     for (String id : IDS) {
       all.append("\n\n").append(text(out.resolve(id).resolve("feedback/index.html")));

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,8 +54,10 @@ class KitHashTest {
   void dependsOnTheListOfLabs() throws IOException {
     Path jar = jar("a.class", "same");
 
-    assertThat(new KitHash(jar, List.of(), List.of(), Lab.all()).compute(""))
-        .isNotEqualTo(new KitHash(jar, List.of(), List.of(), Lab.all().subList(0, 1)).compute(""));
+    assertThat(new KitHash(jar, List.of(), List.of(), Lab.all(ProjectLayout.CURRENT)).compute(""))
+        .isNotEqualTo(
+            new KitHash(jar, List.of(), List.of(), Lab.all(ProjectLayout.CURRENT).subList(0, 1))
+                .compute(""));
   }
 
   private String withLibrary(String name, String content) throws IOException {

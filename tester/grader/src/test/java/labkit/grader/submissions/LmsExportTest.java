@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.entry;
 
@@ -36,7 +37,7 @@ class LmsExportTest {
   @Test
   void readsEveryUploadStyle() throws IOException {
     SampleUploads.write(folder, FILES);
-    List<Submission> all = Submission.readAll(folder);
+    List<Submission> all = Submission.readAll(CURRENT, folder);
     assertThat(all)
         .allSatisfy(each -> assertThat(each.refusals()).as(each.name()).isEmpty())
         .allSatisfy(
@@ -69,7 +70,7 @@ class LmsExportTest {
               - :submitters:
                 - :name: Ann Lee
             """));
-    assertThat(Submission.readAll(folder))
+    assertThat(Submission.readAll(CURRENT, folder))
         .singleElement()
         .satisfies(group -> assertThat(group.name()).isEqualTo("Ann Lee, Zoë Roe"))
         .satisfies(group ->
@@ -100,7 +101,7 @@ class LmsExportTest {
             "Roe John_3_assignsubmission_file_lab3.zip",
             "Roe John_3_assignsubmission_file_report.pdf");
     for (Path source : List.of(TestArchives.put(folder, "CS-Lab 3-17.zip", entries), folder)) {
-      assertThat(Submission.readAll(source))
+      assertThat(Submission.readAll(CURRENT, source))
           .noneMatch(Submission::isRefused)
           .extracting(each -> each.id() + ": " + each.name())
           .containsExactly("Doe_Jane_1: Doe Jane", "Roe_John_3: Roe John", "student_2: 李伟");
@@ -114,7 +115,7 @@ class LmsExportTest {
     TestArchives.put(folder, "zip/Lab 3.zip", files("ada.zip", "bob/raft/Raft.java", "cyd/"));
     put("zip/names.csv");
     put("folder/lab3/ada/raft/Raft.java", "folder/lab3/bob/src/main/java/raft/Raft.java");
-    assertThat(Submission.containsSeveral(folder.resolve(name))).isTrue();
+    assertThat(Submission.containsSeveral(CURRENT, folder.resolve(name))).isTrue();
     assertThat(ids(folder.resolve(name))).startsWith("ada", "bob");
   }
 
@@ -129,7 +130,7 @@ class LmsExportTest {
   void doesNotMistakeOneSubmissionForAClass(String name, String paths) throws IOException {
     Path ada = TestArchives.put(folder, name, files(paths.split(" ")));
     assertThat(ids(folder)).containsExactly("ada");
-    assertThat(name.endsWith(".zip") && Submission.containsSeveral(ada)).isFalse();
+    assertThat(name.endsWith(".zip") && Submission.containsSeveral(CURRENT, ada)).isFalse();
   }
 
   @Test
@@ -139,7 +140,8 @@ class LmsExportTest {
       nested = Map.of("inner.zip", TestArchives.zip(nested));
     }
 
-    Submission submission = Submission.read(TestArchives.put(folder, "ada.zip", nested));
+    Submission submission =
+        Submission.read(TestArchives.put(folder, "ada.zip", nested), Lab.all(CURRENT));
 
     assertThat(submission.refusals()).singleElement().asString().contains("nested");
   }
@@ -156,7 +158,7 @@ class LmsExportTest {
   @CsvSource({"ada, ada", "bob.zip, bob"})
   void aSubmissionIsAClassOfOne(String name, String id) throws IOException {
     put("ada/raft/Raft.java", "ada/rsm/Rsm.java", "bob.zip");
-    assertThat(Submission.readAll(folder.resolve(name)))
+    assertThat(Submission.readAll(CURRENT, folder.resolve(name)))
         .noneMatch(Submission::isRefused)
         .extracting(Submission::id)
         .containsExactly(id);
@@ -181,7 +183,7 @@ class LmsExportTest {
   void keepsTheIdsOfStoredResults() throws IOException {
     put("李伟/raft/Raft.java", "doejane_12345_67890_lab3.zip");
     List<String> stored = List.of("_-5ed4d58e", "doejane_12345_67890_lab3");
-    assertThat(Submission.readAll(folder, stored::contains, Lab.all()))
+    assertThat(Submission.readAll(CURRENT, folder, stored::contains, Lab.all(CURRENT)))
         .map(Submission::id)
         .isEqualTo(stored);
     assertThat(SubmissionNames.legacyIds("李伟"))
@@ -193,7 +195,7 @@ class LmsExportTest {
   void neverGivesTwoStudentsTheSameId() throws IOException {
     String sharedLegacyId = SubmissionNames.legacyIds("李伟").getLast();
     put("李伟/raft/A.java", "王芳/raft/A.java", "Müller/raft/A.java", "Mü ller/raft/A.java");
-    assertThat(Submission.readAll(folder, sharedLegacyId::equals, Lab.all()))
+    assertThat(Submission.readAll(CURRENT, folder, sharedLegacyId::equals, Lab.all(CURRENT)))
         .extracting(Submission::id)
         .doesNotHaveDuplicates()
         .doesNotContain(sharedLegacyId);
@@ -209,7 +211,7 @@ class LmsExportTest {
       put(name + "/raft/Raft.java", "bob/raft/Raft.java");
       assertThat(byId(Submission::name))
           .isEqualTo(Map.of("Muller_Ada-60285aa8", composed, "bob", "bob"));
-      assertThat(Submission.ids(folder, earlier::equals))
+      assertThat(Submission.ids(CURRENT, folder, earlier::equals))
           .as("a class that was graded before keeps its ids")
           .containsExactly(earlier, "bob");
       FileTree.delete(folder.resolve(name));
@@ -286,10 +288,11 @@ class LmsExportTest {
   }
 
   private static List<String> ids(Path source) throws IOException {
-    return Submission.readAll(source).stream().map(Submission::id).toList();
+    return Submission.readAll(CURRENT, source).stream().map(Submission::id).toList();
   }
 
   private <T> Map<String, T> byId(Function<Submission, T> part) throws IOException {
-    return Submission.readAll(folder).stream().collect(Collectors.toMap(Submission::id, part));
+    return Submission.readAll(CURRENT, folder).stream()
+        .collect(Collectors.toMap(Submission::id, part));
   }
 }

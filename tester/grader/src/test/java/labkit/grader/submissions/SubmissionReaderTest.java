@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import static labkit.ProjectLayout.CURRENT;
 import static labkit.grader.submissions.TestArchives.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -46,7 +47,7 @@ class SubmissionReaderTest {
       put(name, files(RAFT));
     }
     put("cyd.tar", files("./" + RAFT));
-    List<Submission> all = Submission.readAll(folder);
+    List<Submission> all = Submission.readAll(CURRENT, folder);
     assertThat(all).extracting(Submission::id).containsExactly("ada", "bob", "cyd", "dan", "eve");
     assertThat(all).allSatisfy(one -> assertThat(one.files()).containsOnlyKeys(RAFT));
     assertThat(all.stream().map(Submission::hash).distinct()).hasSize(1);
@@ -83,8 +84,8 @@ class SubmissionReaderTest {
 
   @Test
   void ignoresKitFilesAndTestFolders() throws IOException {
-    String persister = Files.readString(Lab.MAIN.resolve("raft/Persister.java"));
-    String codec = Files.readString(Lab.MAIN.resolve("codec/Codec.java"));
+    String persister = Files.readString(CURRENT.mainSources().resolve("raft/Persister.java"));
+    String codec = Files.readString(CURRENT.mainSources().resolve("codec/Codec.java"));
     Map<String, byte[]> files =
         files(
             "lab/src/main/java/raft/Raft.java",
@@ -122,8 +123,10 @@ class SubmissionReaderTest {
     put("cyd", files("kvsrv/Clerk.java", "kvsrv/VersionedStore.java", "kvsrv/LockTest.java"));
     put("dan", files(RAFT + " = kvsrv.LockTest own;", "kvsrv/LockTest.java"));
     List<Lab> graded =
-        Lab.all().stream().filter(lab -> List.of(labs.split(" ")).contains(lab.name())).toList();
-    assertThat(Submission.readAll(folder, _ -> false, graded))
+        Lab.all(CURRENT).stream()
+            .filter(lab -> List.of(labs.split(" ")).contains(lab.name()))
+            .toList();
+    assertThat(Submission.readAll(CURRENT, folder, _ -> false, graded))
         .filteredOn(one -> one.id().equals(id))
         .extracting(one -> String.join(" ", one.files().keySet()))
         .containsExactly(expected);
@@ -132,7 +135,7 @@ class SubmissionReaderTest {
   @Test
   void opensAnArchiveInsideAFolder() throws IOException {
     put("Ada Lovelace_17_file/lab.zip", files(RAFT));
-    List<Submission> all = Submission.readAll(folder);
+    List<Submission> all = Submission.readAll(CURRENT, folder);
     assertThat(all).hasSize(1);
     assertThat(all.getFirst().id()).matches("Ada_Lovelace_17_file-[0-9a-f]{8}");
     assertThat(all.getFirst().files()).containsOnlyKeys(RAFT);
@@ -144,7 +147,7 @@ class SubmissionReaderTest {
     for (String name : List.of(names.split(" "))) {
       put(name, files(RAFT));
     }
-    assertThat(Submission.readAll(folder))
+    assertThat(Submission.readAll(CURRENT, folder))
         .extracting(Submission::id)
         .hasSize(10)
         .allMatch(id -> id.matches("[A-Za-z0-9_]*-[0-9a-f]{8}"))
@@ -153,7 +156,8 @@ class SubmissionReaderTest {
 
   @Test
   void writesItsFilesToAFolder() throws IOException {
-    Submission.read(put("ada.zip", files("x/" + RAFT))).writeTo(folder.resolve("out"));
+    Submission.read(put("ada.zip", files("x/" + RAFT)), Lab.all(CURRENT))
+        .writeTo(folder.resolve("out"));
     assertThat(folder.resolve("out", RAFT)).hasBinaryContent(TestArchives.RAFT);
   }
 
@@ -235,7 +239,7 @@ class SubmissionReaderTest {
     Path bob = put("bob", files(RAFT));
     Files.createSymbolicLink(ada.resolve("raft/Other.java"), bob.resolve(RAFT));
     Files.createSymbolicLink(bob.resolve("kvraft"), ada.resolve("raft"));
-    assertThat(Submission.readAll(folder))
+    assertThat(Submission.readAll(CURRENT, folder))
         .hasSize(2)
         .allSatisfy(one ->
             assertThat(one.refusals())
@@ -309,7 +313,9 @@ class SubmissionReaderTest {
   void refusesAnEmptySubmissionAndContinues() throws IOException {
     Files.createDirectory(folder.resolve("ada"));
     put("bob", files(RAFT));
-    assertThat(Submission.readAll(folder)).map(Submission::isRefused).containsExactly(true, false);
+    assertThat(Submission.readAll(CURRENT, folder))
+        .map(Submission::isRefused)
+        .containsExactly(true, false);
   }
 
   @Test
@@ -336,7 +342,7 @@ class SubmissionReaderTest {
 
   @Test
   void throwsForAMissingFolder() {
-    assertThatThrownBy(() -> Submission.readAll(folder.resolve("none")))
+    assertThatThrownBy(() -> Submission.readAll(CURRENT, folder.resolve("none")))
         .isInstanceOf(NotDirectoryException.class);
   }
 
@@ -356,7 +362,7 @@ class SubmissionReaderTest {
   }
 
   private static Map<String, byte[]> selectedFiles(Path source) throws IOException {
-    Submission one = Submission.read(source);
+    Submission one = Submission.read(source, Lab.all(CURRENT));
     assertThat(one.refusals()).isEmpty();
     return one.files();
   }
@@ -367,7 +373,7 @@ class SubmissionReaderTest {
 
   /** Asserts that there is a single one-line refusal, and returns an assertion on it. */
   private static AbstractStringAssert<?> assertRefusal(Path source) throws IOException {
-    List<String> refusals = Submission.read(source).refusals();
+    List<String> refusals = Submission.read(source, Lab.all(CURRENT)).refusals();
     assertThat(refusals).hasSize(1);
     return assertThat(refusals.getFirst()).doesNotContain("\n");
   }

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.ProjectLayout;
 import labkit.grader.Auditor;
 import labkit.grader.marks.AuditFile.Finding;
 import labkit.grader.marks.Isolation;
@@ -57,7 +58,7 @@ class AuditorTest {
     try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       return new Auditor(sandbox, KIT_CLASS_PATH)
           .audit(
-              TestList.read().lab(TEST),
+              TestList.read(ProjectLayout.CURRENT).lab(TEST),
               TEST,
               List.of(compiled(sandbox) + File.pathSeparator + KIT_CLASS_PATH));
     }

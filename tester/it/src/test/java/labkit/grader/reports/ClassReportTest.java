@@ -1,5 +1,6 @@
 package labkit.grader.reports;
 
+import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.within;
 
@@ -14,6 +15,7 @@ import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.SampleClass;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.TestList;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,12 +32,15 @@ class ClassReportTest {
 
   private ClassView view() throws IOException {
     ClassResults all = ClassResults.read(out);
-    return new ClassView(all, new MissingParts(all), new ReplayCommands(all));
+    return new ClassView(
+        all,
+        new MissingParts(all, TestList.read(CURRENT)),
+        new ReplayCommands(all, TestList.read(CURRENT)));
   }
 
   /** Writes all pages, and returns one of them. */
   private String page(String file) throws IOException {
-    ClassReport.write(out);
+    ClassReport.write(out, TestList.read(CURRENT));
     return Files.readString(out.resolve(file));
   }
 
@@ -143,7 +148,7 @@ class ClassReportTest {
 
   /** The instructor's replay command for a submission's first failure. */
   private String instructorReplay(String id) throws IOException {
-    ReplayCommands replays = new ReplayCommands(ClassResults.read(out));
+    ReplayCommands replays = new ReplayCommands(ClassResults.read(out), TestList.read(CURRENT));
     SubmissionResult result = SubmissionResult.read(out.resolve(id));
     return replays.forInstructor(replays.failures(result).findFirst().orElseThrow());
   }
@@ -192,7 +197,7 @@ class ClassReportTest {
   void writesAReportForAnEmptyClass() throws IOException {
     Path empty = out.resolve("perfect-0").resolve("src");
     Files.createDirectories(empty);
-    ClassReport.write(empty);
+    ClassReport.write(empty, TestList.read(CURRENT));
     assertThat(Files.readString(empty.resolve("report.html")))
         .contains("id=\"bugs\"")
         .contains("There are no submissions.")

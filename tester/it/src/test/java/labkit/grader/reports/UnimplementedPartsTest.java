@@ -24,17 +24,19 @@ class UnimplementedPartsTest {
 
   @Test
   void findsEveryPartInTheSkeleton() throws IOException {
-    assertThat(new UnimplementedParts().unchangedIn(SKELETON))
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(SKELETON))
         .containsExactly("2A", "2B", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B");
   }
 
   @Test
   void findsNothingInACompleteSolution() throws IOException {
     SolutionSources.writeReference(sources);
-    assertThat(new UnimplementedParts().unchangedIn(sources)).isEmpty();
-    assertThat(new UnimplementedParts().unchangedIn(sources.resolve("none"))).isEmpty();
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources)).isEmpty();
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources.resolve("none"))).isEmpty();
     for (String style : new String[] {"monitors", "executors"}) {
-      assertThat(new UnimplementedParts().unchangedIn(Path.of("src", "test", "fixtures", style)))
+      assertThat(
+              new UnimplementedParts(SKELETON)
+                  .unchangedIn(Path.of("src", "test", "fixtures", style)))
           .isEmpty();
     }
   }
@@ -46,19 +48,20 @@ class UnimplementedPartsTest {
       Files.createDirectories(sources.resolve(file).getParent());
       Files.copy(SKELETON.resolve(file), sources.resolve(file));
     }
-    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("2A", "2B");
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources)).containsExactly("2A", "2B");
     edit("kvsrv/Clerk.java", "return Err.ErrNoKey;", "return Err.OK;");
-    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("2B");
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources)).containsExactly("2B");
   }
 
   @Test
   void reportsAMissingPackageAsNotSubmitted() throws IOException {
-    assertThat(new UnimplementedParts().notSubmitted(SKELETON)).isEmpty();
-    assertThat(new UnimplementedParts().notSubmitted(sources.resolve("none"))).isEmpty();
+    assertThat(new UnimplementedParts(SKELETON).notSubmitted(SKELETON)).isEmpty();
+    assertThat(new UnimplementedParts(SKELETON).notSubmitted(sources.resolve("none"))).isEmpty();
     for (String name : new String[] {"kvsrv", "raft", "shardkv"}) {
       Files.createDirectory(sources.resolve(name));
     }
-    assertThat(new UnimplementedParts().notSubmitted(sources)).containsExactly("4A", "4B", "4C");
+    assertThat(new UnimplementedParts(SKELETON).notSubmitted(sources))
+        .containsExactly("4A", "4B", "4C");
   }
 
   @Test
@@ -69,7 +72,7 @@ class UnimplementedPartsTest {
     }
     edit("raft/Raft.java", "return new RaftState(0, false);", "return new RaftState(term, leads);");
     edit("raft/Raft.java", "// Your code here (3D). See §7.", "// TODO\n\n");
-    assertThat(new UnimplementedParts().unchangedIn(sources))
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources))
         .containsExactly("3B", "3C", "3D", "4A");
 
     // Persistence lives in a new method, and start() has a syntax error.
@@ -78,6 +81,6 @@ class UnimplementedPartsTest {
         "private void persist() {",
         "void x() { p.save(a, b); } void persist() {");
     edit("raft/Raft.java", "return new StartResult(0, 0, false);", "return new StartResult(;");
-    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("3D", "4A");
+    assertThat(new UnimplementedParts(SKELETON).unchangedIn(sources)).containsExactly("3D", "4A");
   }
 }

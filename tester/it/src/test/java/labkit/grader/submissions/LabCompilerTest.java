@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Optional;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.Isolation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,9 +29,10 @@ class LabCompilerTest {
       String text = "package " + name + "; class A {" + (name.equals(broken) ? "" : "}");
       Files.writeString(FileTree.withParents(folder.resolve("src", name, "A.java")), text);
     }
-    List<Lab> labs = Lab.all().stream().filter(lab -> lab.part().matches("[234]")).toList();
+    List<Lab> labs =
+        Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[234]")).toList();
     try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
-      return new LabCompiler(sandbox, labs, notes)
+      return new LabCompiler(ProjectLayout.CURRENT, sandbox, labs, notes)
           .compile(folder.resolve("src"), folder.resolve("classes/own"));
     }
   }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.NeedingJUnit;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -30,7 +31,7 @@ class SimulationLimitsTest {
 
   @Test
   void acceptsEveryLab() throws Exception {
-    for (Lab lab : Lab.all()) {
+    for (Lab lab : Lab.all(ProjectLayout.CURRENT)) {
       assertThat(TestFinder.whyNotSimulated(Class.forName(lab.testClass()))).isEmpty();
     }
   }
