@@ -43,6 +43,9 @@ public final class AppliedOperations extends Monitor
   /** When a command with no Get or Put in it was first applied, or MAX_VALUE if never. */
   private long firstUnrecognizedEventNumber = Long.MAX_VALUE;
 
+  /** The first entry that holds only Puts, one of which succeeded, or MAX_VALUE if none does. */
+  private long firstDataIndex = Long.MAX_VALUE;
+
   /** Whether clients send requests in an unrecognized format, which might be Puts. */
   private boolean hasCustomRequests;
 
@@ -54,6 +57,12 @@ public final class AppliedOperations extends Monitor
       log.add(command.operations());
       if (entryResults.isEmpty()) {
         firstUnrecognizedEventNumber = Math.min(firstUnrecognizedEventNumber, facts.eventNumber());
+      }
+      // An entry with both a Get and a Put need not be a batch: the Put may be a placeholder.
+      if (index < firstDataIndex
+          && entryResults.contains(KvModelState.OK)
+          && command.operations().stream().allMatch(KvOperation::isPut)) {
+        firstDataIndex = index;
       }
     }
   }
@@ -108,10 +117,9 @@ public final class AppliedOperations extends Monitor
     return result;
   }
 
-  /** Whether a Put at or before this index succeeded. */
+  /** Whether the store certainly has data after the entry at this index. */
   public boolean hasDataAt(int index) {
-    return IntStream.rangeClosed(1, Math.min(index, log.size() - 1))
-        .anyMatch(i -> results.get(i).equals(KvModelState.OK)); // only a Put has this result
+    return index >= firstDataIndex;
   }
 
   /** Whether the store is certainly empty after the entry at this index. */
