@@ -24,48 +24,34 @@ final class AllMonitors {
 
   /**
    * {@link AppliedOperations} comes first, so that it is up to date when other monitors consult it.
-   * Otherwise, the order only breaks ties: list the monitor with the better explanation first.
+   * Otherwise, the order only breaks ties: list the monitor with the better explanation first. To
+   * add an invariant to a class that has a {@code createMonitors} method, list it there instead.
    */
   static List<Monitor> create(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers();
-    List<Monitor> all =
-        new ArrayList<>(
-            List.of(
-                operations,
-                new OwnRules(),
-                new VoteRules.OneVote().identifiedAs(RuleId.ONE_VOTE),
-                new VoteRules.LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES),
-                new VoteRules.OneLeader().identifiedAs(RuleId.ONE_LEADER),
-                new VoteRules.SaidToLead(),
-                new PersistenceRules.TermsGrow().identifiedAs(RuleId.TERMS_GROW),
-                new VoteRules.UpToDateVotes().identifiedAs(RuleId.UP_TO_DATE_VOTES),
-                new LogRules.LogMatching(),
-                new LogRules.AcknowledgedEntries(),
-                new LogRules.LeaderAppendOnly().identifiedAs(RuleId.LEADER_APPEND_ONLY),
-                new ApplyRules.CommitRule().identifiedAs(RuleId.COMMIT_RULE),
-                new LogRules.LeaderCompleteness().identifiedAs(RuleId.LEADER_COMPLETENESS),
-                new PersistenceRules.SavedFirst().identifiedAs(RuleId.SAVED_FIRST),
-                new PersistenceRules.SavedTermAndVote().identifiedAs(RuleId.SAVED_TERM_AND_VOTE),
-                new ApplyRules.AppliedInOrder(),
-                new ApplyRules.StateMachineSafety(),
-                new SnapshotRules.SnapshotsKept(operations),
-                new SnapshotRules.EmptySnapshots(operations),
-                new SingleServerPuts(operations),
-                new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS),
-                new EarlyAnswers(),
-                requestIds,
-                new ClerkRules.ClerkAnswers(operations, requestIds),
-                new ClerkRules.CounterAnswers(),
-                new LockRules(),
-                new JobRules(),
-                new RequestSuspicions.LeaderRefuses(),
-                new BacktrackingSuspicions.RefusedAgain(),
-                new LeaderSuspicions.HeartbeatPace(),
-                new ServerSuspicions.RepeatedTasks(),
-                new ServerSuspicions.FailedLookups(),
-                new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS)));
-    // These monitors have timeouts, so they would blame a server that was merely paused.
+    List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules()));
+    all.addAll(VoteRules.createMonitors());
+    all.addAll(LogRules.createMonitors());
+    all.addAll(PersistenceRules.createMonitors());
+    all.addAll(ApplyRules.createMonitors());
+    all.addAll(SnapshotRules.createMonitors(operations));
+    all.add(new SingleServerPuts(operations));
+    all.add(new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS));
+    all.add(new EarlyAnswers());
+    all.add(requestIds);
+    all.addAll(ClerkRules.createMonitors(operations, requestIds));
+    all.addAll(
+        List.of(
+            new LockRules(),
+            new JobRules(),
+            new RequestSuspicions.LeaderRefuses(),
+            new BacktrackingSuspicions.RefusedAgain(),
+            new LeaderSuspicions.HeartbeatPace(),
+            new ServerSuspicions.RepeatedTasks(),
+            new ServerSuspicions.FailedLookups(),
+            new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS)));
+    // These monitors depend on timing, and would blame a server that was merely paused.
     if (pace == MonitorRunner.Pace.STEADY) {
       all.addAll(
           List.of(

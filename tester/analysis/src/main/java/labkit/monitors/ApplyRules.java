@@ -3,103 +3,20 @@ package labkit.monitors;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.events.Event;
-import labkit.events.Plurals;
 import labkit.events.ViolationKind;
-import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
-import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on what a server may commit and apply. */
+/** Invariants on the entries that a server applies to its service. */
 final class ApplyRules {
 
   private ApplyRules() {}
 
-  /**
-   * A leader's commit index, and every applied entry, must be justified in one of three ways: a
-   * majority has acknowledged an entry from the leader's term (§5.3, §5.4.2, Figure 8); a leader
-   * announced the commit index (Figure 2); or a leader's snapshot covers the entry. An entry that
-   * really is committed is always allowed.
-   *
-   * <p>Cannot detect a wrong commit index that is never sent. Checks nothing unless indices start
-   * at 1, messages have prevLogIndex and success, and servers use only the paper's RPCs and
-   * PreVote.
-   */
-  static final class CommitRule extends Monitor implements Listener.RequestSent, Listener.Applied {
-
-    @Override
-    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isAppend() || rpc.prevLogIndex < 0 || !canCheck()) {
-        return;
-      }
-      if (rpc.leaderCommit > from.maxLegalCommitIndex()
-          && !facts.committed.mayApply(
-              rpc.leaderCommit, from.leadership().termAt(rpc.leaderCommit))) {
-        Evidence fallback =
-            evidenceAbout(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
-        reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, fallback));
-      }
-    }
-
-    /** Returns evidence for a more specific cause, or else the fallback. */
-    private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence fallback) {
-      int leaderTerm = leader.leadership().term;
-      int term = leader.leadership().termAt(index);
-      int acks = leader.leadership().countFollowersWith(index);
-      RaftExchange staleAck = leader.leadership().lastStaleAck();
-      Evidence evidence = fallback;
-      // The leader counts itself (+ 1), and may also have counted a stale acknowledgment (+ 2).
-      if (acks + 1 >= facts.majority() && term > 0 && term < leaderTerm) {
-        evidence =
-            evidenceAbout(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leaderTerm);
-      } else if (staleAck != null
-          && staleAck.lastCoveredIndex() >= index
-          && acks + 2 >= facts.majority()) {
-        evidence =
-            evidenceAbout(
-                leader, ViolationKind.COMMITTED_WITH_STALE_REPLY, leaderTerm, staleAck.term, index);
-      } else if (leader.countRecipientsOf(index) + 1 < facts.majority()) {
-        evidence = evidenceAbout(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leaderTerm, index);
-      }
-      return evidence.because(
-          "%s acknowledged entry %d%s, so commitIndex must not exceed %d",
-          acks == 0
-              ? "no other server has"
-              : "only " + Plurals.of(acks, "other server has", "other servers have"),
-          index,
-          term < 0 ? "" : " (term " + term + ")",
-          leader.maxLegalCommitIndex());
-    }
-
-    @Override
-    public void onApplied(ServerFacts server, int index, LogCommand command) {
-      if (!canCheck()
-          // The next bound is never lower than this one, but is slower to compute.
-          || index <= server.legalCommitIndex()
-          || index <= server.maxLegalCommitIndex()
-          || facts.committed.mayApply(index, server.log.termAt(index))) {
-        return;
-      }
-      Evidence fallback = evidenceAbout(server, ViolationKind.APPLIED_UNCOMMITTED, index);
-      AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
-      reportViolation(
-          server.leadership().term > announced.term()
-              ? diagnoseEarlyCommit(server, index, fallback)
-              : fallback.because(
-                  "in term %d, the leader has sent %s entries through index %d, with a leaderCommit of at most %d",
-                  announced.term(), server, announced.lastIndex(), announced.leaderCommit()));
-    }
-
-    private boolean canCheck() {
-      return facts.serverCount() > 1
-          && facts.areIndicesOneBased()
-          && facts.canReadSuccess()
-          && !facts.hasUnrecognizedRpcs()
-          && !facts.hasPartialAcks();
-    }
+  static List<Monitor> createMonitors() {
+    return List.of(new AppliedInOrder(), new StateMachineSafety());
   }
 
   /**

@@ -172,7 +172,7 @@ final class CandidateSuspicions {
         reportSuspicion(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
                 "it has %s, out of %d servers, yet it starts another election",
-                VoteRules.LeadersVotes.describeVotes(from, last.term), facts.serverCount())
+                VoteRules.describeVotes(from, last.term), facts.serverCount())
             .since(last.atNanos)
             .lastsWhile(() -> knowsNoLeaderSince(from, last.term));
       }

@@ -1,15 +1,14 @@
 package labkit.monitors;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.Plurals;
+import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
@@ -24,96 +23,10 @@ final class PersistenceRules {
 
   private PersistenceRules() {}
 
-  /**
-   * A server's term never decreases, even across restarts (Figure 2). It adopts a later term before
-   * replying (§5.1), unless it ignores a RequestVote because it has a live leader (§6). A rejection
-   * may echo the term of an old request.
-   *
-   * <p>Misses a term that falls and rises again between messages, unless the persisted state is
-   * JSON that starts with the term. Ignores replies whose term is missing or 0.
-   */
-  static final class TermsGrow extends Monitor
-      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
-
-    /**
-     * A request's later term, which the server's reply did not adopt. The first such reply is
-     * tolerated, because a handler may fill in the reply's term before it updates its own.
-     */
-    private record IgnoredTerm(int term, int incarnation, long replyEventNumber) {}
-
-    private final Map<Integer, IgnoredTerm> ignoredTerms = new HashMap<>();
-
-    @Override
-    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      // After a restart, a server sends requests only once it has started a new election.
-      if (from.hasRestarted() && rpc.term <= from.termBeforeRestart()) {
-        reportLostTerm(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
-      }
-    }
-
-    @Override
-    public void onEvent(Event event) {
-      switch (event) {
-        case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
-        case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
-          ServerFacts known = facts.server(server);
-          if (known.isUp() && known.hasRestarted() && term < known.termBeforeRestart()) {
-            reportLostTerm(known, "getState() returns term " + term);
-          }
-        }
-        default -> {}
-      }
-    }
-
-    private void onSaved(ServerFacts server) {
-      int savedTerm = server.savedState().term();
-      int previousTerm = server.previousSavedState().term();
-      // The field was recognized only by name, so check that it really holds currentTerm.
-      boolean isCurrentTermField = previousTerm == server.maxTermSent();
-      if (isCurrentTermField && savedTerm >= 0 && savedTerm < previousTerm) {
-        reportViolation(server, ViolationKind.TERM_DECREASED, previousTerm, savedTerm)
-            .because("it persisted the lower term, but terms must never decrease");
-      }
-    }
-
-    @Override
-    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      int term = rpc.replyTerm();
-      boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isVoteGranted();
-      if (term <= 0 || (echoesRequestTerm && term < rpc.receiverMaxRepliedTerm())) {
-        return;
-      }
-      if (receiver.hasRestarted() && term < receiver.termBeforeRestart()) {
-        reportLostTerm(receiver, "it replies with term " + term);
-      } else if (term < rpc.receiverMaxRepliedTerm()) {
-        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.receiverMaxRepliedTerm(), term)
-            .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
-      } else {
-        checkTermAdopted(rpc, receiver);
-      }
-    }
-
-    private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
-      int term = rpc.replyTerm();
-      IgnoredTerm ignored = ignoredTerms.get(receiver.id);
-      if (ignored != null && ignored.incarnation == receiver.incarnation() && term < ignored.term) {
-        if (rpc.deliveryEventNumber() > ignored.replyEventNumber) {
-          reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
-              .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
-        }
-      } else if (term < rpc.term && (rpc.isFromLeader() || rpc.isVoteGranted())) {
-        ignoredTerms.put(
-            receiver.id, new IgnoredTerm(rpc.term, receiver.incarnation(), facts.eventNumber()));
-      }
-    }
-
-    private void reportLostTerm(ServerFacts server, String observation) {
-      reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
-          .because(
-              "before the restart it was in term %d; now %s",
-              server.termBeforeRestart(), observation)
-          .harms(Harm.DATA_OVER_RESTART);
-    }
+  static List<Monitor> createMonitors() {
+    return List.of(
+        new SavedFirst().identifiedAs(RuleId.SAVED_FIRST),
+        new SavedTermAndVote().identifiedAs(RuleId.SAVED_TERM_AND_VOTE));
   }
 
   /**

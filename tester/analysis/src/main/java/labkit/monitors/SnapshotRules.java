@@ -2,6 +2,7 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
@@ -19,6 +20,10 @@ import labkit.monitors.facts.ServerFacts;
 final class SnapshotRules {
 
   private SnapshotRules() {}
+
+  static List<Monitor> createMonitors(AppliedOperations operations) {
+    return List.of(new SnapshotsKept(operations), new EmptySnapshots(operations));
+  }
 
   /**
    * Once a server has persisted a snapshot, every later write includes a snapshot, because the

@@ -3,10 +3,13 @@ package labkit.monitors;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.events.Harm;
+import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
@@ -15,10 +18,29 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on voting and leadership. A server's incarnation changes when it restarts. */
+/** Invariants on terms, votes and leaders. A server's incarnation changes when it restarts. */
 final class VoteRules {
 
   private VoteRules() {}
+
+  static List<Monitor> createMonitors() {
+    return List.of(
+        new OneVote().identifiedAs(RuleId.ONE_VOTE),
+        new LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES),
+        new OneLeader().identifiedAs(RuleId.ONE_LEADER),
+        new SaidToLead(),
+        new TermsGrow().identifiedAs(RuleId.TERMS_GROW),
+        new UpToDateVotes().identifiedAs(RuleId.UP_TO_DATE_VOTES));
+  }
+
+  static String describeVotes(ServerFacts candidate, int term) {
+    Set<Integer> votes = candidate.voters(term);
+    if (votes.equals(Set.of(candidate.id))) {
+      return "its own vote";
+    }
+    return (votes.size() == 1 ? "the vote of " : "the votes of ")
+        + votes.stream().map(server -> "S" + server).collect(Collectors.joining(" and "));
+  }
 
   /**
    * A server votes for at most one candidate per term (§5.2), even across restarts (Figure 2). A
@@ -95,15 +117,6 @@ final class VoteRules {
               evidenceAbout(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, earlierTerm))
           .orElseGet(() -> evidenceAbout(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
-
-    static String describeVotes(ServerFacts candidate, int term) {
-      Set<Integer> votes = candidate.voters(term);
-      if (votes.equals(Set.of(candidate.id))) {
-        return "its own vote";
-      }
-      return (votes.size() == 1 ? "the vote of " : "the votes of ")
-          + votes.stream().map(server -> "S" + server).collect(Collectors.joining(" and "));
-    }
   }
 
   /**
@@ -146,7 +159,7 @@ final class VoteRules {
       reportViolation(server, ViolationKind.CLAIMED_LEADERSHIP, claim.term)
           .because(
               "getState() returns isLeader = true, but in this term it has only %s and has sent no AppendEntries",
-              LeadersVotes.describeVotes(server, claim.term))
+              describeVotes(server, claim.term))
           .since(claim.sinceNanos)
           .lastsWhile(
               () -> claims.containsKey(server.id) && isUnfounded(server, claims.get(server.id)));
@@ -183,7 +196,99 @@ final class VoteRules {
     }
 
     private static String describeLeader(ServerFacts server, int term) {
-      return "S%d (%s)".formatted(server.id, LeadersVotes.describeVotes(server, term));
+      return "S%d (%s)".formatted(server.id, describeVotes(server, term));
+    }
+  }
+
+  /**
+   * A server's term never decreases, even across restarts (Figure 2). It adopts a later term before
+   * replying (§5.1), unless it ignores a RequestVote because it has a live leader (§6). A rejection
+   * may echo the term of an old request.
+   *
+   * <p>Misses a term that falls and rises again between messages, unless the persisted state is
+   * JSON that starts with the term. Ignores replies whose term is missing or 0.
+   */
+  static final class TermsGrow extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
+
+    /**
+     * A request's later term, which the server's reply did not adopt. The first such reply is
+     * tolerated, because a handler may fill in the reply's term before it updates its own.
+     */
+    private record IgnoredTerm(int term, int incarnation, long replyEventNumber) {}
+
+    private final Map<Integer, IgnoredTerm> ignoredTerms = new HashMap<>();
+
+    @Override
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      // After a restart, a server sends requests only once it has started a new election.
+      if (from.hasRestarted() && rpc.term <= from.termBeforeRestart()) {
+        reportLostTerm(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
+      }
+    }
+
+    @Override
+    public void onEvent(Event event) {
+      switch (event) {
+        case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
+        case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
+          ServerFacts known = facts.server(server);
+          if (known.isUp() && known.hasRestarted() && term < known.termBeforeRestart()) {
+            reportLostTerm(known, "getState() returns term " + term);
+          }
+        }
+        default -> {}
+      }
+    }
+
+    private void onSaved(ServerFacts server) {
+      int savedTerm = server.savedState().term();
+      int previousTerm = server.previousSavedState().term();
+      // The field was recognized only by name, so check that it really holds currentTerm.
+      boolean isCurrentTermField = previousTerm == server.maxTermSent();
+      if (isCurrentTermField && savedTerm >= 0 && savedTerm < previousTerm) {
+        reportViolation(server, ViolationKind.TERM_DECREASED, previousTerm, savedTerm)
+            .because("it persisted the lower term, but terms must never decrease");
+      }
+    }
+
+    @Override
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      int term = rpc.replyTerm();
+      boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isVoteGranted();
+      if (term <= 0 || (echoesRequestTerm && term < rpc.receiverMaxRepliedTerm())) {
+        return;
+      }
+      if (receiver.hasRestarted() && term < receiver.termBeforeRestart()) {
+        reportLostTerm(receiver, "it replies with term " + term);
+      } else if (term < rpc.receiverMaxRepliedTerm()) {
+        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.receiverMaxRepliedTerm(), term)
+            .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
+      } else {
+        checkTermAdopted(rpc, receiver);
+      }
+    }
+
+    private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
+      int term = rpc.replyTerm();
+      IgnoredTerm ignored = ignoredTerms.get(receiver.id);
+      if (ignored != null && ignored.incarnation == receiver.incarnation() && term < ignored.term) {
+        if (rpc.deliveryEventNumber() > ignored.replyEventNumber) {
+          reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
+              .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
+        }
+      } else if (term < rpc.term && (rpc.isFromLeader() || rpc.isVoteGranted())) {
+        ignoredTerms.put(
+            receiver.id, new IgnoredTerm(rpc.term, receiver.incarnation(), facts.eventNumber()));
+      }
+    }
+
+    private void reportLostTerm(ServerFacts server, String observation) {
+      reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
+          .because(
+              "before the restart it was in term %d; now %s",
+              server.termBeforeRestart(), observation)
+          .harms(Harm.DATA_OVER_RESTART);
     }
   }
 
@@ -204,7 +309,7 @@ final class VoteRules {
       int lastIndex =
           lastIndexKnownBefore(rpc.firstVoteRequest().deliveryEventNumber(), receiver.log);
       int lastTerm = receiver.log.termAt(lastIndex);
-      if (lastIndex > 0 && isCandidateBehind(rpc, lastIndex, lastTerm)) {
+      if (lastIndex > 0 && rpc.isCandidateBehind(lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
             .involvingEntries(lastIndex, rpc.lastIndex)
             .because(
@@ -220,7 +325,7 @@ final class VoteRules {
           && 0 < snapshot.lastIndex
           && snapshot.lastIndex < lastIndex
           && voter.log.hadEntryBefore(lastIndex, snapshot.deliveryEventNumber())
-          && !isCandidateBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
+          && !rpc.isCandidateBehind(snapshot.lastIndex, snapshot.lastTerm)) {
         return evidenceAbout(
             voter,
             ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
@@ -239,13 +344,13 @@ final class VoteRules {
       int truncatedAt = voter.shortAppendLastIndex();
       if (0 < truncatedAt
           && truncatedAt < lastIndex
-          && !isCandidateBehind(rpc, truncatedAt, voter.log.termAt(truncatedAt))) {
+          && !rpc.isCandidateBehind(truncatedAt, voter.log.termAt(truncatedAt))) {
         return evidenceAbout(
             voter, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, truncatedAt);
       }
       int removedIndex = voter.log.lastRemovedIndex();
       return removedIndex > lastIndex
-              && !isCandidateBehind(rpc, removedIndex, voter.log.formerTermAt(removedIndex))
+              && !rpc.isCandidateBehind(removedIndex, voter.log.formerTermAt(removedIndex))
           ? evidenceAbout(
               voter, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removedIndex)
           : evidenceAbout(voter, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
@@ -257,12 +362,6 @@ final class VoteRules {
         index--;
       }
       return index;
-    }
-
-    /** Whether the candidate's log is less up to date than one that contains this entry. */
-    static boolean isCandidateBehind(RaftExchange candidate, int index, int term) {
-      return candidate.lastTerm < term
-          || (candidate.lastTerm == term && candidate.lastIndex < index);
     }
   }
 }

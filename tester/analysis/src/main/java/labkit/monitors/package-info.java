@@ -4,7 +4,7 @@
  * report what a correct run rarely does.
  *
  * <p>Start with {@link labkit.monitors.VoteRules} for an example, and {@link
- * labkit.monitors.AllMonitors} for the full list. Events flow from {@link labkit.events.EventLog}
+ * labkit.monitors.AllMonitors} for their order. Events flow from {@link labkit.events.EventLog}
  * through {@link labkit.monitors.GuardedMonitors} and {@link labkit.monitors.ClusterMonitors} to
  * one {@link labkit.monitors.MonitorRunner} per group.
  */

@@ -23,6 +23,11 @@ public final class ClerkRules {
 
   private ClerkRules() {}
 
+  public static List<Monitor> createMonitors(
+      AppliedOperations operations, RequestNumbers requestIds) {
+    return List.of(new ClerkAnswers(operations, requestIds), new CounterAnswers());
+  }
+
   /**
    * A clerk reports the true outcome: OK only if the Put was executed, ErrVersion only if it was
    * not, and ErrMaybe only if it was sent more than once. A Get reflects every Put that returned
@@ -31,7 +36,7 @@ public final class ClerkRules {
    * <p>Results that are wrong only in combination are left to the linearizability checker.
    * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
    */
-  public static final class ClerkAnswers extends Monitor
+  static final class ClerkAnswers extends Monitor
       implements Listener.AnyEvent, Monitor.SingleGroup {
 
     /** A call, when it began, and the version that its key had certainly reached by then. */
@@ -46,7 +51,7 @@ public final class ClerkRules {
     /** How many times each operation was called, by its text. */
     private final Map<String, Integer> callCounts = new HashMap<>();
 
-    public ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
+    ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
       this.operations = operations;
       this.requestIds = requestIds;
     }
@@ -172,7 +177,7 @@ public final class ClerkRules {
    * <p>Needs the test's Inc, Null and Dec objects in the log, and skips a call during which the
    * server crashed. Misses a result that belongs to a concurrent Inc.
    */
-  public static final class CounterAnswers extends Monitor
+  static final class CounterAnswers extends Monitor
       implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
     /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */

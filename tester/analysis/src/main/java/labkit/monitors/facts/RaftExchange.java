@@ -110,6 +110,11 @@ public final class RaftExchange extends RaftMessage {
     return isSnapshot() || hasKnownEntries() ? super.lastCoveredIndex() : MessageFields.UNKNOWN;
   }
 
+  /** Whether this RequestVote's log is less up to date than one that has this entry (§5.4.1). */
+  public boolean isCandidateBehind(int entryIndex, int entryTerm) {
+    return lastTerm < entryTerm || (lastTerm == entryTerm && lastIndex < entryIndex);
+  }
+
   // ---- The reply
 
   void setReply(MessageJson json) {
