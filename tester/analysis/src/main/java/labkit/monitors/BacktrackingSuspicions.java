@@ -37,7 +37,7 @@ final class BacktrackingSuspicions {
     private final Map<Link, Accepted> lastAccepted = new HashMap<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       if (rpc.isFromLeader() && rpc.isAccepted()) {
         lastAccepted.put(rpc.link(), new Accepted(rpc, facts.nowNanos()));
       }
@@ -125,7 +125,7 @@ final class BacktrackingSuspicions {
     private final Map<Link, Steps> steps = new HashMap<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       if (!rpc.isRejectedForLogMismatch() || rpc.prevLogIndex <= 0) {
         steps.remove(rpc.link());
         return;
@@ -139,7 +139,7 @@ final class BacktrackingSuspicions {
     }
 
     @Override
-    public void onRequestSent(RaftExchange rpc, ServerFacts requester) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts sender) {
       Steps last = steps.get(rpc.link());
       if (last == null || last.rejectedNanos < 0 || !rpc.isFromLeader()) {
         return;
@@ -154,7 +154,7 @@ final class BacktrackingSuspicions {
       }
       steps.put(rpc.link(), new Steps(last.rejected, -1, last.count + 1, last.sinceNanos));
       if (last.count + 1 == SLOW_STEPS_TO_REPORT) {
-        reportSuspicion(requester, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
+        reportSuspicion(sender, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
             .because(
                 "S%d has rejected every prevLogIndex from %d down to %d, starting at %.3f s, and each retry waited for the next heartbeat",
                 rpc.to,
@@ -183,7 +183,7 @@ final class BacktrackingSuspicions {
     private final Map<Link, Acknowledged> lastAcknowledged = new HashMap<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Link link = rpc.link();
       Acknowledged last = lastAcknowledged.get(link);
       if (rpc.isSnapshot() && rpc.isAccepted() && rpc.lastIndex > 0) {
@@ -200,7 +200,7 @@ final class BacktrackingSuspicions {
     }
 
     @Override
-    public void onRequestSent(RaftExchange rpc, ServerFacts requester) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts sender) {
       Link link = rpc.link();
       Acknowledged last = lastAcknowledged.get(link);
       if (last == null
@@ -212,12 +212,12 @@ final class BacktrackingSuspicions {
       int resends = last.resends + 1;
       lastAcknowledged.put(
           link, new Acknowledged(last.term, last.lastIncludedIndex, last.atNanos, resends));
-      boolean hasMoreToSend = requester.log.lastIndex() > last.lastIncludedIndex;
+      boolean hasMoreToSend = sender.log.lastIndex() > last.lastIncludedIndex;
       if (resends >= RESENDS_TO_REPORT
           && hasMoreToSend
           && facts.nowNanos() - last.atNanos > RESENDING_NANOS_TO_REPORT) {
         ServerFacts follower = facts.server(rpc.to);
-        reportSuspicion(requester, ViolationKind.SNAPSHOT_RESENT, follower, last.lastIncludedIndex)
+        reportSuspicion(sender, ViolationKind.SNAPSHOT_RESENT, follower, last.lastIncludedIndex)
             .because(
                 "it was resent %d times after the reply arrived; entry %d should come next, so check that"
                     + " the reply advances nextIndex",

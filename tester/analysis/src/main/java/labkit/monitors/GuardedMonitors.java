@@ -29,7 +29,7 @@ public final class GuardedMonitors implements EventListener {
   /**
    * Creates the monitors for one run.
    *
-   * @param pace whether servers may pause for a long time, which rules out monitors with timeouts
+   * @param pace whether servers may pause for a long time, which rules out most timing checks
    * @param noteSink receives a line for the user whenever a monitor is disabled
    */
   public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {

@@ -41,21 +41,17 @@ final class LeaderSuspicions {
     private final Map<Integer, DueCommit> dueByLeader = new HashMap<>();
 
     /** An entry that should be committed, and how many AppendEntries have failed to announce it. */
-    private record DueCommit(int term, int index, long sinceNanos, int messages) {
-      DueCommit plusMessage() {
-        return new DueCommit(term, index, sinceNanos, messages + 1);
-      }
-    }
+    private record DueCommit(int term, int index, long sinceNanos, int messages) {}
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
-      DueCommit known = dueByLeader.get(requester.id);
-      if (rpc.term == requester.leadership().term
-          && requester.leadership().isCurrentTermReplicated()
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      DueCommit known = dueByLeader.get(sender.id);
+      if (rpc.term == sender.leadership().term
+          && sender.leadership().isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
         dueByLeader.put(
-            requester.id,
-            new DueCommit(rpc.term, requester.leadership().majorityIndex(), facts.nowNanos(), 0));
+            sender.id,
+            new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nowNanos(), 0));
       }
     }
 
@@ -69,20 +65,19 @@ final class LeaderSuspicions {
         dueByLeader.remove(from.id);
         return;
       }
-      dueByLeader.put(from.id, due.plusMessage());
+      dueByLeader.put(
+          from.id, new DueCommit(due.term, due.index, due.sinceNanos, due.messages + 1));
       if (due.messages >= MESSAGES_TO_REPORT
           && facts.nowNanos() - due.sinceNanos > MAX_COMMIT_DELAY_NANOS) {
-        reportSuspicion(from, kindOf(from, due), due.index)
+        ViolationKind kind =
+            from.lastApplied() >= due.index
+                ? ViolationKind.COMMIT_NOT_ANNOUNCED
+                : ViolationKind.COMMIT_OVERDUE;
+        reportSuspicion(from, kind, due.index)
             .because("its AppendEntries still carry leaderCommit %d", rpc.leaderCommit)
             .since(due.sinceNanos);
         dueByLeader.remove(from.id);
       }
-    }
-
-    private static ViolationKind kindOf(ServerFacts leader, DueCommit entry) {
-      return leader.lastApplied() >= entry.index
-          ? ViolationKind.COMMIT_NOT_ANNOUNCED
-          : ViolationKind.COMMIT_OVERDUE;
     }
   }
 
@@ -229,8 +224,8 @@ final class LeaderSuspicions {
   }
 
   /**
-   * A leader sends far more than the ten heartbeats per second that Lab 3A allows. Messages that
-   * carry entries or a new commit index are not counted.
+   * A leader sends far more than the ten heartbeats per second that Lab 3A allows. A message that
+   * carries entries or a new commit index restarts the count.
    */
   static final class HeartbeatPace extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
@@ -243,7 +238,7 @@ final class LeaderSuspicions {
 
     /** A leader may retry immediately after a rejection. */
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       if (rpc.isRejectedForLogMismatch()) {
         heartbeats.end(rpc.link());
       }

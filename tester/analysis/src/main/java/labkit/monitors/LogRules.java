@@ -291,7 +291,7 @@ final class LogRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (!canCheck()
-          // The next bound is never lower than this one, but is slower to compute.
+          // A shortcut: maxLegalCommitIndex() is at least as high, but slower to compute.
           || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
           || facts.committed.mayApply(index, server.log.termAt(index))) {

@@ -35,7 +35,7 @@ public final class MonitorRunner implements EventListener {
     updater = new FactsUpdater(facts, monitors);
   }
 
-  /** Whether servers may be paused for a long time. If so, monitors with timeouts are not run. */
+  /** Whether servers may be paused for a long time. If so, most timing checks are skipped. */
   public enum Pace {
     STEADY,
     MAY_PAUSE

@@ -63,8 +63,7 @@ final class PersistenceRules {
       if (!rpc.isRequestVote()) {
         return;
       }
-      int electionCount =
-          from.campaignTerms().size() + (from.campaignTerms().contains(rpc.term) ? 0 : 1);
+      int electionCount = from.campaignTerms().size() + (from.isNewElection(rpc) ? 1 : 0);
       int saves = from.saveCountSinceStart();
       if (saves < electionCount) {
         reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
@@ -166,11 +165,15 @@ final class PersistenceRules {
       isVoteFieldConfirmed |=
           saved.term() == rpc.term && saved.vote() == from.id && ServerId.numberOf(from.id) > 0;
       if (isTermFieldConfirmed && saved.term() < rpc.term) {
-        reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
-            .because("the last term it persisted is %d", saved.term())
-            .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> from.savedState().term() < rpc.term);
+        reportUnpersistedTerm(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term);
       }
+    }
+
+    private void reportUnpersistedTerm(ServerFacts server, ViolationKind kind, int term) {
+      reportViolation(server, kind, term)
+          .because("the last term it persisted is %d", server.savedState().term())
+          .harms(Harm.DATA_IN_CRASH)
+          .lastsWhile(() -> server.savedState().term() < term);
     }
 
     @Override
@@ -206,10 +209,7 @@ final class PersistenceRules {
       }
       int repliedTerm = rpc.isVoteGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
       if (repliedTerm > saved.term()) {
-        reportViolation(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm)
-            .because("the last term it persisted is %d", saved.term())
-            .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> receiver.savedState().term() < repliedTerm);
+        reportUnpersistedTerm(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm);
       } else if (isVoteFieldConfirmed
           && rpc.isVoteGrantedInTerm()
           && saved.term() == rpc.term

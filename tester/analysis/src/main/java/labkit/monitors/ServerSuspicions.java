@@ -37,11 +37,13 @@ final class ServerSuspicions {
       implements Listener.RequestDelivered, Listener.AnyEvent {
 
     private static final Pattern REVERSED_RANGE_MESSAGE =
-        Pattern.compile("fromIndex\\((\\d+)\\) > toIndex\\((\\d+)\\)");
+        Pattern.compile("fromIndex\\(\\d+\\) > toIndex\\(\\d+\\)");
     private static final Pattern INDEX_IN_MESSAGE =
         Pattern.compile("(?:Index|index|fromIndex|Index:|toIndex) ?=? ?(-?\\d+)");
     private static final Pattern SIZE_IN_MESSAGE = Pattern.compile("(?:length|Size:?) (\\d+)");
     private static final int UNKNOWN = -1;
+
+    /** An exception arrives as text, so the service's code is recognized by its file's name. */
     private static final Pattern SERVICE_STACK_FRAME =
         Pattern.compile(" at (Kv|KV|Rsm|RSM)\\w*\\.java");
 

@@ -1,5 +1,6 @@
 package labkit.monitors;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -46,11 +47,8 @@ final class SnapshotRules {
      */
     private record SavedLog(int snapshotIndex, boolean wasTrimmedEarly) {}
 
-    /** By server, the last index of every snapshot that it has persisted. */
+    /** By server, the last index of every snapshot that it has persisted; negative if unknown. */
     private final Map<Integer, Set<Integer>> snapshotIndexes = new HashMap<>();
-
-    /** The servers that have persisted a snapshot whose last index is unknown. */
-    private final Set<Integer> serversWithUnknownIndex = new HashSet<>();
 
     private final AppliedOperations operations;
 
@@ -84,11 +82,9 @@ final class SnapshotRules {
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
       if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && shrinkBytes > 0)) {
-        int snapshotIndex = server.savedSnapshotIndex();
-        if (snapshotIndex < 0) {
-          serversWithUnknownIndex.add(saved.server());
-        }
-        snapshotIndexes.computeIfAbsent(saved.server(), _ -> new HashSet<>()).add(snapshotIndex);
+        snapshotIndexes
+            .computeIfAbsent(server.id, _ -> new HashSet<>())
+            .add(server.savedSnapshotIndex());
       }
       // A changed vote can also shrink the state, and an empty log has nothing to lose.
       boolean hadEntries =
@@ -101,19 +97,22 @@ final class SnapshotRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      if (!rpc.isSnapshot()) {
+        return;
+      }
       int snapshotBytes = from.savedState().snapshotBytes();
-      if (rpc.isSnapshot() && rpc.bytes < snapshotBytes) {
+      if (rpc.bytes < snapshotBytes) {
         reportSuspicion(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
             .because(
                 "it sends %,d of %,d bytes as if they were the whole snapshot",
                 rpc.bytes, snapshotBytes)
             .harms(Harm.DATA);
       }
-      if (!rpc.isSnapshot() || serversWithUnknownIndex.contains(from.id)) {
+      Set<Integer> indexes = snapshotIndexes.getOrDefault(from.id, Set.of());
+      if (indexes.isEmpty() || Collections.min(indexes) < 0) {
         return;
       }
-      Set<Integer> indexes = snapshotIndexes.getOrDefault(from.id, Set.of());
-      int newest = indexes.stream().mapToInt(index -> index).max().orElse(Integer.MAX_VALUE);
+      int newest = Collections.max(indexes);
       if (rpc.lastIndex > newest) {
         reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.lastIndex, newest)
             .because("S%d will never receive the entries in between", rpc.to)
@@ -131,7 +130,7 @@ final class SnapshotRules {
       if (server.lastApplied() == 0
           && index != 1
           && !server.hasRestoredSnapshot()
-          && !operations.isEmptyAt(index - 1)) { // otherwise an empty snapshot is correct
+          && !operations.isStoreEmptyAt(index - 1)) { // otherwise an empty snapshot is correct
         reportViolation(server, ViolationKind.STARTED_WITHOUT_SNAPSHOT, index);
       }
     }
@@ -168,7 +167,7 @@ final class SnapshotRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       Integer snapshotIndex = emptySnapshotIndexes.remove(server.id);
-      if (snapshotIndex != null && operations.hasDataAt(snapshotIndex)) {
+      if (snapshotIndex != null && operations.hasStoredDataAt(snapshotIndex)) {
         reportViolation(server, ViolationKind.EMPTY_SNAPSHOT, snapshotIndex)
             .because(
                 "Puts were executed before that index; check that the service's snapshot()"

@@ -114,7 +114,7 @@ final class VotingSuspicions {
    */
   static final class LeaderCampaigns extends Monitor implements Listener.RequestSent {
 
-    /** Shorter than any election timeout, so the server cannot have stepped down and timed out. */
+    /** Too short for a server with a typical election timeout to step down and time out. */
     private static final long RECENT_NANOS = 120_000_000;
 
     private final Map<Integer, Long> lastLeaderRpcNanos = new HashMap<>();

@@ -4,9 +4,9 @@
  * report what a correct run rarely does.
  *
  * <p>Start with {@link labkit.monitors.VoteRules} for an example, and {@link
- * labkit.monitors.AllMonitors} for their order. Events flow from {@link labkit.events.EventLog}
- * through {@link labkit.monitors.GuardedMonitors} and {@link labkit.monitors.ClusterMonitors} to
- * one {@link labkit.monitors.MonitorRunner} per group.
+ * labkit.monitors.AllMonitors} for which monitors run. Events flow from {@link
+ * labkit.events.EventLog} through {@link labkit.monitors.GuardedMonitors} and {@link
+ * labkit.monitors.ClusterMonitors} to one {@link labkit.monitors.MonitorRunner} per group.
  */
 @NullMarked
 package labkit.monitors;

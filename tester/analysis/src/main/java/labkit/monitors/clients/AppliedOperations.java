@@ -90,12 +90,13 @@ public final class AppliedOperations extends Monitor
     return result;
   }
 
-  public boolean hasLog() {
+  /** Whether any server has applied an entry, which never happens in Lab 2. */
+  boolean hasLog() {
     return results.size() > 1;
   }
 
   /** Records a Put that was executed by a server without a log (Lab 2). */
-  public void markExecuted(KvOperation put) {
+  void markExecuted(KvOperation put) {
     executedPuts.add(put.describe());
   }
 
@@ -118,21 +119,20 @@ public final class AppliedOperations extends Monitor
   }
 
   /** Whether the store certainly has data after the entry at this index. */
-  public boolean hasDataAt(int index) {
+  public boolean hasStoredDataAt(int index) {
     return index >= firstDataIndex;
   }
 
   /** Whether the store is certainly empty after the entry at this index. */
-  public boolean isEmptyAt(int index) {
+  public boolean isStoreEmptyAt(int index) {
     return (hasGets || hasPuts)
         && firstUnrecognizedEventNumber >= facts.eventNumber()
         && index < log.size()
         && IntStream.rangeClosed(1, index).allMatch(i -> log.get(i).size() == 1)
-        && !hasDataAt(index);
+        && !hasStoredDataAt(index);
   }
 
-  /** Records that a server rejected a Put that should have succeeded. */
-  void markRejected(KvOperation put) {
+  void markWronglyRejected(KvOperation put) {
     executedPuts.remove(put.describe());
   }
 

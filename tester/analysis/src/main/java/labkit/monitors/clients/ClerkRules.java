@@ -183,7 +183,9 @@ public final class ClerkRules {
     /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */
     private static final Pattern EMPTY_RECORD = Pattern.compile("(\\w+)\\[]");
 
+    /** Records in the lab's test sources (rsm.Counter), which the tester cannot import. */
     private static final List<String> OPERATION_TYPES = List.of("Inc", "Null", "Dec");
+
     private static final int MAX_RESULTS_SHOWN = 9;
 
     private record Submitted(String kind, int server, long eventNumber) {}

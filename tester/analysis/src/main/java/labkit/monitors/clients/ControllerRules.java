@@ -93,7 +93,7 @@ final class ControllerRules {
 
     private void onStepRequested(int server, ShardStep step) {
       List<Integer> assignedGroups =
-          configs.withNum(step.configNum()).stream()
+          configs.storedWithNum(step.configNum()).stream()
               .map(config -> config.groupOf(step.shard()))
               .filter(group -> group != StoredConfigs.Config.UNKNOWN)
               .toList();

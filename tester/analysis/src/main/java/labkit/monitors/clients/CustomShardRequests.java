@@ -22,8 +22,6 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
   /** Identifies duplicates of a request. */
   private record Fingerprint(int group, String method, int hash) {}
 
-  private record Request(Fingerprint fingerprint, MessageJson request) {}
-
   /** The numbers of the events in which a request first and last arrived. */
   private record Arrivals(long first, long last, MessageJson requestIfRepeated) {
     boolean spans(long eventNumber) {
@@ -34,7 +32,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
   /** By client, the key of its current Get or Put, or an empty string for other calls. */
   private final Map<Integer, String> currentKeys = new HashMap<>();
 
-  private final Map<Long, Request> inFlight = new HashMap<>();
+  private final Map<Long, Event.Sent> inFlight = new HashMap<>();
   private final Map<Fingerprint, Arrivals> arrived = new HashMap<>();
 
   /** By group, the number of the last event that sent a request that might move its shards. */
@@ -71,21 +69,19 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
       case Event.Called called -> currentKeys.put(called.client(), called.key());
       case Event.Sent sent when ShardStep.isCustomRequest(sent) && !isClerkOperation(sent) -> {
         hasAny = true;
-        int group = ServerId.groupOf(sent.to());
-        MessageJson request = sent.request();
-        int hash = Arrays.hashCode(request.bytes());
-        inFlight.put(sent.rpc(), new Request(new Fingerprint(group, sent.method(), hash), request));
-        notePossibleMove(group);
+        inFlight.put(sent.rpc(), sent);
+        notePossibleMove(ServerId.groupOf(sent.to()));
         // The reply might deliver shards to the sender's group.
         sent.from().server().ifPresent(it -> notePossibleMove(ServerId.groupOf(it)));
       }
       case Event.Sent _ -> facts.shardStep().ifPresent(step -> notePossibleMove(step.group()));
       case Event.Delivered(long rpc, int _) when inFlight.containsKey(rpc) -> {
-        Request request = inFlight.remove(rpc);
+        Event.Sent sent = inFlight.remove(rpc);
+        int hash = Arrays.hashCode(sent.request().bytes());
         arrived.merge(
-            request.fingerprint,
+            new Fingerprint(ServerId.groupOf(sent.to()), sent.method(), hash),
             new Arrivals(facts.eventNumber(), facts.eventNumber(), MessageJson.NONE),
-            (before, now) -> new Arrivals(before.first, now.last, request.request));
+            (before, now) -> new Arrivals(before.first, now.last, sent.request()));
       }
       case Event.Lost(long rpc, Caller _, Event.Loss _) -> inFlight.remove(rpc);
       default -> {}

@@ -173,7 +173,7 @@ public final class ServiceAnswers extends Monitor
               && expected.equals(List.of(KvModelState.OK))
               && applications.stream().allMatch(it -> it.eventNumber >= request.eventNumber);
       if (isWronglyRejected) {
-        operations.markRejected(operation);
+        operations.markWronglyRejected(operation);
       }
       ServerFacts server = facts.server(request.server);
       Evidence evidence =

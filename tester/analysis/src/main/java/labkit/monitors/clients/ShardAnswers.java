@@ -25,7 +25,6 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
   private record Executed(int server, long nanos) {}
 
   private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
-
   private final Map<String, Executed> executionByPutText = new HashMap<>();
 
   /** Puts that were called twice or duplicated by the network. */

@@ -76,7 +76,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         .filter(_ -> !customRequests.hasAny())
         .filter(shard -> !key.isEmpty() && shard.refusedSinceNanos != ShardFacts.NOT_REFUSED)
         .filter(shard -> facts.nowNanos() - shard.refusedSinceNanos > MAX_MOVE_NANOS)
-        .map(shard -> UnservedShard.diagnose(shard, shard.refusingGroup, configs).headline);
+        .map(shard -> UnservedShard.diagnose(shard, configs).headline);
   }
 
   /** The group that appears to own this key's shard. */
@@ -213,8 +213,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     } else if (!operation.isPut()) {
       MessageFields reply = request.replyFields();
       long version = request.isOk() ? reply.number("version") : 0;
-      checkLostPut(
-          request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
+      checkLostPut(request, shard, operation, Optional.of(reply.text("value").orElse("")), version);
     }
     shard.servingGroup = request.group();
     shard.lastServedReplyEventNumber = facts.eventNumber();
@@ -231,8 +230,8 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         && reportedShards.add(shard.number)) {
       Evidence cause =
           customRequests.hasAny()
-              ? UnservedShard.explainWithoutSteps(shard.number, request.server)
-              : UnservedShard.explain(shard, request.server, configs);
+              ? UnservedShard.describeLongOutage(shard.number, request.server)
+              : UnservedShard.diagnoseLongOutage(shard, request.server, configs);
       reportSuspicion(cause)
           .inShard(shard.number)
           .since(shard.refusedSinceNanos)

@@ -90,19 +90,18 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   }
 
   /** When this configuration was last put, or 0 if never. */
-  long publishedNanos(int num) {
+  long lastPutNanos(int num) {
     return lastPutNanos.getOrDefault(num, 0L);
   }
 
-  /** The newest configuration, if {@link #isPublished} holds for it. */
-  Optional<Config> published() {
+  Optional<Config> newestIfPublished() {
     return stored.stream()
         .max(Comparator.comparingInt(Config::num))
         .filter(config -> isPublished(config.num));
   }
 
-  /** The stored configurations with this number. Competing controllers may store several. */
-  List<Config> withNum(int num) {
+  /** Competing controllers may store several configurations with the same number. */
+  List<Config> storedWithNum(int num) {
     return stored.stream().filter(config -> config.num == num).toList();
   }
 
@@ -116,9 +115,8 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
 
   private void onStoreEvent(Event event, ClientExchange request, KvOperation operation) {
     if (event instanceof Event.Sent && operation.isPut()) {
-      Optional<Config> config = newestIn(operation.value());
-      config.ifPresent(it -> attemptedNums.add(it.num));
-      hasUnrecognizedValues |= config.isEmpty();
+      newestIn(operation.value())
+          .ifPresentOrElse(it -> attemptedNums.add(it.num), () -> hasUnrecognizedValues = true);
     } else if (event instanceof Event.Answered && !operation.isPut()) {
       MessageFields reply = request.replyFields();
       reply

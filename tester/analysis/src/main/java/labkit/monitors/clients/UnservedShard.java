@@ -17,23 +17,19 @@ final class UnservedShard {
   private UnservedShard() {}
 
   /** Blames a controller if the stored configurations show its mistake, or else the group. */
-  static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
-    return controllerFault(shard, configs).orElseGet(() -> groupFaultOf(shard, askedGroup));
+  static Evidence diagnose(ShardFacts shard, StoredConfigs configs) {
+    return controllerFault(shard, configs).orElseGet(() -> groupFault(shard));
   }
 
   /** Like {@link #diagnose}, for a 10 s outage. {@code server} sent the last ErrWrongGroup. */
-  static Evidence explain(ShardFacts shard, int server, StoredConfigs configs) {
-    int askedGroup = ServerId.groupOf(server);
-    Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
-    boolean usesWrongOwner =
-        lastStep.flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move)).isPresent();
-    Optional<Evidence> fault = controllerFault(shard, configs);
-    Evidence groupFault = groupFaultOf(shard, askedGroup);
+  static Evidence diagnoseLongOutage(ShardFacts shard, int server, StoredConfigs configs) {
+    Evidence cause = diagnose(shard, configs);
+    Evidence groupFault = groupFault(shard);
     // The headline about a missing install already names the group that refuses the shard.
     boolean addsGroupFault =
-        fault.filter(it -> it.kind != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
-    return fault
-        .orElse(groupFault)
+        cause.kind != groupFault.kind && cause.kind != ViolationKind.INSTALL_NEVER_REQUESTED;
+    boolean usesWrongOwner = cause.kind == ViolationKind.MOVED_FROM_WRONG_GROUP;
+    return cause
         .because(
             "%srequests for the shard have gone unanswered for 10 s%s",
             addsGroupFault ? groupFault.headline + "; " : "",
@@ -41,8 +37,8 @@ final class UnservedShard {
         .involving(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
-  /** For solutions that move shards with custom RPCs, whose steps are unknown. */
-  static Evidence explainWithoutSteps(int shardNumber, int server) {
+  /** Gives no cause, because the solution moves shards with custom RPCs whose steps are unknown. */
+  static Evidence describeLongOutage(int shardNumber, int server) {
     return Evidence.of(ViolationKind.SHARD_UNSERVED, shardNumber)
         .because(
             "requests for the shard have gone unanswered for 10 s; the last"
@@ -62,7 +58,7 @@ final class UnservedShard {
                 .map(move -> Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, move.configNum())))
         .or(() ->
             configs
-                .published()
+                .newestIfPublished()
                 .filter(it -> lastStep.isPresent() && !isWhereAssigned(lastStep.get(), it))
                 .map(it ->
                     Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, it.num(), shard.number)));
@@ -80,7 +76,7 @@ final class UnservedShard {
     }
     boolean isInstallMissing =
         shard.deliveredInstalls.stream().noneMatch(install -> install.step().configNum() >= num)
-            && configs.publishedNanos(num) > firstFreeze.at().nanos();
+            && configs.lastPutNanos(num) > firstFreeze.at().nanos();
     return Optional.of(
         isInstallMissing
             ? Evidence.of(ViolationKind.INSTALL_NEVER_REQUESTED, freeze.shard(), freeze.group())
@@ -93,23 +89,23 @@ final class UnservedShard {
         || (lastStep.kind() == ShardStep.Kind.INSTALL && assigned == lastStep.group());
   }
 
-  private static Evidence groupFaultOf(ShardFacts shard, int askedGroup) {
+  private static Evidence groupFault(ShardFacts shard) {
     Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
-    int shardNumber = shard.number;
     if (lastStep.isEmpty()) {
-      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, askedGroup, shardNumber);
+      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, shard.refusingGroup, shard.number);
     }
     int group = lastStep.get().group();
     if (lastStep.get().kind() == ShardStep.Kind.FREEZE) {
-      return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, shardNumber, group);
+      return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, shard.number, group);
     }
-    if (group == askedGroup && shard.isRefusedBeforeFirstApply) {
+    if (group == shard.refusingGroup && shard.isRefusedBeforeFirstApply) {
       // The server has applied nothing since it started. Its old entries commit only along with a
       // new one (§5.4.2), so refusing requests without submitting them to Raft keeps it stuck.
-      return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, shardNumber);
+      return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, shard.number);
     }
-    return group == askedGroup
-        ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, shardNumber)
-        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, askedGroup, shardNumber, group);
+    return group == shard.refusingGroup
+        ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, shard.number)
+        : Evidence.of(
+            ViolationKind.CLERKS_ASK_WRONG_GROUP, shard.refusingGroup, shard.number, group);
   }
 }

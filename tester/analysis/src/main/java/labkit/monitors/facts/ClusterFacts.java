@@ -66,7 +66,7 @@ public final class ClusterFacts {
     return nowNanos - (unpausedNanos - earlierNanos);
   }
 
-  /** True for about one event every 100 ms. Monitors check their timeouts only then. */
+  /** True for about one event every 100 ms. A cheap way for a monitor to poll a timeout. */
   public boolean isPeriodicCheckDue() {
     return isPeriodicCheckDue;
   }
@@ -149,7 +149,7 @@ public final class ClusterFacts {
     return violationLog.latest();
   }
 
-  /** Proven violations first, then suspected ones, each in chronological order. */
+  /** Certain violations first, then suspected ones, each in the order of detection. */
   public List<Violation> violations() {
     return violationLog.all();
   }

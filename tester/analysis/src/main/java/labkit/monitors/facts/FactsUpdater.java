@@ -10,10 +10,7 @@ import labkit.timeline.PreVoteDetector;
 import labkit.timeline.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Applies each event to the {@link ClusterFacts} and notifies the monitors. Nothing else changes
- * the facts.
- */
+/** Applies each event to the {@link ClusterFacts} and notifies the monitors. */
 public final class FactsUpdater {
 
   private final ClusterFacts facts;

@@ -8,6 +8,7 @@ import labkit.events.Event;
  */
 public interface Listener {
 
+  /** If a leader sent the request, its {@link Leadership} already reflects it. */
   interface RequestSent {
     void onRequestSent(RaftExchange rpc, ServerFacts from);
   }

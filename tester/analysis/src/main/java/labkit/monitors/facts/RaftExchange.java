@@ -131,6 +131,7 @@ public final class RaftExchange extends RaftMessage {
     return isVoteGranted() && replyTerm() <= term;
   }
 
+  /** Whether the receiver has replied that it accepts the entries or the snapshot. */
   public boolean isAccepted() {
     return isReplySent
         && replyTerm() <= term

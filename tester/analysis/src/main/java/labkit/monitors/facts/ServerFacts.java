@@ -156,6 +156,7 @@ public final class ServerFacts extends MutableServerFacts {
     return isUp && incarnation == rpc.receiverIncarnation;
   }
 
+  /** Whether it found a nonempty snapshot on its disk at its start. */
   public boolean hasRestoredSnapshot() {
     return restoredSnapshotBytes != 0;
   }

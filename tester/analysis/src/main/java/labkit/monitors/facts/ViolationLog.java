@@ -3,6 +3,7 @@ package labkit.monitors.facts;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import labkit.events.Harm;
 import labkit.events.RuleId;
@@ -133,9 +134,7 @@ final class ViolationLog {
   /** Restarting without the unpersisted state turns potential harm into real harm. */
   void onServerStarted(int server) {
     for (Entry entry : entries) {
-      if (entry.needsCrashToHarm()
-          && entry.crashedServer != null
-          && entry.crashedServer == server) {
+      if (entry.needsCrashToHarm() && Objects.equals(entry.crashedServer, server)) {
         entry.evidence.harm = Harm.DATA_OVER_RESTART;
       }
     }

@@ -3,8 +3,8 @@
  *
  * <p>Start with {@link labkit.monitors.facts.Monitor} and {@link labkit.monitors.facts.Listener}.
  * Monitors read {@link labkit.monitors.facts.ClusterFacts} and {@link
- * labkit.monitors.facts.ServerFacts}, which only {@link labkit.monitors.facts.FactsUpdater} can
- * change, and report {@link labkit.monitors.facts.Evidence}.
+ * labkit.monitors.facts.ServerFacts}, which {@link labkit.monitors.facts.FactsUpdater} keeps up to
+ * date, and report {@link labkit.monitors.facts.Evidence}.
  */
 @NullMarked
 package labkit.monitors.facts;
