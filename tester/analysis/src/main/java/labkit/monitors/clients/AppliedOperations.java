@@ -43,6 +43,9 @@ public final class AppliedOperations extends Monitor
   /** When a command with no Get or Put in it was first applied, or MAX_VALUE if never. */
   private long firstUnrecognizedEventNumber = Long.MAX_VALUE;
 
+  /** The first entry that holds only Puts, one of which succeeded, or MAX_VALUE if none does. */
+  private long firstDataIndex = Long.MAX_VALUE;
+
   /** Whether clients send requests in an unrecognized format, which might be Puts. */
   private boolean hasCustomRequests;
 
@@ -54,6 +57,12 @@ public final class AppliedOperations extends Monitor
       log.add(command.operations());
       if (entryResults.isEmpty()) {
         firstUnrecognizedEventNumber = Math.min(firstUnrecognizedEventNumber, facts.eventNumber());
+      }
+      // An entry with both a Get and a Put need not be a batch: the Put may be a placeholder.
+      if (index < firstDataIndex
+          && entryResults.contains(KvModelState.OK)
+          && command.operations().stream().allMatch(KvOperation::isPut)) {
+        firstDataIndex = index;
       }
     }
   }
@@ -81,12 +90,13 @@ public final class AppliedOperations extends Monitor
     return result;
   }
 
-  public boolean hasLog() {
+  /** Whether any server has applied an entry, which never happens in Lab 2. */
+  boolean hasLog() {
     return results.size() > 1;
   }
 
   /** Records a Put that was executed by a server without a log (Lab 2). */
-  public void markExecuted(KvOperation put) {
+  void markExecuted(KvOperation put) {
     executedPuts.add(put.describe());
   }
 
@@ -108,23 +118,21 @@ public final class AppliedOperations extends Monitor
     return result;
   }
 
-  /** Whether a Put at or before this index succeeded. */
-  public boolean hasDataAt(int index) {
-    return IntStream.rangeClosed(1, Math.min(index, log.size() - 1))
-        .anyMatch(i -> results.get(i).equals(KvModelState.OK)); // only a Put has this result
+  /** Whether the store certainly has data after the entry at this index. */
+  public boolean hasStoredDataAt(int index) {
+    return index >= firstDataIndex;
   }
 
   /** Whether the store is certainly empty after the entry at this index. */
-  public boolean isEmptyAt(int index) {
+  public boolean isStoreEmptyAt(int index) {
     return (hasGets || hasPuts)
         && firstUnrecognizedEventNumber >= facts.eventNumber()
         && index < log.size()
         && IntStream.rangeClosed(1, index).allMatch(i -> log.get(i).size() == 1)
-        && !hasDataAt(index);
+        && !hasStoredDataAt(index);
   }
 
-  /** Records that a server rejected a Put that should have succeeded. */
-  void markRejected(KvOperation put) {
+  void markWronglyRejected(KvOperation put) {
     executedPuts.remove(put.describe());
   }
 
