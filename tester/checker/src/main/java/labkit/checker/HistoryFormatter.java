@@ -6,8 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Formats operations and times for explanations. Times have three decimals, or six if two different
- * times would otherwise look the same.
+ * Formats operations and times for explanations. Times have three decimals, or six if two calls or
+ * returns would otherwise appear to be simultaneous.
  */
 public final class HistoryFormatter {
 
@@ -17,7 +17,7 @@ public final class HistoryFormatter {
     this.decimals = decimals;
   }
 
-  /** Creates a formatter that is precise enough to tell these operations' times apart. */
+  /** Creates a formatter with as many decimals as these operations need. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
     // A stamp is the sequence number that uniquely identifies a call or return.
     Map<String, Long> stampByText = new HashMap<>();

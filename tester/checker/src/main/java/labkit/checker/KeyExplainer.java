@@ -62,12 +62,7 @@ final class KeyExplainer {
         history.stream().filter(it -> it.callStamp() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
 
-  /**
-   * Builds the explanation.
-   *
-   * @param otherKeys other keys whose histories are not linearizable
-   * @param conditions which faults the run had, to rule out causes; empty if unknown
-   */
+  /** {@code otherKeys} are also not linearizable. {@code conditions} is empty if unknown. */
   CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> conditions) {
     KeyOperation culprit =
         history.stream()
@@ -84,7 +79,7 @@ final class KeyExplainer {
           "the history before %s is linearizable (completed operations: %d)"
               .formatted(proof.returnTime(culprit), before));
     }
-    String commonCause = conditions.map(proof.kind::commonCause).orElseGet(proof.kind::commonCause);
+    String commonCause = proof.kind.commonCause(conditions);
     if (!commonCause.isEmpty()) {
       lines.add(CheckResult.COMMON_CAUSE_PREFIX + commonCause);
     }

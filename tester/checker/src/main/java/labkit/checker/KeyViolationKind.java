@@ -1,5 +1,6 @@
 package labkit.checker;
 
+import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -11,9 +12,7 @@ enum KeyViolationKind {
   TWO_VALUES(
       "two values for one version",
       "replicas applied different operations, or the same operations in a different order"),
-  WRONG_VALUE(
-      "wrong value",
-      "replicas applied different operations, or the same operations in a different order"),
+  WRONG_VALUE("wrong value", TWO_VALUES.commonCause),
   LOST_UPDATE(
       "lost update",
       "a leader replied before a majority had the entry, or a committed entry was deleted"),
@@ -29,9 +28,7 @@ enum KeyViolationKind {
   STALE_READ_OR_SPURIOUS_ERR_MAYBE(
       "stale read, or spurious ErrMaybe",
       "the clerk returns ErrMaybe when it receives no reply, instead of retrying"),
-  VERSION_WENT_BACKWARDS(
-      "version went backwards",
-      "a server serves a Get from its local state instead of going through the log"),
+  VERSION_WENT_BACKWARDS("version went backwards", STALE_READ.commonCause),
   READ_FROM_THE_FUTURE("read from the future", ""),
   WRITES_OUT_OF_ORDER("writes out of order", "a reply was delivered to the wrong caller"),
   NO_KEY_AFTER_CREATION(
@@ -39,9 +36,7 @@ enum KeyViolationKind {
   ERR_VERSION_WITHOUT_KEY("ErrVersion without the key", ""),
   SPURIOUS_ERR_VERSION(
       "spurious ErrVersion", "a Put was retried after it had already been executed"),
-  SPURIOUS_ERR_MAYBE(
-      "spurious ErrMaybe",
-      "the clerk returns ErrMaybe when it receives no reply, instead of retrying"),
+  SPURIOUS_ERR_MAYBE("spurious ErrMaybe", STALE_READ_OR_SPURIOUS_ERR_MAYBE.commonCause),
   CONTRADICTION("contradictory replies", "");
 
   private final String label;
@@ -56,18 +51,17 @@ enum KeyViolationKind {
     return label;
   }
 
-  /** The bug that usually causes this violation; empty if no single bug stands out. */
-  String commonCause() {
-    return commonCause;
-  }
-
-  /** The likely cause. For the three kinds that lost data can explain, it depends on the run. */
-  String commonCause(Set<RunCondition> conditions) {
+  /**
+   * The bug that usually causes this violation; empty if no single bug stands out. For the kinds
+   * that lost data can explain, it depends on the run's conditions, if those are known.
+   */
+  String commonCause(Optional<Set<RunCondition>> knownConditions) {
     boolean mayBeDataLoss =
         this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
-    if (!mayBeDataLoss) {
+    if (!mayBeDataLoss || knownConditions.isEmpty()) {
       return commonCause;
     }
+    Set<RunCondition> conditions = knownConditions.get();
     boolean canLoseEntries =
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);

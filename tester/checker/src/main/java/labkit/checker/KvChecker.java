@@ -23,7 +23,7 @@ import labkit.events.OperationText;
  */
 public final class KvChecker {
 
-  /** Which faults the run had, used to rule out causes. Absent if that is unknown. */
+  /** Which faults the run had, used to rule out causes. Empty if that is unknown. */
   private final Optional<Set<RunCondition>> conditions;
 
   public KvChecker() {

@@ -25,7 +25,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     KeyOperation evidence =
         reader != null && reader.returnStamp() < latePut.callStamp() ? reader : earliestEvidence;
     Suspicion suspicion =
-        suspectRejectedPutCreatedVersion(evidence)
+        suspectOtherRejectedPut(evidence)
             .orElse(new Suspicion(kindForPrematureReply(evidence), "", null));
     Proof proof = new Proof(suspicion.kind, evidence, latePut, reader, suspicion.operation);
     String why =
@@ -35,11 +35,11 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   }
 
   /** The proof when no Put in {@link #facts}, a prefix of the history, could have created it. */
-  Proof neverCalled(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
+  Proof noPossibleCreator(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
     KeyOperation evidence = version.seenBy != null ? version.seenBy : earliestEvidence;
     Suspicion suspicion =
-        suspectRejectedPutCreatedVersion(evidence)
-            .or(() -> suspectRejectedPutWasExecuted(evidence, fullHistory))
+        suspectOtherRejectedPut(evidence)
+            .or(() -> suspectEvidencePutTookEffect(evidence, fullHistory))
             .or(this::suspectDoubleExecution)
             .or(() -> suspectLaterPut(evidence, fullHistory))
             .orElseGet(() -> defaultSuspicion(evidence));
@@ -65,7 +65,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   }
 
   /** Looks for a rejected Put that may have created the version anyway. */
-  private Optional<Suspicion> suspectRejectedPutCreatedVersion(KeyOperation evidence) {
+  private Optional<Suspicion> suspectOtherRejectedPut(KeyOperation evidence) {
     String hint = "a Put that would have created it returned ";
     return putsRequiringPreviousVersion(facts.operations())
         .filter(_ -> evidence.kind() == Kind.GET_FOUND || evidence.kind() == Kind.PUT_STORED)
@@ -78,7 +78,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
   }
 
   /** If the evidence is a rejected Put, looks for a Get that saw the Put's value. */
-  private static Optional<Suspicion> suspectRejectedPutWasExecuted(
+  private static Optional<Suspicion> suspectEvidencePutTookEffect(
       KeyOperation evidence, List<KeyOperation> fullHistory) {
     String hint = "a Get later saw the value that this Put would have written";
     return evidence

@@ -44,7 +44,7 @@ final class PairProof {
       }
       if (version.firstCandidatePut == null) {
         return Optional.of(
-            new MissingCreatorProof(version, facts).neverCalled(evidence, fullHistory));
+            new MissingCreatorProof(version, facts).noPossibleCreator(evidence, fullHistory));
       }
     }
     return Optional.empty();

@@ -35,7 +35,7 @@ final class VersionFacts {
     /** Of the operations whose replies prove that this version existed, the first to return. */
     @Nullable KeyOperation evidence;
 
-    /** The Puts with this version that were rejected, even if only on a retry (ErrMaybe). */
+    /** Rejected Puts (even ErrMaybe) that require this version; see {@link #recordTimeBounds}. */
     final List<KeyOperation> rejectedPuts = new ArrayList<>();
 
     private Version(int number) {
@@ -198,10 +198,10 @@ final class VersionFacts {
     switch (operation.kind()) {
       case GET_FOUND -> recordPreviousVersionReader(operation, version(operation.version() + 1));
       case GET_NO_KEY, PUT_NO_KEY -> recordPreviousVersionReader(operation, version(1));
-      // Record only Puts with version 2 or higher (ErrMaybe: 1 or higher). Rejecting a lower
-      // version directly proves that the next one existed, which was recorded as evidence above.
-      case PUT_REJECTED -> recordRejectedPut(operation, 2);
-      case PUT_MAYBE -> recordRejectedPut(operation, 1);
+      // ErrVersion for version 0 or 1 is already evidence of the next version, recorded above.
+      case PUT_REJECTED -> recordRejectedPut(operation, /* minVersion= */ 2);
+      // So is ErrMaybe for version 0.
+      case PUT_MAYBE -> recordRejectedPut(operation, /* minVersion= */ 1);
       case PUT_STORED, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> {}
     }
   }
