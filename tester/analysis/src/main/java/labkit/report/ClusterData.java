@@ -58,6 +58,10 @@ public record ClusterData(
       int applied,
       @Nullable Map<Integer, Integer> match) {
 
+    boolean hasSameRoleAndTerm(State other) {
+      return role == other.role && term == other.term;
+    }
+
     State withLog(int lastSegment) {
       return new State(
           event, atMicros, role, term, vote, snapshot, lastSegment, commit, applied, match);

@@ -46,7 +46,7 @@ final class ClusterHistory {
   private final List<Incarnation> incarnations = new ArrayList<>();
   private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
 
-  private int event = -1; // the index of the current event
+  private int eventIndex = -1; // of the current event
   private String scriptLine = ""; // the playground script's current line
 
   /** The caller must pass each event to {@code servers} before calling {@link #update}. */
@@ -58,24 +58,25 @@ final class ClusterHistory {
   }
 
   void update(RecordedEvent entry) {
-    event++;
-    steps.update(event, entry);
+    eventIndex++;
+    steps.update(eventIndex, entry);
     entry.event().laneServer().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
           partitions.add(
               new ClusterData.Partition(
-                  event, entry.micros(), partition.group(), partition.sides()));
+                  eventIndex, entry.micros(), partition.group(), partition.sides()));
       case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) ->
           clientReaches.add(
-              new ClusterData.Reach(event, entry.micros(), client, reachesAll ? null : reached));
+              new ClusterData.Reach(
+                  eventIndex, entry.micros(), client, reachesAll ? null : reached));
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
-        partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
+        partitions.add(new ClusterData.Partition(eventIndex, entry.micros(), group, List.of()));
         servers.ids().forEach(server -> recordState(server, entry.micros()));
       }
-      case Event.Called call -> callEvents.putIfAbsent(call.operation(), event);
-      case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), event);
+      case Event.Called call -> callEvents.putIfAbsent(call.operation(), eventIndex);
+      case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), eventIndex);
       case Event.ScriptLine(int _, String text) -> scriptLine = text;
       case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
           timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
@@ -93,7 +94,7 @@ final class ClusterHistory {
     return commandsByGroup.computeIfAbsent(
         ServerId.groupOf(server),
         group -> {
-          incarnations.add(new Incarnation(group, event, new LogCommands()));
+          incarnations.add(new Incarnation(group, eventIndex, new LogCommands()));
           return incarnations.getLast().commands;
         });
   }
@@ -102,7 +103,7 @@ final class ClusterHistory {
     ServerState now = servers.of(server);
     State state =
         new State(
-            event,
+            eventIndex,
             atMicros,
             now.role(),
             now.term(),
@@ -114,16 +115,12 @@ final class ClusterHistory {
             now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
     List<State> history = Objects.requireNonNull(states.get(server));
     State last = history.isEmpty() ? null : history.getLast();
-    if (last == null || !hasSameRoleAndTerm(last, state)) {
+    if (last == null || !last.hasSameRoleAndTerm(state)) {
       steps.onRoleChanged(server, state, last);
     }
-    if (last == null || !last.withTime(event, atMicros).equals(state)) {
+    if (last == null || !last.withTime(eventIndex, atMicros).equals(state)) {
       history.add(state);
     }
-  }
-
-  static boolean hasSameRoleAndTerm(State one, State other) {
-    return one.role() == other.role() && one.term() == other.term();
   }
 
   /** Stores a log as a linked list that shares its prefix. Returns the last segment's index. */

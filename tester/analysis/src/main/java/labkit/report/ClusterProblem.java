@@ -54,7 +54,7 @@ final class ClusterProblem {
         .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
         .map(this::fromViolation)
         .or(() -> timeline.deadlock().map(this::fromDeadlock))
-        .or(() -> FirstViolation.fromException(timeline).map(this::fromException))
+        .or(() -> FirstProblem.fromException(timeline).map(this::fromException))
         .or(() -> timeline.linearizabilityViolation().map(this::fromNonLinearizable))
         .or(() -> conflict.map(it -> fromConflict(it.event())));
   }
@@ -89,7 +89,8 @@ final class ClusterProblem {
   }
 
   private Problem fromDeadlock(Event.Warned warned) {
-    String evidence = joinLines(ProblemMarks.sentences(warned).stream().map(ThreadSentence::text));
+    String evidence =
+        joinLines(ProblemMarks.detailsOrSummary(warned).stream().map(ThreadSentence::text));
     return testFailure(
         "Deadlock",
         "threads wait for each other in a cycle",
@@ -98,7 +99,7 @@ final class ClusterProblem {
         List.of());
   }
 
-  private Problem fromException(FirstViolation thrown) {
+  private Problem fromException(FirstProblem thrown) {
     return testFailure("Exception", thrown.label(), "", thrown.servers(), List.of());
   }
 
@@ -107,7 +108,7 @@ final class ClusterProblem {
     Optional<Violation> cause = timeline.topViolation().filter(Violation::explainsWrongAnswer);
     return testFailure(
         "First violation",
-        ResultText.describe(result),
+        ResultText.describeNotLinearizable(result),
         joinLines(cause.map(it -> List.of(it.text())).orElse(result.explanation()).stream()),
         cause.map(Violation::servers).orElse(List.of()),
         cause.map(ClusterProblem::indexes).orElse(List.of()));
@@ -116,7 +117,7 @@ final class ClusterProblem {
   private Problem fromConflict(Event.Conflict conflict) {
     String other = conflict.first() == conflict.second() ? "before" : "S" + conflict.first();
     return new Problem(
-        lastEventIndex(),
+        problemEventIndex(),
         atMicros,
         "First violation",
         "S%d applies a different command at index %d than %s"
@@ -136,7 +137,7 @@ final class ClusterProblem {
       List<Integer> servers,
       List<Integer> indexes) {
     return new Problem(
-        lastEventIndex(),
+        problemEventIndex(),
         atMicros,
         label,
         OneLine.of(headline, MAX_TEXT_LENGTH),
@@ -154,7 +155,7 @@ final class ClusterProblem {
   }
 
   /** The last event at the time when something first went wrong. */
-  private int lastEventIndex() {
+  private int problemEventIndex() {
     return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
   }
 

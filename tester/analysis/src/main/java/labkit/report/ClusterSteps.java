@@ -24,31 +24,28 @@ final class ClusterSteps {
 
   private final Timeline timeline;
   private final EventFormatter formatter;
-  private final PartitionEnds partitionEnds;
 
   /** The start of each script line. Its end is not known until the next line starts. */
   private final List<Step> lineStarts = new ArrayList<>();
 
   private final List<Step> notable = new ArrayList<>();
   private final Set<Integer> startedServers = new HashSet<>();
-  private int lastPartitionIndex = -1;
+  private int lastPartitionEventIndex = -1;
   private @Nullable Step failure;
 
   ClusterSteps(Timeline timeline) {
     this.timeline = timeline;
     formatter = new EventFormatter(timeline);
-    partitionEnds = new PartitionEnds(timeline);
   }
 
-  /** {@code event}, here and below, is an index into the timeline's entries. */
-  void update(int event, RecordedEvent entry) {
+  void update(int eventIndex, RecordedEvent entry) {
     if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
-      lineStarts.add(new Step(event, entry.micros(), entry.micros(), line, OneLine.of(text)));
+      lineStarts.add(new Step(eventIndex, entry.micros(), entry.micros(), line, OneLine.of(text)));
     }
     if (failure == null
         && (entry.event() instanceof Event.Failed
             || entry.event() instanceof Event.NotLinearizable)) {
-      failure = instantStep(event, entry.micros(), "The test fails");
+      failure = instantStep(eventIndex, entry.micros(), "The test fails");
     }
     boolean isFirstStart = entry.event() instanceof Event.Started(int id) && startedServers.add(id);
     String text = isFirstStart ? null : describeIfNotable(entry);
@@ -60,13 +57,13 @@ final class ClusterSteps {
     if (!notable.isEmpty()) {
       Step last = notable.getLast();
       boolean isSuperseded =
-          last.text().equals(text) || (isPartition && last.event() == lastPartitionIndex);
+          last.text().equals(text) || (isPartition && last.event() == lastPartitionEventIndex);
       if (isSuperseded && entry.micros() - last.atMicros() < SAME_INSTANT_MICROS) {
         notable.removeLast();
       }
     }
-    lastPartitionIndex = isPartition ? event : lastPartitionIndex;
-    add(event, entry.micros(), text);
+    lastPartitionEventIndex = isPartition ? eventIndex : lastPartitionEventIndex;
+    add(eventIndex, entry.micros(), text);
   }
 
   private @Nullable String describeIfNotable(RecordedEvent entry) {
@@ -78,7 +75,7 @@ final class ClusterSteps {
       // At time 0, the test only announces its title and the simulator's parameters.
       case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
       // This change only reflects a crash, which has its own step.
-      case Event.PartitionChanged _ when partitionEnds.isEndedByCrash(entry) -> null;
+      case Event.PartitionChanged _ when timeline.isPartitionEndedByCrash(entry) -> null;
       case Event.PartitionChanged _,
           Event.Step _,
           Event.ClientReachChanged _,
@@ -101,13 +98,13 @@ final class ClusterSteps {
     }
   }
 
-  private void add(int event, long atMicros, String text) {
-    notable.add(instantStep(event, atMicros, OneLine.of(text)));
+  private void add(int eventIndex, long atMicros, String text) {
+    notable.add(instantStep(eventIndex, atMicros, OneLine.of(text)));
   }
 
   /** A step that takes no time and belongs to no script line. */
-  private static Step instantStep(int event, long atMicros, String text) {
-    return new Step(event, atMicros, atMicros, 0, text);
+  private static Step instantStep(int eventIndex, long atMicros, String text) {
+    return new Step(eventIndex, atMicros, atMicros, 0, text);
   }
 
   boolean isScript() {

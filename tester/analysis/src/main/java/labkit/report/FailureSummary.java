@@ -25,7 +25,7 @@ public final class FailureSummary {
     UnrecognizedMessages.note(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
     RpcCounts.ifLimitExceeded(timeline)
         .ifPresent(counts -> {
-          lines.add(INDENT + "RPCs before the failure, by type, sender and receiver:");
+          lines.add(INDENT + RpcCounts.HEADING + ":");
           counts.lines().forEach(line -> lines.add(INDENT + "  " + line));
         });
     int linesLeft = SCREEN_LINES - printedLines - lines.size();

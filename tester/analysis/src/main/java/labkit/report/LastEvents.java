@@ -54,13 +54,17 @@ final class LastEvents {
   }
 
   /** The label names such lines when they are collapsed, as in "4 more crashes". */
-  private record Line(Kind kind, String label, String text) {}
+  private record Line(Kind kind, String label, String text) {
+
+    boolean hasPriority() {
+      return kind == Kind.OPERATION || kind == Kind.APPLY || kind == Kind.MIGRATION;
+    }
+  }
 
   private final Timeline timeline;
   private final TextLog log;
-  private final PartitionEnds partitionEnds;
 
-  /** The operations that make the history non-linearizable, or else the pending operations. */
+  /** The non-linearizable operations, or else the pending ones, or else the last to return. */
   private final Set<Integer> operations = new HashSet<>();
 
   /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
@@ -74,7 +78,6 @@ final class LastEvents {
     conflict = CommandConflict.of(timeline);
     rejections = new RepeatedRejections(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
-    partitionEnds = new PartitionEnds(timeline);
     chooseOperations(timeline.untilFailure());
     chooseShards();
   }
@@ -123,7 +126,8 @@ final class LastEvents {
 
   /** Updates the servers' states with the next event, and returns its line if it is relevant. */
   private Optional<Line> advanceTo(RecordedEvent entry) {
-    Optional<String> election = log.advance(entry, ServerState::describeElectionSince);
+    Optional<String> election =
+        log.advanceAndDescribeChange(entry, ServerState::describeElectionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
             ? repeatedRejectionLine(entry, answered).or(() -> migrationLine(entry, answered))
@@ -153,7 +157,7 @@ final class LastEvents {
         .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
-  /** The line for any event but a reply. Warnings get none, since they were already printed. */
+  /** The line, if any, for an event other than a reply. Warnings were already printed. */
   private Optional<Line> standardLine(RecordedEvent entry) {
     return switch (entry.event()) {
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
@@ -161,7 +165,7 @@ final class LastEvents {
       case Event.Crashed _ -> line(Kind.LIFECYCLE, "crashes", entry);
       case Event.Exited _ -> line(Kind.LIFECYCLE, "exits", entry);
       case Event.PartitionChanged(List<List<Integer>> sides) -> {
-        boolean isHealed = sides.size() <= 1 && !partitionEnds.isEndedByCrash(entry);
+        boolean isHealed = sides.size() <= 1 && !timeline.isPartitionEndedByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
       }
       case Event.NetworkModeChanged _ -> line(Kind.NETWORK, "network changes", entry);
@@ -217,12 +221,6 @@ final class LastEvents {
     return collapsed;
   }
 
-  private static boolean hasPriority(Line line) {
-    return line.kind() == Kind.OPERATION
-        || line.kind() == Kind.APPLY
-        || line.kind() == Kind.MIGRATION;
-  }
-
   private static Line countLine(List<Line> similar) {
     String labels =
         similar.stream().map(Line::label).distinct().sorted().collect(Collectors.joining(" and "));
@@ -232,12 +230,12 @@ final class LastEvents {
 
   // Keeps the newest lines, but reserves up to half of the room for priority lines of any age.
   private static List<String> newest(List<Line> lines, int maxLines) {
-    long priorityLines = lines.stream().filter(LastEvents::hasPriority).count();
+    long priorityLines = lines.stream().filter(Line::hasPriority).count();
     long reserved = Math.min(priorityLines, maxLines / 2);
     long unreserved = maxLines - reserved;
     Deque<String> newest = new ArrayDeque<>();
     for (Line line : lines.reversed()) {
-      if (hasPriority(line) && reserved > 0) {
+      if (line.hasPriority() && reserved > 0) {
         reserved--;
         newest.addFirst(line.text());
       } else if (unreserved > 0) {

@@ -30,17 +30,7 @@ final class PageBuilder {
 
   private static final int MAX_KEY_LENGTH = 40;
 
-  private final Timeline timeline;
-  private final PageServers servers;
-  private final ClientRequests requests;
-  private final PageFocus focus; // the time range that the timeline opens at
-
-  private PageBuilder(Timeline timeline) {
-    this.timeline = timeline;
-    this.servers = new PageServers(timeline);
-    this.requests = new ClientRequests(timeline);
-    this.focus = new PageFocus(timeline, servers, requests);
-  }
+  private PageBuilder() {}
 
   static PageData build(Timeline timeline, RunSummary summary) {
     return build(timeline, summary, Optional.empty(), Optional.empty());
@@ -52,20 +42,19 @@ final class PageBuilder {
       RunSummary summary,
       Optional<SimilarRun> similar,
       Optional<PageData.ReproScript> script) {
-    return new PageBuilder(timeline).data(summary, similar, script);
-  }
-
-  private PageData data(
-      RunSummary summary, Optional<SimilarRun> similar, Optional<PageData.ReproScript> script) {
+    PageServers servers = new PageServers(timeline);
+    ClientRequests requests = new ClientRequests(timeline);
+    PageFocus focus = new PageFocus(timeline, servers, requests); // where the timeline opens
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
         timeline.operations().values().stream().map(PageBuilder::operation).toList();
-    List<Check> testSteps = testSteps();
+    List<Check> testSteps = testSteps(timeline);
     List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning = // limits the page's size by omitting the least important items
         new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
     List<PageData.Server> lanes = thinning.thinLanes(servers.lanes());
-    List<PageData.Shard> shards = shards();
+    List<ShardOwners.Shard> shards =
+        List.copyOf(ShardOwners.of(timeline, ShardConfig.SHARDS).values());
     List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());
     PageData.Focus initialFocus = focus.toData(rpcs);
     return new PageData(
@@ -79,9 +68,9 @@ final class PageBuilder {
         initialFocus,
         timeline.endMicros(),
         lanes,
-        groups(),
+        groups(timeline),
         shards,
-        shards.isEmpty() ? Map.of() : shardsOfKeys(),
+        shards.isEmpty() ? Map.of() : shardsOfKeys(timeline),
         operations.stream().map(Operation::client).distinct().sorted().toList(),
         operations,
         thinning.withoutOmitted(marks),
@@ -90,10 +79,11 @@ final class PageBuilder {
         testSteps,
         servers.history().toData(thinning, ClusterProblem.of(timeline, initialFocus)),
         thinning.notes(),
-        similar.flatMap(other -> comparison(other, summary)).orElse(null));
+        similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
   }
 
-  private Optional<PageData.Comparison> comparison(SimilarRun similar, RunSummary summary) {
+  private static Optional<PageData.Comparison> comparison(
+      Timeline timeline, SimilarRun similar, RunSummary summary) {
     Timeline other = Timeline.of(similar.recording());
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
@@ -103,7 +93,7 @@ final class PageBuilder {
                 similar.label(), it.atMicros(), it.here(), it.there(), build(other, passed)));
   }
 
-  private List<PageData.Group> groups() {
+  private static List<PageData.Group> groups(Timeline timeline) {
     List<PageData.Group> groups = new ArrayList<>();
     Map<Integer, Long> addedMicros = new TreeMap<>();
     for (RecordedEvent entry : timeline.entries()) {
@@ -118,13 +108,7 @@ final class PageBuilder {
     return groups;
   }
 
-  private List<PageData.Shard> shards() {
-    return ShardOwners.of(timeline, ShardConfig.SHARDS).entrySet().stream()
-        .map(it -> new PageData.Shard(it.getKey(), it.getValue().phases(), it.getValue().steps()))
-        .toList();
-  }
-
-  private Map<String, Integer> shardsOfKeys() {
+  private static Map<String, Integer> shardsOfKeys(Timeline timeline) {
     Map<String, Integer> shards = new TreeMap<>();
     for (Timeline.ClientCall call : timeline.operations().values()) {
       String key = call.called().key();
@@ -152,8 +136,9 @@ final class PageBuilder {
         answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
   }
 
-  private List<Check> testSteps() {
+  private static List<Check> testSteps(Timeline timeline) {
     List<Check> steps = new ArrayList<>();
+    EventFormatter formatter = new EventFormatter(timeline);
     ResultText.certainViolation(timeline)
         .map(it -> failedStep(it.sinceNanos() / 1000, it.title(), it.evidence()))
         .ifPresent(steps::add);
@@ -166,13 +151,17 @@ final class PageBuilder {
             Event.GroupRemoved _,
             Event.ClientReachChanged _,
             Event.ScriptLine _ -> {
-          String text = new EventFormatter(timeline).describe(entry.event());
+          String text = formatter.describe(entry.event());
           steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
         }
-        case Event.Failed(String why) -> steps.add(failedStep(atMicros, failureText(why), why));
+        case Event.Failed(String why) -> {
+          String counts =
+              RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
+          steps.add(failedStep(atMicros, ResultText.firstLine(why).orElse("failed") + counts, why));
+        }
         case Event.NotLinearizable illegal -> {
           String proof = String.join("\n", illegal.explanation());
-          steps.add(failedStep(atMicros, ResultText.describe(illegal), proof));
+          steps.add(failedStep(atMicros, ResultText.describeNotLinearizable(illegal), proof));
         }
         default -> {}
       }
@@ -184,12 +173,6 @@ final class PageBuilder {
   private static Check failedStep(long atMicros, String text, String fullText) {
     String shown = OneLine.of(text);
     return new Check(
-        atMicros, shown, Event.StepResult.FAILED, ProblemMarks.details(fullText, shown));
-  }
-
-  /** The failure's first line, plus the RPC counts if the test failed for too many RPCs. */
-  private String failureText(String why) {
-    String first = ResultText.firstLine(why).orElse("failed");
-    return first + RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
+        atMicros, shown, Event.StepResult.FAILED, ProblemMarks.extraDetails(fullText, shown));
   }
 }

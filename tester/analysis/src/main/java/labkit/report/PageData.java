@@ -29,7 +29,7 @@ public record PageData(
     long endMicros,
     List<Server> servers,
     List<Group> groups,
-    List<Shard> shards,
+    List<ShardOwners.Shard> shards,
     Map<String, Integer> shardsOfKeys,
     List<Integer> clients,
     List<Operation> operations,
@@ -133,10 +133,6 @@ public record PageData(
 
   /** A shard group's lifetime. {@code toMicros} is null if the group was never removed. */
   public record Group(int number, long fromMicros, @Nullable Long toMicros) {}
-
-  /** A Lab 5 shard's lane: its owners over time, and the migration steps that groups confirmed. */
-  public record Shard(
-      int number, List<ShardOwners.Phase> phases, List<ShardOwners.ConfirmedStep> steps) {}
 
   /** A log index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
   public record Progress(long atMicros, int index) {

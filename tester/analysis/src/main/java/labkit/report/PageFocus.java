@@ -70,6 +70,7 @@ final class PageFocus {
   private long causeMicros = UNKNOWN;
   private String sharedKey = "";
 
+  /** The highlighted RPCs. The page labels one that has an empty string with only its reply. */
   private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
 
   PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {
@@ -82,20 +83,22 @@ final class PageFocus {
       focusOnNonLinearizable();
     }
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    Optional<FirstViolation> violation =
-        firstViolation(nonLinearizable.isEmpty() && conflict.isEmpty());
-    if (violation.isPresent()) {
-      focusOn(violation.get(), conflict);
+    // A merely suspected violation ranks below a non-linearizable history or a conflict.
+    Optional<FirstProblem> problem =
+        FirstProblem.fromMonitors(timeline)
+            .filter(found -> found.isSure() || (nonLinearizable.isEmpty() && conflict.isEmpty()))
+            .or(() -> FirstProblem.fromDeadlock(timeline))
+            .or(() -> FirstProblem.fromException(timeline));
+    if (problem.isPresent()) {
+      focusOn(problem.get(), conflict);
     } else if (nonLinearizable.isEmpty()) {
-      focusWithoutViolation(conflict, servers);
+      conflict.ifPresentOrElse(this::focusOn, () -> focusWithoutKnownCause(servers));
     }
   }
 
-  private void focusWithoutViolation(Optional<CommandConflict> conflict, PageServers servers) {
+  private void focusWithoutKnownCause(PageServers servers) {
     Optional<RecordedEvent> failure = timeline.failure();
-    if (conflict.isPresent()) {
-      focusOn(conflict.get());
-    } else if (failure.isEmpty()) {
+    if (failure.isEmpty()) {
       setRange(timeline.endNanos() - PASSED_RANGE_NANOS, timeline.endNanos());
     } else if (RpcCounts.ifLimitExceeded(timeline).isPresent()) {
       setRange(0, failure.get().nanos());
@@ -149,25 +152,16 @@ final class PageFocus {
         RpcCounts.ifLimitExceeded(timeline).isPresent());
   }
 
-  // ---- The first violation
+  // ---- An invariant violation, a deadlock or an exception
 
-  /** A certain violation or, if allowed, a suspected one; or else a deadlock or an exception. */
-  private Optional<FirstViolation> firstViolation(boolean allowSuspicion) {
-    return FirstViolation.fromMonitors(timeline)
-        .filter(found -> found.isSure() || allowSuspicion)
-        .or(() -> FirstViolation.fromDeadlock(timeline))
-        .or(() -> FirstViolation.fromException(timeline));
-  }
-
-  private void focusOn(FirstViolation violation, Optional<CommandConflict> conflict) {
-    long nanos = violation.sinceNanos();
+  private void focusOn(FirstProblem problem, Optional<CommandConflict> conflict) {
+    long nanos = problem.sinceNanos();
     // If messages show the cause, a shorter range shows them more clearly.
-    long beforeNanos =
-        violation.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
-    boolean wasDetectedLater = violation.detectedNanos() > nanos;
+    long beforeNanos = problem.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
+    boolean wasDetectedLater = problem.detectedNanos() > nanos;
     long beginNanos =
-        nanos - (violation.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
-    violation.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
+        nanos - (problem.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
+    problem.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
     conflict.ifPresent(
         it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
     for (RecordedRpc rpc : rpcLabels.keySet()) {
@@ -177,14 +171,14 @@ final class PageFocus {
       }
     }
     // Include recent restarts, because a server may have lost state in one.
-    for (RecordedEvent start : violation.recentRestarts(timeline)) {
+    for (RecordedEvent start : problem.recentRestarts(timeline)) {
       if (nanos - start.nanos() <= MAX_LEAD_UP_NANOS / 2) {
         beginNanos = Math.min(beginNanos, start.nanos() - BEFORE_MESSAGE_NANOS);
       }
     }
     long afterNanos =
         Math.clamp(
-            violation.detectedNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
+            problem.detectedNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
     // Also keep any non-linearizable operations in view, if both fit in a short range.
     long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);

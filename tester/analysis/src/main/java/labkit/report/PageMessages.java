@@ -10,7 +10,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.ToIntFunction;
-import java.util.function.ToLongFunction;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
@@ -18,7 +17,6 @@ import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.RaftMessage;
-import labkit.timeline.RaftReply;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
@@ -88,16 +86,16 @@ final class PageMessages {
         kind,
         from,
         to,
-        longs(RecordedRpc::sentMicros),
-        longs(rpc -> microsOrNever(rpc.delivered())),
-        longs(rpc -> microsOrNever(rpc.answered())),
-        longs(rpc -> microsOrNever(rpc.arrived())),
-        longs(rpc -> microsOrNever(rpc.lost())),
+        rpcs.stream().mapToLong(RecordedRpc::sentMicros).toArray(),
+        times(RecordedRpc::delivered),
+        times(RecordedRpc::answered),
+        times(RecordedRpc::arrived),
+        times(RecordedRpc::lost),
         ints(requests::operationIndexOf),
         ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
-        ints(rpc -> rpc.reply().map(PageMessages::encodeResult).orElse(UNKNOWN)),
-        texts(RecordedRpc::describePosition),
+        ints(rpc -> rpc.isAccepted() ? 1 : rpc.isRejected() ? 0 : UNKNOWN),
+        texts(RecordedRpc::describeCodePosition),
         texts(rpc -> OneLine.of(rpc.request().describeFully())),
         texts(rpc -> OneLine.of(rpc.describeOutcome())),
         texts(rpc -> abbreviateJson(rpc.sent().request())),
@@ -128,28 +126,18 @@ final class PageMessages {
         request.isSnapshotChunk() ? RaftMessage.Kind.INSTALL_SNAPSHOT : request.kind);
   }
 
-  private static int encodeResult(RaftReply reply) {
-    return switch (reply.result()) {
-      case YES -> 1; // granted or accepted
-      case NO -> 0;
-      case PARTLY, UNKNOWN -> UNKNOWN;
-    };
-  }
-
   private static <T> int addAndGetIndex(Map<T, Integer> indexes, T value) {
     return indexes.computeIfAbsent(value, _ -> indexes.size());
-  }
-
-  private static long microsOrNever(Optional<RecordedEvent> entry) {
-    return entry.map(RecordedEvent::micros).orElse(NEVER);
   }
 
   private int[] ints(ToIntFunction<RecordedRpc> column) {
     return rpcs.stream().mapToInt(column).toArray();
   }
 
-  private long[] longs(ToLongFunction<RecordedRpc> column) {
-    return rpcs.stream().mapToLong(column).toArray();
+  private long[] times(Function<RecordedRpc, Optional<RecordedEvent>> column) {
+    return rpcs.stream()
+        .mapToLong(rpc -> column.apply(rpc).map(RecordedEvent::micros).orElse(NEVER))
+        .toArray();
   }
 
   private String[] texts(Function<RecordedRpc, String> column) {

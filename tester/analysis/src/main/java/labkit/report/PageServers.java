@@ -2,7 +2,6 @@ package labkit.report;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -11,7 +10,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
-import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.report.PageData.Mark;
@@ -36,8 +34,9 @@ final class PageServers {
   private final ServerStates servers;
   private final ClusterHistory history;
   private final RecordedRpcs rpcs;
+  private final EventFormatter formatter;
   private final Optional<CommandConflict> conflict;
-  private final IdentityHashMap<RecordedEvent, Restart> restarts;
+  private final Map<Long, Restart> restarts; // by the number of their Started event
 
   /** Servers whose start the event log has evicted. Their lanes begin as running, not down. */
   private final Set<Integer> withoutStart;
@@ -51,6 +50,7 @@ final class PageServers {
     servers = new ServerStates(timeline);
     history = new ClusterHistory(timeline, servers);
     rpcs = timeline.rpcs();
+    formatter = new EventFormatter(timeline);
     conflict = CommandConflict.of(timeline);
     restarts = Restart.findAll(timeline);
     withoutStart = serversWithoutStart(timeline);
@@ -106,7 +106,7 @@ final class PageServers {
         || entry.event() instanceof Event.GroupAdded) {
       servers.ids().forEach(server -> updateLane(server, entry));
     }
-    addMark(entry);
+    addMarkIfShown(entry);
   }
 
   private boolean isProgress(Event event) {
@@ -180,30 +180,27 @@ final class PageServers {
     }
   }
 
-  private void addMark(RecordedEvent entry) {
+  private void addMarkIfShown(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
-        Optional<Restart> restart = Optional.ofNullable(restarts.get(entry));
+        Optional<Restart> restart = Optional.ofNullable(restarts.get(entry.number()));
         String text =
             STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
         String details = restart.map(Restart::describeBeforeAndAfter).orElse(null);
         marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", details, null));
       }
       case Event.StateRestored restored -> addRestoredState(restored);
-      case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");
-      case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION, "exited");
+      case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH);
+      case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
       case Event.Saved saved -> {
         MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
         addMark(entry, saved.server(), kind, describeSave(saved, servers.of(saved.server())));
       }
-      case Event.Applied(int server, int index, Object command) -> {
-        String applied = EventFormatter.describeApply(index, command);
-        if (conflict.isPresent() && conflict.get().involves(entry)) {
-          addMark(entry, server, MarkKind.ERROR, applied + roleSuffix(servers.of(server)));
-        } else {
-          addMark(entry, server, MarkKind.APPLY, applied);
-        }
+      case Event.Applied it when conflict.isPresent() && conflict.get().involves(entry) -> {
+        String text = formatter.describe(it) + roleSuffix(servers.of(it.server()));
+        addMark(entry, it.server(), MarkKind.ERROR, text);
       }
+      case Event.Applied it -> addMark(entry, it.server(), MarkKind.APPLY);
       case Event.Conflict(int index, int first, int second) -> {
         if (conflict.isPresent() && conflict.get().secondApply().isEmpty()) {
           String before = first == second ? "its earlier one" : "S" + first + "'s";
@@ -211,23 +208,24 @@ final class PageServers {
           addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.of(second)));
         }
       }
-      case Event.SnapshotApplied(int server, int index) ->
-          addMark(entry, server, MarkKind.SNAPSHOT, "applied a snapshot through index " + index);
-      case Event.PeriodicTaskFailed(int server, String exception) ->
-          addMark(entry, server, MarkKind.ERROR, "a periodic task stopped: " + exception);
-      case Event.Threw(int server, String exception) ->
-          addMark(entry, server, MarkKind.ERROR, "threw " + exception);
+      case Event.SnapshotApplied it -> addMark(entry, it.server(), MarkKind.SNAPSHOT);
+      case Event.PeriodicTaskFailed it -> addMark(entry, it.server(), MarkKind.ERROR);
+      case Event.Threw it -> addMark(entry, it.server(), MarkKind.ERROR);
+      case Event.Logged it -> addMark(entry, it.server(), MarkKind.LOG);
       case Event.Annotated(int server, String text) ->
           addMark(entry, server, MarkKind.ANNOTATION, OneLine.of(text));
-      case Event.Logged(int server, String topic, String text) ->
-          addMark(entry, server, MarkKind.LOG, LogLine.topicAndText(topic, text));
       default -> {}
     }
   }
 
+  private void addMark(RecordedEvent entry, int server, MarkKind kind) {
+    addMark(entry, server, kind, formatter.describe(entry.event()));
+  }
+
   private void addMark(RecordedEvent entry, int server, MarkKind kind, String text) {
     String shown = OneLine.of(text);
-    String more = text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.details(text, shown) : null;
+    String more =
+        text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.extraDetails(text, shown) : null;
     marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more, null));
   }
 

@@ -28,7 +28,7 @@ final class PageThinning {
   /** A larger page is slow to open. */
   private static final int MAX_EVENTS = 100_000;
 
-  /** The limit on a server's states, and on the points in each of its graphs, outside the focus. */
+  /** Roughly how many of a server's states, or points of a graph, are kept outside the focus. */
   private static final int MAX_POINTS = 4000;
 
   private static final String STATES_THINNED_NOTE =
@@ -110,8 +110,7 @@ final class PageThinning {
   /** Downsamples a long list of one server's states, but keeps every change of role or term. */
   List<ClusterData.State> thinStates(List<ClusterData.State> all) {
     List<ClusterData.State> kept =
-        thinned(
-            all, ClusterData.State::atMicros, (a, b) -> !ClusterHistory.hasSameRoleAndTerm(a, b));
+        thinned(all, ClusterData.State::atMicros, (a, b) -> !a.hasSameRoleAndTerm(b));
     if (kept.size() < all.size() && !notes.contains(STATES_THINNED_NOTE)) {
       notes.add(STATES_THINNED_NOTE);
     }

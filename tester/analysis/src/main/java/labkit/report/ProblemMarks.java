@@ -4,10 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.LogLine;
@@ -28,7 +26,7 @@ final class ProblemMarks {
   private ProblemMarks() {}
 
   /** The full text, within limits, or null if it adds nothing to the line that is shown. */
-  static @Nullable String details(String text, String shown) {
+  static @Nullable String extraDetails(String text, String shown) {
     String details =
         text.strip()
             .lines()
@@ -43,11 +41,11 @@ final class ProblemMarks {
     List<Mark> marks = new ArrayList<>(servers.marks());
     // Warnings are found at the end of a run, so show them at the time when it got stuck.
     long stuckNanos =
-        FirstViolation.fromDeadlock(timeline)
-            .map(FirstViolation::sinceNanos)
+        FirstProblem.fromDeadlock(timeline)
+            .map(FirstProblem::sinceNanos)
             .orElse(servers.lastProgressNanos());
     marks.addAll(warningMarks(timeline, stuckNanos / 1000));
-    FirstViolation.fromMonitors(timeline)
+    FirstProblem.fromMonitors(timeline)
         .ifPresent(violation ->
             violation.servers().stream()
                 .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row
@@ -57,21 +55,18 @@ final class ProblemMarks {
     return marks;
   }
 
-  /** Marks each server that a warning names with what its thread is doing. */
+  /** Marks the servers that the warnings name with what their threads are doing. */
   private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
-    List<Mark> marks = new ArrayList<>();
-    for (Event.Warned warned : timeline.warnings()) {
-      marks.addAll(sentenceMarks(sentences(warned), timeline.servers(), atMicros));
-    }
     Map<Integer, Integer> counts = new HashMap<>();
-    return marks.stream()
+    return timeline.warnings().stream()
+        .flatMap(it -> sentenceMarks(detailsOrSummary(it), timeline.servers(), atMicros).stream())
         .distinct()
         .filter(mark -> counts.merge(mark.server(), 1, Integer::sum) <= MAX_PER_SERVER)
         .toList();
   }
 
-  /** A warning's details, or its summary if it has none. A summary only repeats the details. */
-  static List<ThreadSentence> sentences(Event.Warned warned) {
+  /** Returns the summary only if there are no details, because it just repeats them. */
+  static List<ThreadSentence> detailsOrSummary(Event.Warned warned) {
     return warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
   }
 
@@ -82,17 +77,15 @@ final class ProblemMarks {
   private static List<Mark> sentenceMarks(
       List<ThreadSentence> sentences, List<Integer> servers, long atMicros) {
     List<Mark> marks = new ArrayList<>();
-    Set<Integer> marked = new LinkedHashSet<>();
     Map<Integer, ThreadSentence> firstMentions = new LinkedHashMap<>();
     for (ThreadSentence sentence : sentences) {
       List<Integer> mentioned = sentence.servers().stream().filter(servers::contains).toList();
       mentioned.forEach(server -> firstMentions.putIfAbsent(server, sentence));
       if (!mentioned.isEmpty()) {
-        marked.add(mentioned.getFirst());
         marks.add(mark(atMicros, mentioned.getFirst(), sentence));
       }
     }
-    firstMentions.keySet().removeAll(marked);
+    marks.forEach(mark -> firstMentions.remove(mark.server()));
     firstMentions.forEach((server, sentence) -> marks.add(mark(atMicros, server, sentence)));
     return marks;
   }
@@ -104,12 +97,12 @@ final class ProblemMarks {
                 ? thread.name()
                 : thread.name() + " of " + LogLine.server(thread.server()));
     String shown = OneLine.of(text);
-    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details(text, shown), null);
+    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", extraDetails(text, shown), null);
   }
 
-  private static Mark mark(int server, FirstViolation violation) {
+  private static Mark mark(int server, FirstProblem violation) {
     String shown = OneLine.of(violation.label());
-    String details = details(violation.evidence(), shown);
+    String details = extraDetails(violation.evidence(), shown);
     long atMicros = violation.sinceNanos() / 1000;
     return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details, violation.shard());
   }

@@ -183,10 +183,10 @@ final class ReproScriptWriter {
 
   /** The event omits stopped servers. They go on the first side, being unreachable anyway. */
   private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
+    List<List<Integer>> all = new ArrayList<>(partition.sides().stream().skip(1).toList());
     List<Integer> firstSide = new ArrayList<>(timeline.serversIn(partition.group()));
-    partition.sides().stream().skip(1).forEach(firstSide::removeAll);
-    List<List<Integer>> all = new ArrayList<>(List.of(firstSide));
-    partition.sides().stream().skip(1).forEach(all::add);
+    all.forEach(firstSide::removeAll);
+    all.addFirst(firstSide);
     String line =
         all.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
             ? ""

@@ -11,7 +11,7 @@ import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
-/** Describes the result of a run for its HTML timeline. */
+/** Describes the result of a run for its HTML timeline, text log, trace and script. */
 final class ResultText {
 
   private static final int MAX_LINE_LENGTH = 500;
@@ -27,9 +27,8 @@ final class ResultText {
             .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
             .toList();
     List<PageData.Finding> findings = new ArrayList<>();
-    String heading = "RPCs before the failure, by type, sender and receiver";
     RpcCounts.ifLimitExceeded(timeline)
-        .ifPresent(counts -> findings.add(new PageData.Finding(heading, counts.lines())));
+        .ifPresent(counts -> findings.add(new PageData.Finding(RpcCounts.HEADING, counts.lines())));
     timeline.warnings().forEach(warned -> findings.add(finding(warned)));
     return new PageData.Verdict(summary.result(), sentence(timeline, summary), lines, findings);
   }
@@ -61,36 +60,27 @@ final class ResultText {
   private static Optional<String> cause(Timeline timeline) {
     return certainViolation(timeline)
         .map(Violation::line)
-        .or(() -> timeline.linearizabilityViolation().map(ResultText::describe))
-        .or(() -> FirstViolation.fromException(timeline).map(FirstViolation::label));
+        .or(() -> timeline.linearizabilityViolation().map(ResultText::describeNotLinearizable))
+        .or(() -> FirstProblem.fromException(timeline).map(FirstProblem::label));
   }
 
-  static String describe(Event.NotLinearizable result) {
+  static String describeNotLinearizable(Event.NotLinearizable result) {
     return "history is not linearizable: " + result.kind();
-  }
-
-  private static Optional<String> reason(Timeline timeline, RunSummary summary) {
-    return firstLine(summary.reason())
-        .or(() -> recordedFailure(timeline))
-        .map(reason -> withSuspicion(timeline, reason));
   }
 
   // Replaces the thread details after the reason's semicolon with a suspected violation, if any,
   // which is more useful.
-  private static String withSuspicion(Timeline timeline, String reason) {
-    return timeline
-        .topViolation()
-        .map(suspicion -> reason.split(";", 2)[0] + "; " + suspicion.line())
-        .orElse(reason);
+  private static Optional<String> reason(Timeline timeline, RunSummary summary) {
+    Optional<Event.Failed> recorded = timeline.events(Event.Failed.class).findFirst();
+    Optional<Violation> suspicion = timeline.topViolation();
+    return firstLine(summary.reason())
+        .or(() -> recorded.flatMap(it -> firstLine(it.message())))
+        .map(why -> suspicion.map(it -> why.split(";", 2)[0] + "; " + it.line()).orElse(why));
   }
 
   /** The violation that best explains the failure, unless it is only suspected. */
   static Optional<Violation> certainViolation(Timeline timeline) {
     return timeline.topViolation().filter(Violation::isSure);
-  }
-
-  private static Optional<String> recordedFailure(Timeline timeline) {
-    return timeline.events(Event.Failed.class).findFirst().flatMap(it -> firstLine(it.message()));
   }
 
   static Optional<String> firstLine(String text) {

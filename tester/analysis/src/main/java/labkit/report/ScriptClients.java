@@ -32,16 +32,7 @@ final class ScriptClients {
     includedKeys = chooseKeys(timeline);
   }
 
-  /** Whether a submit had no effect, because the server was not the leader. */
-  private boolean wasNotLeader(int operation) {
-    return timeline
-        .operation(operation)
-        .flatMap(ClientCall::returned)
-        .filter(end -> end.event().answer() == Event.Answer.REFUSED)
-        .isPresent();
-  }
-
-  /** As many keys as fit the operation limit, starting with those that are not linearizable. */
+  /** As many keys as fit the operation limit (at least one), the non-linearizable ones first. */
   private static Set<String> chooseKeys(Timeline timeline) {
     Map<String, Integer> callCountsByKey = new LinkedHashMap<>();
     timeline.nonLinearizableCalls().forEach(call -> callCountsByKey.put(call.called().key(), 0));
@@ -85,7 +76,9 @@ final class ScriptClients {
   }
 
   private List<String> submitLines(int operation, OperationText.Submit submit) {
-    return wasNotLeader(operation)
+    // A submit has no effect if the server refuses it because it is not the leader.
+    Optional<Timeline.Return> end = timeline.operation(operation).flatMap(ClientCall::returned);
+    return end.isPresent() && end.get().event().answer() == Event.Answer.REFUSED
         ? List.of()
         : List.of("try submit S%s x%d".formatted(submit.server(), ++valueCount));
   }

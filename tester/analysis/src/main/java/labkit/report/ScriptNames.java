@@ -67,18 +67,14 @@ final class ScriptNames {
 
   /** The client's name, such as {@code C0}, assigned on first use; empty if none is free then. */
   Optional<String> assignClient(int client, long atNanos) {
-    if (client < 0) {
-      return Optional.empty();
+    if (client >= 0 && !scriptNumberByClient.containsKey(client)) {
+      findUnusedNumber(atNanos)
+          .ifPresent(free -> {
+            scriptNumberByClient.values().remove(free);
+            scriptNumberByClient.put(client, free);
+          });
     }
-    if (!scriptNumberByClient.containsKey(client)) {
-      Optional<Integer> free = findUnusedNumber(atNanos);
-      if (free.isEmpty()) {
-        return Optional.empty();
-      }
-      scriptNumberByClient.values().remove(free.get());
-      scriptNumberByClient.put(client, free.get());
-    }
-    return Optional.of("C" + scriptNumberByClient.get(client));
+    return Optional.ofNullable(scriptNumberByClient.get(client)).map(number -> "C" + number);
   }
 
   private Optional<Integer> findUnusedNumber(long nanos) {

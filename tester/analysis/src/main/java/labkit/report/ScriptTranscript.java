@@ -26,16 +26,16 @@ public final class ScriptTranscript {
     Timeline timeline = Timeline.of(run);
     EventFormatter formatter = new EventFormatter(timeline);
     TextLog log = new TextLog(timeline, formatter);
-    PartitionEnds partitionEnds = new PartitionEnds(timeline);
     List<String> lines = new ArrayList<>();
     boolean hasScriptBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<String> change = log.advance(entry, ServerState::describeChangeSince);
+      Optional<String> change =
+          log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
         hasScriptBegun = true;
-      } else if (hasScriptBegun && isIncluded(event) && !partitionEnds.isEndedByCrash(entry)) {
+      } else if (hasScriptBegun && isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {
         // A partition that ends by a crash is left out, since the script did not heal it.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }

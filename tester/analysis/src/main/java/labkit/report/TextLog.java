@@ -42,12 +42,10 @@ final class TextLog {
 
   private final EventFormatter formatter;
   private final ServerStates servers;
-  private final PartitionEnds partitionEnds; // whether each partition healed or a side crashed
 
   TextLog(Timeline timeline, EventFormatter formatter) {
     this.formatter = formatter;
     servers = new ServerStates(timeline);
-    partitionEnds = new PartitionEnds(timeline);
   }
 
   static void write(
@@ -58,7 +56,8 @@ final class TextLog {
       writeHeader(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
         boolean isRedundant = log.isRedundant(entry.event());
-        Optional<String> change = log.advance(entry, ServerState::describeChangeSince);
+        Optional<String> change =
+            log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
         if (!isRedundant) {
           String position =
               entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
@@ -89,7 +88,7 @@ final class TextLog {
    * @param describeChange takes a server's new and previous states, and describes the difference
    * @return the change that the event caused at its server, if any
    */
-  Optional<String> advance(
+  Optional<String> advanceAndDescribeChange(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
     Optional<Integer> server = entry.event().laneServer(); // a server's lane is its ID
     Optional<ServerState> before = server.map(servers::of);
@@ -99,10 +98,7 @@ final class TextLog {
 
   /** Describes an event in light of its server's current state. */
   String describe(RecordedEvent entry) {
-    return partitionEnds
-        .describe(entry)
-        .orElseGet(
-            () -> formatter.describe(entry.event(), entry.event().laneServer().map(servers::of)));
+    return formatter.describeInContext(entry, entry.event().laneServer().map(servers::of));
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */

@@ -13,6 +13,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.zip.GZIPOutputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -211,7 +212,6 @@ final class TraceEvents {
 
   private void writeTestEvents() throws IOException {
     EventFormatter formatter = new EventFormatter(timeline);
-    PartitionEnds partitionEnds = new PartitionEnds(timeline);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.Step _,
@@ -223,10 +223,7 @@ final class TraceEvents {
             Event.NotLinearizable _ ->
             instant(TEST, entry.micros(), formatter.describe(entry.event()));
         case Event.PartitionChanged _, Event.NetworkModeChanged _ ->
-            instant(
-                NETWORK,
-                entry.micros(),
-                partitionEnds.describe(entry).orElseGet(() -> formatter.describe(entry.event())));
+            instant(NETWORK, entry.micros(), formatter.describeInContext(entry, Optional.empty()));
         default -> {}
       }
     }

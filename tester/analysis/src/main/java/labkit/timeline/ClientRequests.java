@@ -19,8 +19,8 @@ public final class ClientRequests {
   /** Limits {@link #relevantRpcs}, since a client may retry many times. */
   private static final int MAX_RELEVANT_RPCS = 30;
 
-  /** Bounds the search, since no client has this many operations pending at once. */
-  private static final int MAX_CONCURRENT = 50;
+  /** How far back among a client's operations to search for one that is still pending. */
+  private static final int MAX_LOOKBACK = 50;
 
   private final List<ClientCall> calls;
   private final IdentityHashMap<RecordedRpc, Integer> operationByRpc = new IdentityHashMap<>();
@@ -46,8 +46,8 @@ public final class ClientRequests {
   }
 
   /**
-   * The RPCs that may have executed an operation, plus the last one that got a reply. A server that
-   * replies that it is not the leader has executed nothing.
+   * The latest RPCs that may have executed an operation, plus the last one that got a reply. A
+   * server that replies that it is not the leader has executed nothing.
    */
   public List<RecordedRpc> relevantRpcs(int operation) {
     List<RecordedRpc> all = rpcsByOperation.getOrDefault(operation, List.of());
@@ -68,7 +68,7 @@ public final class ClientRequests {
   private void assign(RecordedRpc rpc, List<Integer> candidates) {
     Optional<String> key = MessageFields.of(rpc.sent().request()).text("key");
     int last = lastCalledAtOrBefore(candidates, rpc.sentNanos());
-    for (int i = last; i >= Math.max(0, last - MAX_CONCURRENT); i--) {
+    for (int i = last; i >= Math.max(0, last - MAX_LOOKBACK); i--) {
       ClientCall call = calls.get(candidates.get(i));
       boolean isOtherKey =
           key.isPresent()

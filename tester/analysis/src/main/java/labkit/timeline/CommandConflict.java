@@ -47,13 +47,9 @@ public record CommandConflict(
 
   /** Whether this event applies one of the two commands. */
   public boolean involves(RecordedEvent apply) {
-    return isSame(firstApply, apply) || isSame(secondApply, apply);
-  }
-
-  // Compares references, since equals would call the student's code for the commands.
-  @SuppressWarnings("ReferenceEquality")
-  private static boolean isSame(Optional<RecordedEvent> known, RecordedEvent entry) {
-    return known.isPresent() && known.get() == entry;
+    // Compare event numbers, since equals would call the student's code for the commands.
+    return firstApply.filter(it -> it.number() == apply.number()).isPresent()
+        || secondApply.filter(it -> it.number() == apply.number()).isPresent();
   }
 
   private static List<RecordedEvent> appliesAt(Timeline timeline, int server, int index) {
@@ -69,10 +65,14 @@ public record CommandConflict(
     List<RecordedRpc> found = new ArrayList<>();
     Set<List<Object>> seen = new HashSet<>();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
+      RaftMessage request = rpc.request();
       if (rpc.isAccepted()
           && ServerId.groupOf(rpc.sent().to()) == ServerId.groupOf(event.second())
-          && carriesIndex(rpc.request(), event.index())
-          && seen.add(List.of(rpc.sent().from(), rpc.sent().to(), rpc.request().term))) {
+          && request.isAppend()
+          && request.prevLogIndex >= 0
+          && request.prevLogIndex < event.index()
+          && event.index() <= request.lastCoveredIndex()
+          && seen.add(List.of(rpc.sent().from(), rpc.sent().to(), request.term))) {
         found.add(rpc);
       }
     }
@@ -84,12 +84,5 @@ public record CommandConflict(
     String what = rpc.request().describeEntries();
     int term = rpc.request().termAt(event.index());
     return what + RaftMessage.formatIfKnown(" (" + event.index() + " of t", term, ")");
-  }
-
-  private static boolean carriesIndex(RaftMessage request, int index) {
-    return request.isAppend()
-        && request.prevLogIndex >= 0
-        && request.prevLogIndex < index
-        && index <= request.lastCoveredIndex();
   }
 }

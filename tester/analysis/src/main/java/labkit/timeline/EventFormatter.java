@@ -8,6 +8,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
 /** Describes each event in one line, for the text log, the timeline and failure reports. */
@@ -68,6 +69,14 @@ public final class EventFormatter {
     };
   }
 
+  /** Like {@link #describe(Event, Optional)}, but tells a healed partition from a crashed side. */
+  public String describeInContext(RecordedEvent entry, Optional<ServerState> stateAfter) {
+    return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides)
+            && timeline.isPartitionEndedByCrash(entry)
+        ? "partition: " + describeSides(sides) + " | the other servers are down"
+        : describe(entry.event(), stateAfter);
+  }
+
   /** Describes an event without using its server's state. */
   public String describe(Event event) {
     return describe(event, Optional.empty());
@@ -95,7 +104,7 @@ public final class EventFormatter {
       case Event.Answered answered -> describeAnswered(answered);
       case Event.Arrived(long rpc, Caller _) -> describeArrival(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) ->
-          describeRequest(rpc, "->", receiverName(rpc)) + " " + RecordedRpc.describe(why);
+          describeRequest(rpc, "->", receiverName(rpc)) + " " + RecordedRpc.describeLoss(why);
       case Event.GroupAdded(int group, int servers) ->
           "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
@@ -108,7 +117,8 @@ public final class EventFormatter {
       case Event.Exited _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
       case Event.Saved saved -> describeSave(saved, stateAfter);
-      case Event.Applied(int _, int index, Object command) -> describeApply(index, command);
+      case Event.Applied(int _, int index, Object command) ->
+          "applied " + index + ": " + OneLine.of(safeToString(command));
       case Event.SnapshotTaken(int _, int index, int bytes) ->
           format("the service takes a snapshot through index %d (%,d bytes)", index, bytes);
       case Event.SnapshotApplied(int _, int index) -> "applied a snapshot through index " + index;
@@ -163,12 +173,8 @@ public final class EventFormatter {
     return state.map(ServerState::describeSnapshot).orElse("") + format(" (%,d bytes)", bytes);
   }
 
-  public static String describeApply(int index, Object command) {
-    return "applied " + index + ": " + OneLine.of(textOf(command));
-  }
-
   /** Calls the student's toString(), and describes the exception if it throws. */
-  static String textOf(Object command) {
+  static String safeToString(Object command) {
     try {
       return String.valueOf(command);
     } catch (RuntimeException e) {

@@ -76,7 +76,9 @@ public final class LogCommands {
   /** Records an applied command, unless a readable AppendEntries has carried its index. */
   public void onApplied(Event.Applied applied) {
     if (!sentIndexes.contains(applied.index())) {
-      add(new Position(applied.index(), UNKNOWN_TERM), EventFormatter.textOf(applied.command()));
+      add(
+          new Position(applied.index(), UNKNOWN_TERM),
+          EventFormatter.safeToString(applied.command()));
     }
   }
 

@@ -8,8 +8,8 @@ import labkit.events.OneLine;
  * A reply, interpreted in light of its request. The term is {@link MessageFields#UNKNOWN} if it is
  * missing.
  *
- * @param maxReportedIndex the highest number in any field but a term, which bounds every log index
- *     in the reply, whatever its field is called
+ * @param maxReportedIndex the highest number in any top-level field but a term: an upper bound on
+ *     the log indexes in such fields, whatever they are called
  */
 public record RaftReply(
     RaftMessage.Kind kind, int term, Result result, int maxReportedIndex, MessageJson json) {

@@ -58,7 +58,7 @@ public final class RecordedRpc {
   }
 
   /** The thread and the line of code that sent the request; empty if unknown. */
-  public String describePosition() {
+  public String describeCodePosition() {
     return sentEntry.describePosition();
   }
 
@@ -128,7 +128,7 @@ public final class RecordedRpc {
     }
     String replySuffix = replyText.isEmpty() ? "" : " (" + replyText + ")";
     if (lost != null && lost.event() instanceof Event.Lost(long _, Caller _, Event.Loss why)) {
-      return describe(why) + replySuffix;
+      return describeLoss(why) + replySuffix;
     }
     if (sentNanos() < receiverKeptFromNanos && answered == null) {
       return "the outcome was not recorded";
@@ -139,7 +139,7 @@ public final class RecordedRpc {
     return delivered == null ? "still in flight" : "no reply yet";
   }
 
-  public static String describe(Event.Loss why) {
+  static String describeLoss(Event.Loss why) {
     return switch (why) {
       case UNREACHABLE -> "lost: receiver unreachable";
       case REQUEST_LOST -> "lost: request dropped";

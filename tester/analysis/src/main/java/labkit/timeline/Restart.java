@@ -4,7 +4,6 @@ import static labkit.timeline.MessageFields.UNKNOWN;
 
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -31,9 +30,9 @@ public final class Restart {
     this.stateAtCrash = stateAtCrash;
   }
 
-  /** A run's restarts, keyed by their {@link Event.Started}. A first start is not a restart. */
-  public static IdentityHashMap<RecordedEvent, Restart> findAll(Timeline timeline) {
-    IdentityHashMap<RecordedEvent, Restart> all = new IdentityHashMap<>();
+  /** A run's restarts, by the number of their {@link Event.Started}. First starts do not count. */
+  public static Map<Long, Restart> findAll(Timeline timeline) {
+    Map<Long, Restart> all = new HashMap<>();
     Map<Integer, ServerState> statesAtCrash = new HashMap<>();
     Map<Integer, Restart> latestByServer = new HashMap<>();
     ServerStates servers = new ServerStates(timeline);
@@ -51,7 +50,7 @@ public final class Restart {
       } else if (entry.event() instanceof Event.Started && before != null) {
         Restart restart = new Restart(before);
         latestByServer.put(server, restart);
-        all.put(entry, restart);
+        all.put(entry.number(), restart);
       } else if (current != null) {
         current.update(entry.event(), timeline.rpcs());
       }
@@ -84,9 +83,7 @@ public final class Restart {
     }
   }
 
-  /**
-   * How the restart changed the log length, or else lowered the term; empty if no change is known.
-   */
+  /** How the restart changed the log length, or else lowered the term, as far as is known. */
   public Optional<String> describeChange() {
     if (lastIndex >= 0 && stateAtCrash.lastIndex() >= 0 && lastIndex != stateAtCrash.lastIndex()) {
       return Optional.of(

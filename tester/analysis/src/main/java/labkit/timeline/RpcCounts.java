@@ -15,6 +15,8 @@ import labkit.events.RecordedEvent;
 /** Counts RPCs by kind, sender and receiver, to explain a failure for sending too many. */
 public final class RpcCounts {
 
+  public static final String HEADING = "RPCs before the failure, by type, sender and receiver";
+
   /** To find the busiest period, time is divided into slots of a tenth of a second. */
   private static final long SLOT_NANOS = 100_000_000;
 

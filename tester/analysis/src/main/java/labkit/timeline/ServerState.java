@@ -28,11 +28,6 @@ public record ServerState(
     boolean isCutOff,
     int snapshotBytes) {
 
-  /** Whether a leader has reported a higher commit index than this server has acted on. */
-  public boolean isBehindLeaderCommit() {
-    return receivedLeaderCommit > Math.max(0, knownCommit);
-  }
-
   public boolean isLeader() {
     return role == ServerRole.LEADER;
   }

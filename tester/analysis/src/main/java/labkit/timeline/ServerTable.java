@@ -148,7 +148,7 @@ public final class ServerTable {
     if (state.appliedBeforeCrash() > Math.max(0, state.applied())) {
       remarks.add("had applied " + state.appliedBeforeCrash() + " before its restart");
     }
-    if (state.isBehindLeaderCommit()) {
+    if (state.receivedLeaderCommit() > Math.max(0, state.knownCommit())) {
       remarks.add("was told that " + state.receivedLeaderCommit() + " is committed");
     }
     return String.join(", ", remarks);

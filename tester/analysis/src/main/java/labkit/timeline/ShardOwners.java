@@ -16,7 +16,7 @@ import labkit.timeline.ShardStep.Kind;
 
 /**
  * Infers which groups served each Lab 5 shard over time, from their replies to migration steps
- * (freeze, install and delete).
+ * (freeze, install and delete). The HTML timeline receives the public records as JSON.
  */
 public final class ShardOwners {
 
@@ -38,7 +38,8 @@ public final class ShardOwners {
 
   public record ConfirmedStep(long atMicros, String what) {}
 
-  public record Shard(List<Phase> phases, List<ConfirmedStep> steps) {}
+  /** A shard's owners over time, and the migration steps that groups confirmed. */
+  public record Shard(int number, List<Phase> phases, List<ConfirmedStep> steps) {}
 
   private record StepRequest(ShardStep step, RecordedRpc rpc) {
 
@@ -61,7 +62,7 @@ public final class ShardOwners {
   private ShardOwners() {}
 
   /**
-   * Returns each shard's history by shard number, or an empty map if no shard ever moved.
+   * Returns each shard's history by shard number, or an empty map if no step was confirmed.
    *
    * @param count the number of shards, including those that never moved
    */
@@ -133,7 +134,8 @@ public final class ShardOwners {
   }
 
   private Shard getOrCreateShard(int number) {
-    return shards.computeIfAbsent(number, _ -> new Shard(new ArrayList<>(), new ArrayList<>()));
+    return shards.computeIfAbsent(
+        number, _ -> new Shard(number, new ArrayList<>(), new ArrayList<>()));
   }
 
   private SortedMap<Integer, ShardStep> latestStepsOf(int shard) {

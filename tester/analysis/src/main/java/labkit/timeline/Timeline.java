@@ -2,6 +2,7 @@ package labkit.timeline;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -25,13 +26,15 @@ import labkit.events.Violation;
  * @param entries the recorded events; these are entries of the event log, not of a Raft log
  * @param operations the client operations by their number, in call order
  * @param servers the IDs of all servers, in order
+ * @param partitionsEndedByCrash the event numbers for {@link #isPartitionEndedByCrash}
  */
 public record Timeline(
     RecordedRun recording,
     List<RecordedEvent> entries,
     RecordedRpcs rpcs,
     Map<Integer, ClientCall> operations,
-    List<Integer> servers) {
+    List<Integer> servers,
+    Set<Long> partitionsEndedByCrash) {
 
   /** Limits the warnings to about one screen. The first ones matter most. */
   private static final int MAX_WARNINGS = 20;
@@ -56,7 +59,13 @@ public record Timeline(
     entries.sort(
         Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number));
     RecordedRpcs rpcs = new RecordedRpcs(entries, recording.log().gaps());
-    return new Timeline(recording, entries, rpcs, operations(entries), servers(entries));
+    return new Timeline(
+        recording,
+        entries,
+        rpcs,
+        operations(entries),
+        servers(entries),
+        partitionsEndedByCrash(entries));
   }
 
   public long endNanos() {
@@ -89,20 +98,20 @@ public record Timeline(
         .toList();
   }
 
-  /** The first few warnings, such as deadlocks, which are reported even if the test passes. */
+  /** The first few warnings, such as deadlocks, busy loops and data races. */
   public List<Event.Warned> warnings() {
     return events(Event.Warned.class).limit(MAX_WARNINGS).toList();
   }
 
   public Optional<Event.Warned> deadlock() {
-    return warnings().stream().filter(it -> it.kind() == Event.Warning.DEADLOCK).findFirst();
+    return events(Event.Warned.class).filter(it -> it.kind() == Event.Warning.DEADLOCK).findFirst();
   }
 
   public <E extends Event> Stream<E> events(Class<E> type) {
     return entries.stream().map(RecordedEvent::event).filter(type::isInstance).map(type::cast);
   }
 
-  /** The events up to the failure; later events belong to the test's cleanup. */
+  /** The events through the failure; later events belong to the test's cleanup. */
   public List<RecordedEvent> untilFailure() {
     int end = failure().map(failure -> entries.indexOf(failure) + 1).orElse(entries.size());
     return entries.subList(0, end);
@@ -161,6 +170,29 @@ public record Timeline(
 
   public List<Integer> serversIn(int group) {
     return servers.stream().filter(server -> ServerId.groupOf(server) == group).toList();
+  }
+
+  /**
+   * Whether this event leaves a partition with one side because the other servers crashed, rather
+   * than because it healed. The event looks the same in both cases: it lists only running servers.
+   */
+  public boolean isPartitionEndedByCrash(RecordedEvent entry) {
+    return partitionsEndedByCrash.contains(entry.number());
+  }
+
+  private static Set<Long> partitionsEndedByCrash(List<RecordedEvent> entries) {
+    Set<Long> numbers = new HashSet<>();
+    Map<Integer, List<List<Integer>>> sidesByGroup = new HashMap<>();
+    for (RecordedEvent entry : entries) {
+      if (entry.event() instanceof Event.PartitionChanged now) {
+        List<List<Integer>> before = sidesByGroup.put(now.group(), now.sides());
+        // Healing joins sides; after a crash, the remaining side is unchanged.
+        if (before != null && now.sides().size() == 1 && before.containsAll(now.sides())) {
+          numbers.add(entry.number());
+        }
+      }
+    }
+    return numbers;
   }
 
   public static boolean isFailure(Event event) {

@@ -26,6 +26,16 @@ class WarningsTest {
     assertThat(run.timeline().warnings()).hasSize(20).startsWith(busyLoop(0));
   }
 
+  @Test
+  void findsADeadlockBeyondTheListedWarnings() {
+    for (int i = 0; i < 100; i++) {
+      run.add(busyLoop(i));
+    }
+    ThreadSentence what = new ThreadSentence(List.of(new ThreadSentence.Words("deadlock")));
+    Event.Warned deadlock = new Event.Warned(Event.Warning.DEADLOCK, what, List.of());
+    assertThat(run.add(deadlock).timeline().deadlock()).contains(deadlock);
+  }
+
   private static Event.Warned busyLoop(int number) {
     ThreadSentence what =
         new ThreadSentence(List.of(new ThreadSentence.Words("busy loop " + number)));

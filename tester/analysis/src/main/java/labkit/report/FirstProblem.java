@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
-record FirstViolation(
+record FirstProblem(
     long sinceNanos,
     long detectedNanos,
     boolean isSure,
@@ -38,11 +38,11 @@ record FirstViolation(
     Set<RecordedRpc> messages) {
 
   /** The violation that best explains the failure, if the invariant monitors found any. */
-  static Optional<FirstViolation> fromMonitors(Timeline timeline) {
+  static Optional<FirstProblem> fromMonitors(Timeline timeline) {
     return timeline.topViolation().map(violation -> of(timeline, violation));
   }
 
-  private static FirstViolation of(Timeline timeline, Violation violation) {
+  private static FirstProblem of(Timeline timeline, Violation violation) {
     // The involved servers' events at the moments when the violation began and was detected.
     List<RecordedEvent> simultaneous =
         timeline.entries().stream()
@@ -63,7 +63,7 @@ record FirstViolation(
       rpcAnnouncingCommit(timeline, entry).ifPresent(messages::add);
     }
     String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.prefix;
-    return new FirstViolation(
+    return new FirstProblem(
         violation.sinceNanos(),
         violation.nanos(),
         violation.isSure(),
@@ -146,7 +146,7 @@ record FirstViolation(
    * A deadlock, with the unanswered calls between its servers. The last of these calls to arrive
    * completed the cycle.
    */
-  static Optional<FirstViolation> fromDeadlock(Timeline timeline) {
+  static Optional<FirstProblem> fromDeadlock(Timeline timeline) {
     return timeline
         .deadlock()
         .map(deadlock -> {
@@ -157,13 +157,13 @@ record FirstViolation(
                   .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
                   .max()
                   .orElseGet(() -> lastActivityNanos(timeline, cycle));
-          return new FirstViolation(
+          return new FirstProblem(
               cycleNanos, cycleNanos, true, "", "", deadlock.servers(), null, calls);
         });
   }
 
-  /** The exception that ended the test, and the request that its handler was processing. */
-  static Optional<FirstViolation> fromException(Timeline timeline) {
+  /** A server's first uncaught exception and, if a handler threw it, the handler's request. */
+  static Optional<FirstProblem> fromException(Timeline timeline) {
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw(int server, String exception)) {
         Set<RecordedRpc> messages = new LinkedHashSet<>();
@@ -175,14 +175,14 @@ record FirstViolation(
             .ifPresent(messages::add);
         String what = "S%d threw %s".formatted(server, exception);
         return Optional.of(
-            new FirstViolation(
+            new FirstProblem(
                 entry.nanos(), entry.nanos(), true, what, "", List.of(server), null, messages));
       }
     }
     return Optional.empty();
   }
 
-  /** Each involved server's last restart before the violation. Initial starts do not count. */
+  /** Each involved server's last restart before the problem. Initial starts do not count. */
   List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
