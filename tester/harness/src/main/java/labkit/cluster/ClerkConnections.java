@@ -38,7 +38,7 @@ public final class ClerkConnections {
   private void setReachable(List<Integer> reachable, boolean reachesAll) {
     events.add(new Event.ClientReachChanged(connections.client(), reachable, reachesAll));
     for (int i = 0; i < servers.size(); i++) {
-      connections.enable(servers.get(i), reachable.contains(i));
+      connections.setReachable(servers.get(i), reachable.contains(i));
     }
   }
 

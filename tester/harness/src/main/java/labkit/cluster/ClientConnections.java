@@ -96,7 +96,7 @@ public final class ClientConnections implements Servers {
     }
   }
 
-  void enable(String server, boolean isEnabled) {
+  void setReachable(String server, boolean isEnabled) {
     network.enable(connection(server).endName, isEnabled);
   }
 

@@ -166,7 +166,7 @@ public final class Cluster {
       throw new IllegalArgumentException("group 0 cannot be removed");
     }
     ServerGroup leaving = group(group);
-    leaving.crashPermanently();
+    leaving.crashAllPermanently();
     synchronized (this) {
       if (groupsByNumber.remove(group, leaving)) {
         run.events().add(new Event.GroupRemoved(group));

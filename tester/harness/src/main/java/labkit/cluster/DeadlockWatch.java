@@ -85,7 +85,7 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(ServerThreads.of(run), run.driver.inFlightRpcs);
+    return RealTimeDeadlock.find(ServerThreads.liveThreadsOf(run), run.driver.inFlightRpcs);
   }
 
   /** Returns a deadlock that two consecutive samples show, if any. */

@@ -35,7 +35,7 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  @Nullable ProcessControl process() {
+  @Nullable ProcessControl ownProcess() {
     return process;
   }
 

@@ -43,7 +43,7 @@ public final class ServerGroup extends LinkedServers {
   private final @Nullable ServerInstance[] instances;
   private final Persister[] disks;
   private final int[] appliedBeforeStop;
-  private boolean hasAnyCrashed;
+  private boolean hasAnyStopped;
   private boolean isClosed;
   private boolean hasPrintedProcessNote;
 
@@ -168,7 +168,7 @@ public final class ServerGroup extends LinkedServers {
   }
 
   private void connectStarted(ServerInstance instance, Collection<Integer> others) {
-    if (!hasPrintedProcessNote && hasProcesses() && instance.process() == null) {
+    if (!hasPrintedProcessNote && hasProcesses() && instance.ownProcess() == null) {
       hasPrintedProcessNote = true;
       TestOutput.print(
           ("note: %s does not run in its own process, because its ServerFactory uses"
@@ -178,7 +178,7 @@ public final class ServerGroup extends LinkedServers {
     network.addServer(instance.toString(), instance.rpcServer);
     connect(ServerId.numberOf(instance.server()), others);
     instance.runProgram(
-        () -> run.forkFromServer("end of " + instance, () -> onProgramEnded(instance, true)));
+        () -> run.forkTestThread("end of " + instance, () -> onProgramEnded(instance, true)));
   }
 
   // ---- Programs (a program is the main method that a server may have)
@@ -201,7 +201,7 @@ public final class ServerGroup extends LinkedServers {
     if (!(ThreadOwner.current() instanceof ServerInstance instance)) {
       throw new IllegalStateException("exit() must be called by a server's code, not by the test");
     }
-    run.forkFromServer("exit of " + instance, () -> onProgramEnded(instance, false));
+    run.forkTestThread("exit of " + instance, () -> onProgramEnded(instance, false));
     try {
       Thread.sleep(Duration.ofDays(1)); // until the crash stops or interrupts this thread
     } catch (InterruptedException _) {
@@ -253,7 +253,7 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  synchronized void crashPermanently() {
+  synchronized void crashAllPermanently() {
     isClosed = true;
     crashAll();
   }
@@ -270,7 +270,7 @@ public final class ServerGroup extends LinkedServers {
     disks[server] = instance.detach(mode);
     appliedBeforeStop[server] = applied(server);
     instances[server] = null;
-    hasAnyCrashed = true;
+    hasAnyStopped = true;
     run.events().add(event);
     recordPartition();
     return instance.stop(mode);
@@ -278,7 +278,7 @@ public final class ServerGroup extends LinkedServers {
 
   /** Whether any server has stopped for any reason, including a program that returned normally. */
   public synchronized boolean hasAnyCrashed() {
-    return hasAnyCrashed;
+    return hasAnyStopped;
   }
 
   /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */

@@ -156,7 +156,7 @@ abstract sealed class ServerInstance extends ThreadOwner
         call.result().get(timeout.toNanos(), TimeUnit.NANOSECONDS);
         return;
       } catch (TimeoutException _) {
-        ProcessControl process = process();
+        ProcessControl process = ownProcess();
         if (process == null || process.hasRunFor(limit, begin)) {
           throw new CheckFailedError(
               "%s did not return within %d s%s"
@@ -176,7 +176,7 @@ abstract sealed class ServerInstance extends ThreadOwner
   abstract <T> Optional<T> ask(Supplier<T> call);
 
   /** The instance's own process, or null if it runs in this one. */
-  @Nullable ProcessControl process() {
+  @Nullable ProcessControl ownProcess() {
     return null;
   }
 

@@ -69,7 +69,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public void notSent(String method, Exception why) {
-    ThreadOwner owner = ThreadOwner.currentOrLatestTest();
+    ThreadOwner owner = ThreadOwner.currentOwnerOrLatestTest();
     if (owner != null && !owner.isGone()) {
       owner.testRun().hiddenExceptions.onRpcNotSent(method, why);
     }

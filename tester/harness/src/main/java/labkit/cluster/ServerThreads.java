@@ -86,7 +86,7 @@ final class ServerThreads {
   static List<String> describeWaiting(TestRun run) {
     // The kit's thread that polls Raft's state matters only while it is in the student's code.
     List<OwnedThread> all =
-        of(run).stream()
+        liveThreadsOf(run).stream()
             .filter(it ->
                 !it.thread().getName().startsWith(StateSampler.THREAD_NAME_PREFIX)
                     || !it.locationSuffix().isEmpty())
@@ -145,7 +145,7 @@ final class ServerThreads {
   }
 
   /** Where the test's own threads are, such as {@code " at A.java:7, at B.java:9"}. */
-  static String locationsOf(TestRun run) {
+  static String testThreadLocations(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.isTestThread(found.thread())) // even inside a server's code
         .map(OwnedThread::locationSuffix)
@@ -157,7 +157,7 @@ final class ServerThreads {
   }
 
   /** The threads of a test and of its servers that have not crashed. */
-  static List<OwnedThread> of(TestRun run) {
+  static List<OwnedThread> liveThreadsOf(TestRun run) {
     return find(owner -> owner.testRun() == run && !owner.isGone());
   }
 

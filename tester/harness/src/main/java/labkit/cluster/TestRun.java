@@ -214,7 +214,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /** Called on a server's thread. The new thread belongs to the test, so it outlives the server. */
-  void forkFromServer(String threadName, Runnable task) {
+  void forkTestThread(String threadName, Runnable task) {
     callTest(() -> start(Thread.ofVirtual(), threadName, task::run));
   }
 
@@ -290,7 +290,7 @@ public final class TestRun extends ThreadOwner {
 
   /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
   public String testThreadLocations() {
-    return ServerThreads.locationsOf(this);
+    return ServerThreads.testThreadLocations(this);
   }
 
   // ---- Called by TestDriver

@@ -28,7 +28,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   }
 
   /** The calling thread's owner, or else the latest test, or null if no test has run. */
-  static @Nullable ThreadOwner currentOrLatestTest() {
+  static @Nullable ThreadOwner currentOwnerOrLatestTest() {
     ThreadOwner owner = OWNER.get();
     return owner == null ? latestTest : owner;
   }

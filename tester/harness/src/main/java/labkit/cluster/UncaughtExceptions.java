@@ -28,7 +28,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
 
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
-    ThreadOwner owner = ThreadOwner.currentOrLatestTest();
+    ThreadOwner owner = ThreadOwner.currentOwnerOrLatestTest();
     if (owner == null) { // no test has run yet
       if (previous != null) {
         previous.uncaughtException(thread, error);

@@ -119,7 +119,7 @@ public final class WatchedTasks {
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
     static Origin ofCaller(Task kind) {
-      return new Origin(ThreadOwner.currentOrLatestTest(), kind);
+      return new Origin(ThreadOwner.currentOwnerOrLatestTest(), kind);
     }
 
     <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {

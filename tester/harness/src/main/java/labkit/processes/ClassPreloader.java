@@ -26,22 +26,22 @@ final class ClassPreloader {
     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(Path::of)
         .filter(Files::isDirectory)
-        .forEach(ClassPreloader::load);
+        .forEach(ClassPreloader::loadFolder);
   }
 
-  private static void load(Path folder) {
+  private static void loadFolder(Path folder) {
     try (Stream<Path> files = Files.walk(folder)) {
       files
           .map(file -> folder.relativize(file).toString())
           .filter(file -> file.endsWith(".class") && !file.contains("Test"))
           .map(file -> file.replace(".class", "").replace(File.separatorChar, '.'))
-          .forEach(ClassPreloader::load);
+          .forEach(ClassPreloader::loadClass);
     } catch (IOException _) {
       // The classes will be loaded on demand instead.
     }
   }
 
-  private static void load(String className) {
+  private static void loadClass(String className) {
     try {
       Class<?> loaded = Class.forName(className, false, ClassPreloader.class.getClassLoader());
       Object _ = loaded.getDeclaredMethods(); // also loads the parameter types

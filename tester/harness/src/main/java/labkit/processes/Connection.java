@@ -80,7 +80,7 @@ public abstract class Connection {
     return id;
   }
 
-  protected final Object exported(int id) {
+  protected final Object exportedObject(int id) {
     Exported found = exported.get(id);
     if (found == null) {
       throw new BadFrameException("a call to an unknown object: " + id);

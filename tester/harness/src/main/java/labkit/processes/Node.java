@@ -33,11 +33,11 @@ public interface Node {
   int load(Program program);
 
   /** Describes the source location of each thread of the code under test. */
-  String places();
+  String describeThreads();
 
   /** The size of the live heap, in bytes. */
   long usedMemory() throws InterruptedException;
 
   /** Exports an object's RPC handlers as a {@link labrpc.RemoteService}, and returns its ID. */
-  int service(int objectId);
+  int exportService(int objectId);
 }

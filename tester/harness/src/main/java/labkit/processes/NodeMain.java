@@ -27,7 +27,7 @@ public final class NodeMain {
     System.setIn(InputStream.nullInputStream());
     ClassPreloader.run();
     try {
-      connection.test.ready();
+      connection.reports.ready();
       connection.readAll(in);
       ProcessEvents.killChildren();
     } catch (RuntimeException | Error e) {

@@ -44,7 +44,7 @@ public final class NodePool {
       next.close();
       next = idle.pollFirst();
     }
-    NodeProcess process = next == null ? start(List.of()) : next;
+    NodeProcess process = next == null ? startUnpooled(List.of()) : next;
     inUse++;
     targetSize = Math.max(targetSize, inUse);
     process.onExit(this::onProcessExited);
@@ -52,7 +52,7 @@ public final class NodePool {
   }
 
   /** Starts a process outside the pool, with extra JVM flags. */
-  public static NodeProcess start(List<String> flags) {
+  public static NodeProcess startUnpooled(List<String> flags) {
     return NodeProcess.start(NodeCommand.withFlags(flags));
   }
 
@@ -63,7 +63,7 @@ public final class NodePool {
 
   private synchronized void refill() {
     while (idle.size() + inUse < targetSize) {
-      idle.addLast(start(List.of()));
+      idle.addLast(startUnpooled(List.of()));
     }
   }
 }

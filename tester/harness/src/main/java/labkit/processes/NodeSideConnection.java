@@ -28,14 +28,15 @@ final class NodeSideConnection extends Connection implements Node {
 
   private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
-  final Reports test = proxy(Reports.class, 0); // calls to the test, which exports it as object 0
+  final Reports reports =
+      proxy(Reports.class, 0); // calls to the test, which exports it as object 0
   private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 
   NodeSideConnection(OutputStream pipe) {
     super(writerTo(pipe), Integer.MAX_VALUE);
     export(Node.class, this);
-    ProcessEvents.install(test);
+    ProcessEvents.install(reports);
   }
 
   /**
@@ -60,7 +61,7 @@ final class NodeSideConnection extends Connection implements Node {
   /** Reinstalls the kit's exception handler, in case the code under test has replaced it. */
   @Override
   protected void onFrame(Frame frame) {
-    ProcessEvents.installExceptionHandler(test);
+    ProcessEvents.installExceptionHandler(reports);
     super.onFrame(frame);
   }
 
@@ -109,7 +110,7 @@ final class NodeSideConnection extends Connection implements Node {
   @Override
   public int load(Program program) {
     name = program.name();
-    Probe.install(new ProbeProxy(test, program.topics(), program.reportsApplied()));
+    Probe.install(new ProbeProxy(reports, program.topics(), program.reportsApplied()));
     try {
       for (String type : program.initialized()) {
         Class.forName(type);
@@ -143,7 +144,7 @@ final class NodeSideConnection extends Connection implements Node {
   }
 
   @Override
-  public String places() {
+  public String describeThreads() {
     return AllThreads.summary(
         AllThreads.stream()
             .filter(Predicate.not(Thread.currentThread()::equals))
@@ -162,8 +163,8 @@ final class NodeSideConnection extends Connection implements Node {
   }
 
   @Override
-  public int service(int objectId) {
-    Object object = exported(objectId);
+  public int exportService(int objectId) {
+    Object object = exportedObject(objectId);
     return export(
         RemoteService.class,
         object instanceof Service ? object : Service.of(object.getClass().getSimpleName(), object));

@@ -29,7 +29,7 @@ final class ProcessEvents {
         PROCESS_START_LOGGER,
         _ -> {
           hasChildren = true;
-          boolean _ = test.startsProcess(); // having a result makes the remote call wait
+          boolean _ = test.processStarting(); // having a result makes the remote call wait
         });
   }
 
@@ -51,7 +51,7 @@ final class ProcessEvents {
             .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
     if (!isSignal) {
       String call = String.valueOf(stack.getMessage()).replace("Runtime", "System");
-      test.exits(call, RemoteThrowable.of(stack));
+      test.exitCalled(call, RemoteThrowable.of(stack));
     }
   }
 
@@ -73,7 +73,7 @@ final class ProcessEvents {
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
       if (!(thrown instanceof NetworkClosedException)) {
-        test.died(thread.getName(), RemoteThrowable.of(thrown));
+        test.threadDied(thread.getName(), RemoteThrowable.of(thrown));
       }
     }
   }

@@ -9,13 +9,13 @@ public interface Reports {
   void ready();
 
   /** An uncaught exception has killed a thread of the code under test. */
-  void died(String thread, RemoteThrowable thrown);
+  void threadDied(String thread, RemoteThrowable thrown);
 
   /** The code under test has made a {@code call} such as System.exit, at {@code stack}. */
-  void exits(String call, RemoteThrowable stack);
+  void exitCalled(String call, RemoteThrowable stack);
 
   /** The code under test is starting a process. The result is unused, but makes the call wait. */
-  boolean startsProcess();
+  boolean processStarting();
 
   /** This and the following methods mirror {@link trace.Probe}. */
   void logged(String topic, String text);

@@ -140,7 +140,7 @@ final class Values {
       int objectId = decodeInt(bytes);
       return objectId >= 0
           ? connection.proxy((Class<?>) declared, objectId)
-          : connection.exported(~objectId);
+          : connection.exportedObject(~objectId);
     }
     return decodeJson(declared, bytes);
   }

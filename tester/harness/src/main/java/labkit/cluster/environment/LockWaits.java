@@ -42,7 +42,8 @@ final class LockWaits {
   }
 
   /** Builds the wait-for graph of the threads that are waiting without a timeout. */
-  static WaitGraph<OwnedThread> of(Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
+  static WaitGraph<OwnedThread> graphOf(
+      Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
     LockWaits finder = new LockWaits(threads, rpcs);
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {

@@ -67,7 +67,8 @@ final class AppliedLog {
   }
 
   /** Checks a command that a server's service has executed. */
-  synchronized void checkApply(ThreadOwner owner, int server, int index, @Nullable Object command) {
+  synchronized void checkAndRecordCommand(
+      ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (owner.isGone()) {
       return;
     }
@@ -76,12 +77,12 @@ final class AppliedLog {
       throw CheckFailedError.unsafe(
           "server %d apply out of order, expected index %d, got %d", server, expected, index);
     }
-    checkCommand(owner, server, index, command);
+    checkAgainstSequence(owner, server, index, command);
     lastApplied[server] = index;
   }
 
   /** Checks a snapshot that a server's service has installed, given the commands in it. */
-  synchronized void checkSnapshot(
+  synchronized void checkAndRecordSnapshot(
       ThreadOwner owner, int server, List<? extends @Nullable Object> commands) {
     if (owner.isGone()) {
       return;
@@ -92,12 +93,13 @@ final class AppliedLog {
           server, lastApplied[server], commands.size());
     }
     for (int index = 1; index <= commands.size(); index++) {
-      checkCommand(owner, server, index, commands.get(index - 1));
+      checkAgainstSequence(owner, server, index, commands.get(index - 1));
     }
     lastApplied[server] = commands.size();
   }
 
-  private void checkCommand(ThreadOwner owner, int server, int index, @Nullable Object command) {
+  private void checkAgainstSequence(
+      ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (index == sequence.size() + 1) {
       if (command == null || !wasSubmitted(command)) {
         throw CheckFailedError.unsafe(

@@ -58,7 +58,7 @@ public class AttackRounds extends ClusterActions {
     if (leader != server && !onceIn(3)) {
       // The server will learn what is committed only from the candidate that it votes for.
       servers().disconnect(server);
-      execute(leader, between(1, 13), servers().size() - 1);
+      submitAndWait(leader, between(1, 13), servers().size() - 1);
     }
     int half = others.size() / 2;
     List<Integer> firstHalf = others.subList(0, half);
@@ -87,14 +87,14 @@ public class AttackRounds extends ClusterActions {
    * they all crash. Only this server restarts, so the entries survive only if it persisted them.
    */
   final void attackAcknowledgment(int server) throws InterruptedException {
-    int leader = awaitLeaderBut(server);
+    int leader = awaitLeaderOtherThan(server);
     List<Integer> others = allBut(server, leader);
     int extraHolders = servers().size() / 2 - 1;
     List<Integer> holders = others.subList(0, extraHolders);
     List<Integer> nonHolders = others.subList(extraHolders, others.size());
     if (onceIn(2)) {
       servers().disconnect(server); // it gets the entries late, in one batch
-      execute(leader, between(1, 9), servers().size() - 1);
+      submitAndWait(leader, between(1, 9), servers().size() - 1);
       servers().connect(server);
     }
     nonHolders.forEach(servers()::disconnect);
@@ -112,12 +112,13 @@ public class AttackRounds extends ClusterActions {
     List<Integer> majority = new ArrayList<>(nonHolders);
     majority.add(server);
     int newLeader = awaitLeaderAmong(majority);
-    execute(newLeader, between(1, 3), majority.size());
+    submitAndWait(newLeader, between(1, 3), majority.size());
     servers().holdReplies(leader, server, Duration.ZERO);
   }
 
   /** Submits commands to a server, and waits briefly until enough servers have applied them. */
-  final void execute(int server, int commandCount, int serverCount) throws InterruptedException {
+  final void submitAndWait(int server, int commandCount, int serverCount)
+      throws InterruptedException {
     target.execute(server, commandCount, serverCount, AGREEMENT_TIME);
   }
 
@@ -142,7 +143,7 @@ public class AttackRounds extends ClusterActions {
   }
 
   /** Waits for a leader other than this server, deposing it if necessary. */
-  private int awaitLeaderBut(int server) throws InterruptedException {
+  private int awaitLeaderOtherThan(int server) throws InterruptedException {
     int leader = awaitLeader();
     if (leader != server) {
       return leader;
@@ -170,7 +171,7 @@ public class AttackRounds extends ClusterActions {
     servers().partition(holders, rest);
     submitInBackground(server, between(1, 4));
     int newLeader = awaitLeaderAmong(rest);
-    execute(newLeader, between(1, 3), rest.size());
+    submitAndWait(newLeader, between(1, 3), rest.size());
     servers().connectAll();
     for (int remaining = between(1, 5); remaining > 0; remaining--) {
       submitInBackground(server, 1);
@@ -180,6 +181,6 @@ public class AttackRounds extends ClusterActions {
     List<Integer> toCrash = new ArrayList<>(rest);
     toCrash.remove(Integer.valueOf(oneOf(rest.stream().filter(it -> it != newLeader).toList())));
     toCrash.forEach(servers()::crash);
-    execute(awaitLeader(), 2, servers().size() - toCrash.size());
+    submitAndWait(awaitLeader(), 2, servers().size() - toCrash.size());
   }
 }

@@ -147,7 +147,7 @@ public final class Attacker extends AttackRounds {
       List<Integer> rest = others.stream().filter(it -> it != other).toList();
       servers().star(other, rest);
       if (leads(other, ELECTION_TIME)) {
-        execute(other, 1, others.size());
+        submitAndWait(other, 1, others.size());
         return;
       }
     }
@@ -177,7 +177,7 @@ public final class Attacker extends AttackRounds {
     majority.stream().filter(it -> !servers().isRunning(it)).forEach(servers()::start);
     servers().connectAll();
     int leader = awaitLeaderAmong(majority);
-    execute(leader, 3, majority.size());
+    submitAndWait(leader, 3, majority.size());
     restartAllCrashed();
     servers().connectAll();
     checkLeadersFor(AGREEMENT_TIME);

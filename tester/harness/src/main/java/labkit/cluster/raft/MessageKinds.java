@@ -105,7 +105,7 @@ final class MessageKinds {
   }
 
   /** Like {@link #matches}, but a pre-vote is not a RequestVote even if one method handles both. */
-  boolean matchesExactly(String name, Request request) {
+  boolean matchesExceptPreVote(String name, Request request) {
     return matches(name, request)
         && !(parse(request).isPreVote() && Kind.REQUEST_VOTE.paperName.equalsIgnoreCase(name));
   }

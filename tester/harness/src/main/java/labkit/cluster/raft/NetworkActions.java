@@ -223,7 +223,7 @@ public final class NetworkActions {
     return senderOf(request).equals(fault.from())
         && request.to() == fault.to()
         && (isHold(fault)
-            ? messageKinds.matchesExactly(fault.method(), request)
+            ? messageKinds.matchesExceptPreVote(fault.method(), request)
             : messageKinds.matches(fault.method(), request));
   }
 

@@ -109,7 +109,7 @@ final class RaftService {
         if (commandDelay.isPositive()) {
           Thread.sleep(commandDelay);
         }
-        appliedLog.checkApply(owner, me, index, command);
+        appliedLog.checkAndRecordCommand(owner, me, index, command);
         if (plan.isDue(me, index)) {
           takeSnapshot(index);
         }
@@ -136,7 +136,7 @@ final class RaftService {
       if (state == null || state.commands == null) {
         throw new IllegalArgumentException("it contains no commands");
       }
-      appliedLog.checkSnapshot(owner, me, state.commands);
+      appliedLog.checkAndRecordSnapshot(owner, me, state.commands);
       return state.lastIncludedIndex;
     } catch (IllegalArgumentException e) {
       throw CheckFailedError.fatal("server %d cannot decode its snapshot: %s", me, e);

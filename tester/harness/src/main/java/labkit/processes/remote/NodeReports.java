@@ -50,12 +50,12 @@ final class NodeReports implements Reports {
 
   /** Fails the test immediately, because the process may hang instead of exiting. */
   @Override
-  public void exits(String call, RemoteThrowable stack) {
+  public void exitCalled(String call, RemoteThrowable stack) {
     failTestAndKill("called " + call, stack.stackTrace());
   }
 
   @Override
-  public boolean startsProcess() {
+  public boolean processStarting() {
     process.onChildStarted();
     return true; // unused, but having a result makes the node wait for this call
   }
@@ -81,7 +81,7 @@ final class NodeReports implements Reports {
   }
 
   @Override
-  public void died(String thread, RemoteThrowable thrown) {
+  public void threadDied(String thread, RemoteThrowable thrown) {
     if (isExitExpected || owner.isGone()) {
       return;
     }

@@ -152,7 +152,8 @@ final class RemoteNode extends Connection implements ProcessControl {
       return node.usedMemory();
     }
     if (method.getDeclaringClass() == RemoteService.class) {
-      return callOrFallBack(serviceIds.computeIfAbsent(objectId, node::service), method, arguments);
+      return callOrFallBack(
+          serviceIds.computeIfAbsent(objectId, node::exportService), method, arguments);
     }
     if (isKill(method)) {
       return callKill(objectId, method);
@@ -252,7 +253,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     Duration extended = limit.multipliedBy((long) loadFactor());
     try {
       String locations =
-          CompletableFuture.supplyAsync(node::places, Thread::startVirtualThread)
+          CompletableFuture.supplyAsync(node::describeThreads, Thread::startVirtualThread)
               .get(extended.toNanos(), TimeUnit.NANOSECONDS);
       return Optional.of(
           locations.substring(0, Math.min(MAX_LOCATIONS_LENGTH, locations.length())));

@@ -97,7 +97,7 @@ public final class ServerPrograms {
         "-agentlib:jdwp=transport=dt_socket,server=y,quiet=y,suspend=%s,address=localhost:%d"
             .formatted(waits ? "y" : "n", port);
     System.out.println("Listening for transport dt_socket at address: " + port);
-    return NodePool.start(List.of(agent));
+    return NodePool.startUnpooled(List.of(agent));
   }
 
   // ---- Clients

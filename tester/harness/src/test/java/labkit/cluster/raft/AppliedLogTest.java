@@ -34,9 +34,9 @@ class AppliedLogTest {
 
   @Test
   void countsTheServersThatHaveAppliedAnIndex() {
-    log.checkApply(owner(), 0, 1, "a");
-    log.checkApply(owner(), 0, 2, "b");
-    log.checkApply(owner(), 2, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 2, "b");
+    log.checkAndRecordCommand(owner(), 2, 1, "a");
     assertThat(log.countServersThatApplied(1)).isEqualTo(2);
     assertThat(log.countServersThatApplied(2)).isEqualTo(1);
     assertThat(log.countServersThatApplied(3)).isZero();
@@ -65,16 +65,17 @@ class AppliedLogTest {
 
   /** The failure message if a server applies this command. */
   private String applyFailure(int server, int index, @Nullable Object command) {
-    return Outcome.of(() -> log.checkApply(owner(), server, index, command)).message();
+    return Outcome.of(() -> log.checkAndRecordCommand(owner(), server, index, command)).message();
   }
 
   private String installFailure(int server, String command) {
-    return Outcome.of(() -> log.checkSnapshot(owner(), server, List.of(command))).message();
+    return Outcome.of(() -> log.checkAndRecordSnapshot(owner(), server, List.of(command)))
+        .message();
   }
 
   @Test
   void rejectsAGapAndACommandAppliedTwice() {
-    log.checkApply(owner(), 1, 1, "a");
+    log.checkAndRecordCommand(owner(), 1, 1, "a");
     assertThat(applyFailure(1, 3, "c"))
         .isEqualTo("server 1 apply out of order, expected index 2, got 3");
     assertThat(applyFailure(1, 1, "a"))
@@ -83,7 +84,7 @@ class AppliedLogTest {
 
   @Test
   void rejectsAConflictingCommandEvenAfterARestart() {
-    log.checkApply(owner(), 0, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 1, "a");
     GOLDEN.assertMatches("conflict", applyFailure(2, 1, "b"));
     log.onRestart(0);
     assertThat(log.countServersThatApplied(1)).isZero();
@@ -93,7 +94,7 @@ class AppliedLogTest {
   @Test
   void rejectsAnObjectThatIsEqualToEverything() {
     GOLDEN.assertMatches("foreign object", applyFailure(0, 1, new EqualToAll()));
-    log.checkApply(owner(), 0, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 1, "a");
     GOLDEN.assertMatches("foreign object in conflict", applyFailure(1, 1, new EqualToAll()));
   }
 
@@ -105,24 +106,24 @@ class AppliedLogTest {
 
   @Test
   void rejectsAStaleOrConflictingSnapshot() {
-    log.checkApply(owner(), 0, 1, "a");
-    log.checkApply(owner(), 0, 2, "b");
+    log.checkAndRecordCommand(owner(), 0, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 2, "b");
     GOLDEN.assertMatches("older snapshot", installFailure(0, "a"));
     GOLDEN.assertMatches("conflicting snapshot", installFailure(1, "b"));
   }
 
   @Test
   void shortensLongCommandsInMessages() {
-    log.checkApply(owner(), 0, 1, LONG);
+    log.checkAndRecordCommand(owner(), 0, 1, LONG);
     assertThat(applyFailure(1, 1, "y")).contains("\"y\"", "\"" + "x".repeat(20) + "...\"");
   }
 
   @Test
   void continuesAfterASnapshot() {
-    log.checkApply(owner(), 0, 1, "a");
-    log.checkApply(owner(), 0, 2, "b");
-    log.checkSnapshot(owner(), 1, List.of("a", "b"));
-    log.checkApply(owner(), 1, 3, "c");
+    log.checkAndRecordCommand(owner(), 0, 1, "a");
+    log.checkAndRecordCommand(owner(), 0, 2, "b");
+    log.checkAndRecordSnapshot(owner(), 1, List.of("a", "b"));
+    log.checkAndRecordCommand(owner(), 1, 3, "c");
     assertThat(log.countServersThatApplied(2)).isEqualTo(2);
     assertThat(log.countServersThatApplied(3)).isEqualTo(1);
   }
@@ -130,8 +131,8 @@ class AppliedLogTest {
   @Test
   void ignoresAppliesAfterACrash() {
     ThreadOwner crashed = IdleServers.crashed();
-    log.checkApply(crashed, 0, 5, "whatever");
-    log.checkSnapshot(crashed, 0, List.of("whatever"));
+    log.checkAndRecordCommand(crashed, 0, 5, "whatever");
+    log.checkAndRecordSnapshot(crashed, 0, List.of("whatever"));
     assertThat(log.countServersThatApplied(1)).isZero();
   }
 }

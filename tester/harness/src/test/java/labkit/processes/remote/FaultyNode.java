@@ -75,14 +75,14 @@ final class FaultyNode {
 
   private byte @Nullable [] validReply(String method) {
     return switch (method) {
-      case "load", "make", "service" -> number(1);
+      case "load", "make", "exportService" -> number(1);
       case "persistBytes" -> number(random.nextInt());
       case "start" -> Json.encode(new StartResult(random.nextInt(), 1, random.nextBoolean()));
       case "getState" -> Json.encode(new RaftState(random.nextInt(), random.nextBoolean()));
       case "submit" -> text("{\"Done\":{\"value\":\"it\"}}");
       case "handle" -> new byte[random.nextInt(100)];
       case "handlerTypes" -> text("{\"requestVote\":{\"args\":\"Args\",\"reply\":\"Reply\"}}");
-      case "whyNoHandler", "places" -> text("it does not know");
+      case "whyNoHandler", "describeThreads" -> text("it does not know");
       default -> null;
     };
   }

@@ -97,7 +97,7 @@ class MalformedRepliesTest {
         case 3 -> raft.snapshot(1, new byte[0]);
         case 4 -> raft.persistBytes();
         case 5 -> node.proxy(RemoteService.class, 2).handle("requestVote", new byte[0]);
-        case 6 -> program.places();
+        case 6 -> program.describeThreads();
         case 7 -> node.proxy(RsmPeer.class, 2).submit(1);
         default ->
             node.proxy(RaftPeer.Factory.class, 1)

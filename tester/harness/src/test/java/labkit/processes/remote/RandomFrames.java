@@ -33,7 +33,7 @@ final class RandomFrames {
           "0 annotated(Ljava/lang/String;)V text",
           "0 applied(ILjava/lang/String;)V 1234 command",
           "0 snapshotApplied(I)V 1234",
-          "0 startsProcess()Z",
+          "0 processStarting()Z",
           "1 saved([B)V state",
           "1 saved([B[B)V state snapshot",
           "1 appended([B)V more",
