@@ -3,9 +3,7 @@ package labkit.cluster;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.util.Arrays;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs a test inside a simulation. It does not use JUnit, which is not simulated. */
@@ -43,12 +41,18 @@ public final class SimulatedTest {
 
   /** Finds a declared or inherited method with no parameters. */
   private static Optional<Method> find(Class<?> testClass, String name) {
-    Stream<Method> declared =
-        Stream.<Class<?>>iterate(testClass, type -> type != Object.class, Class::getSuperclass)
-            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()));
-    return Stream.concat(declared, Arrays.stream(testClass.getMethods()))
-        .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0)
-        .findFirst();
+    for (Class<?> type = testClass; type != Object.class; type = type.getSuperclass()) {
+      try {
+        return Optional.of(type.getDeclaredMethod(name));
+      } catch (NoSuchMethodException _) {
+        // It may be inherited.
+      }
+    }
+    try {
+      return Optional.of(testClass.getMethod(name)); // such as an interface's default method
+    } catch (NoSuchMethodException _) {
+      return Optional.empty();
+    }
   }
 
   private static void invoke(Method method, Object test) throws Throwable {

@@ -18,6 +18,7 @@ import java.util.function.Consumer;
 import labkit.ProcessGoneException;
 import labkit.RemoteThrowable;
 import labkit.processes.Frame.Kind;
+import labrpc.Transport;
 import labrpc.json.Json;
 import org.jspecify.annotations.Nullable;
 
@@ -117,12 +118,9 @@ public abstract class Connection {
 
   // ---- Outgoing calls
 
-  /**
-   * Whether this is a server's kill(). It is matched by name, because each lab's interface declares
-   * its own kill(), and they share no supertype.
-   */
+  /** Whether this is the kill() of a server's interface. */
   protected static boolean isKill(Method method) {
-    return method.getName().equals("kill");
+    return Signature.of(method).isKill();
   }
 
   /** Receives each call to a proxy. Subclasses intercept some calls, and forward the rest. */
@@ -152,10 +150,15 @@ public abstract class Connection {
     }
     Frame answer = sendAndWait(parts, signature.isInterruptible());
     byte[] value = answer.parts().isEmpty() ? null : answer.parts().getFirst();
-    if (answer.kind() == Kind.THREW) {
-      throw values.<RemoteThrowable>decodeJson(RemoteThrowable.class, value).toUnchecked();
+    if (answer.kind() == Kind.ANSWER) {
+      return values.toObject(method.getGenericReturnType(), value);
     }
-    return values.toObject(method.getGenericReturnType(), value);
+    // The copy of an exception has the original's text, but not its class.
+    RuntimeException copy =
+        values.<RemoteThrowable>decodeJson(RemoteThrowable.class, value).toUnchecked();
+    throw answer.kind() == Kind.INVALID_RPC
+        ? new IllegalArgumentException(copy.getMessage(), copy)
+        : copy;
   }
 
   private Frame sendAndWait(List<byte @Nullable []> parts, boolean isInterruptible)
@@ -246,8 +249,11 @@ public abstract class Connection {
       if (thrown instanceof BadFrameException bad) {
         onBadFrame(bad);
       }
+      boolean isRpc = signature.method().getDeclaringClass() == Transport.class;
+      Kind kind =
+          isRpc && thrown instanceof IllegalArgumentException ? Kind.INVALID_RPC : Kind.THREW;
       byte[] value = Json.encode(RemoteThrowable.of(thrown));
-      answer = new Frame(Kind.THREW, call.callId(), List.of(value)).toBytes();
+      answer = new Frame(kind, call.callId(), List.of(value)).toBytes();
     }
     incomingCalls.decrementAndGet();
     frameWriter.accept(answer);

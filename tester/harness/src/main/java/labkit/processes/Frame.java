@@ -27,7 +27,10 @@ public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
     /** The method's result. */
     ANSWER,
     /** The method's exception. */
-    THREW
+    THREW,
+
+    /** Like THREW, for the IllegalArgumentException with which the network rejects an RPC. */
+    INVALID_RPC
   }
 
   public static final int MAX_BYTES = 16 << 20;

@@ -87,11 +87,9 @@ final class NodeSideConnection extends Connection implements Node {
     }
     try {
       return call(objectId, method, arguments);
-    } catch (RuntimeException thrown) {
-      // An exception from another process keeps its class only as part of its text.
-      if (thrown.toString().startsWith(IllegalArgumentException.class.getName())) {
-        throw new IllegalArgumentException(thrown.getMessage(), thrown); // an invalid RPC
-      }
+    } catch (IllegalArgumentException invalidRpc) {
+      throw invalidRpc;
+    } catch (RuntimeException _) {
       return null; // the network is closed, since the test is over
     }
   }

@@ -1,6 +1,5 @@
 package labkit.processes;
 
-import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -43,13 +42,11 @@ final class ProcessEvents {
     });
   }
 
-  /** Reports a call to exit(). The message of {@code stack} looks like {@code Runtime.exit(3)}. */
+  /** Runs on the exiting thread. The message of {@code stack} is like {@code Runtime.exit(3)}. */
   private static void reportExit(Reports test, Throwable stack) {
-    // The JDK also calls exit() on SIGTERM or SIGINT, which is not the solution's doing.
-    boolean isSignal =
-        Arrays.stream(stack.getStackTrace())
-            .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
-    if (!isSignal) {
+    // The JDK also logs an exit on SIGTERM or SIGINT, which does not go through Runtime.exit().
+    if (StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == Runtime.class))) {
       String call = String.valueOf(stack.getMessage()).replace("Runtime", "System");
       test.exitCalled(call, RemoteThrowable.of(stack));
     }

@@ -22,6 +22,7 @@ import raft.Persister;
  * @param bytes {@code text} in UTF-8
  * @param isOneWay whether the caller continues without waiting for a reply
  * @param isInterruptible whether an interrupt ends the wait for the reply
+ * @param isKill whether this is the kill() of a server's interface
  */
 record Signature(
     Method method,
@@ -29,7 +30,8 @@ record Signature(
     byte[] bytes,
     List<Type> parameters,
     boolean isOneWay,
-    boolean isInterruptible) {
+    boolean isInterruptible,
+    boolean isKill) {
 
   /** The void methods of these interfaces need no reply, because the pipe cannot lose a call. */
   private static final Set<Class<?>> ONE_WAY_INTERFACES =
@@ -56,15 +58,25 @@ record Signature(
         List.of(method.getGenericParameterTypes()),
         method.getReturnType() == void.class
             && ONE_WAY_INTERFACES.contains(method.getDeclaringClass()),
-        Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class));
+        Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class),
+        method.equals(killOf(method.getDeclaringClass())));
+  }
+
+  /** Each lab's interface, including a custom lab's, declares kill() without a common supertype. */
+  private static @Nullable Method killOf(Class<?> interfaceType) {
+    try {
+      return interfaceType.getMethod("kill");
+    } catch (NoSuchMethodException _) {
+      return null;
+    }
   }
 
   /** Whether a call needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean needsPlatformThread() {
-    // Node's only method that returns a String is the one that lists where its threads are.
+    // describeThreads() is Node's only method that returns a String.
     boolean isThreadDump =
         method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
-    return Connection.isKill(method) || isThreadDump;
+    return isKill || isThreadDump;
   }
 
   /** An interface's methods, keyed by {@link #text}. */

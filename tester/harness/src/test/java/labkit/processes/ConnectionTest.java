@@ -18,6 +18,7 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.ProcessGoneException;
 import labkit.cluster.GoldenMessages;
 import labkit.processes.Frame.Kind;
+import labrpc.Transport;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +45,8 @@ class ConnectionTest {
     void fail();
 
     void sleep() throws InterruptedException;
+
+    default void kill() {}
   }
 
   private static final class RealShelf implements Shelf {
@@ -163,6 +166,40 @@ class ConnectionTest {
         .satisfies(thrown ->
             assertThat(thrown.getStackTrace()[0].getClassName())
                 .isEqualTo(RealShelf.class.getName()));
+  }
+
+  @Test
+  void anInvalidRpcKeepsItsExceptionClass() {
+    assertThatThrownBy(() -> exchangeThatThrows(new IllegalArgumentException("no such handler")))
+        .isExactlyInstanceOf(IllegalArgumentException.class)
+        .hasMessage("no such handler");
+    assertThatThrownBy(() -> exchangeThatThrows(new IllegalStateException("closed")))
+        .isNotInstanceOf(IllegalArgumentException.class)
+        .hasMessage("closed");
+  }
+
+  private void exchangeThatThrows(RuntimeException thrown) throws InterruptedException {
+    Transport network =
+        new Transport() {
+          @Override
+          public byte[] exchange(String method, String argsType, String replyType, byte[] request) {
+            throw thrown;
+          }
+
+          @Override
+          public boolean isClosed() {
+            return false;
+          }
+        };
+    caller
+        .proxy(Transport.class, owner.export(Transport.class, network))
+        .exchange("Shelf.put", "Item", "Item", new byte[0]);
+  }
+
+  @Test
+  void recognizesTheKillOfAnyInterface() throws NoSuchMethodException {
+    assertThat(Connection.isKill(Shelf.class.getMethod("kill"))).isTrue();
+    assertThat(Connection.isKill(Shelf.class.getMethod("fail"))).isFalse();
   }
 
   @Test
