@@ -9,7 +9,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import labkit.ProjectLayout;
 import labkit.checker.CheckResult;
 import labkit.checker.HistoryFile;
 import labkit.checker.KvChecker;
@@ -144,11 +143,7 @@ public final class ClientHistory {
     if (run.settings().traces() != TraceLevel.FULL) {
       return "the full history: run the replay command to save it"; // many seeds would fill a disk
     }
-    Path file =
-        ProjectLayout.CURRENT
-            .target()
-            .resolve("history")
-            .resolve(run + "-" + run.seed() + ".jsonl");
+    Path file = TestRun.outputFolder("history").resolve(run + "-" + run.seed() + ".jsonl");
     try {
       HistoryFile.write(file, recorder.operations());
       return "the full history: make check HISTORY=" + file;

@@ -8,7 +8,6 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import labkit.ProcessGoneException;
-import labkit.ProjectLayout;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.FileStore;
 import labkit.cluster.environment.FilesInMemory;
@@ -45,8 +44,7 @@ public final class ServersFolder implements SharedFolder {
     files =
         Simulation.isRunning()
             ? new FilesInMemory()
-            : FilesOnDisk.empty(
-                ProjectLayout.CURRENT.target().resolve("files").resolve(run.toString()));
+            : FilesOnDisk.empty(TestRun.outputFolder("files").resolve(run.toString()));
   }
 
   /** The names of all files, sorted. */

@@ -1,5 +1,6 @@
 package labkit.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import labkit.ProjectLayout;
 import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.DataRaces;
@@ -199,6 +201,11 @@ public final class TestRun extends ThreadOwner {
   /** The class that declares the test, or an empty string if there is none. */
   public String testClass() {
     return testClass;
+  }
+
+  /** The folder under {@code target} for one kind of file that tests leave behind. */
+  static Path outputFolder(String kind) {
+    return ProjectLayout.CURRENT.target().resolve(kind);
   }
 
   /**
