@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
-  /** Distinguishes the failures that a slow machine can cause from all others. */
+  /** Whether a check failed for lack of time, which a slow machine can also cause. */
   public enum Cause {
     /** A test that measures speed found the solution too slow. */
     TOO_SLOW,

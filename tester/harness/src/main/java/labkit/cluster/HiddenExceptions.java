@@ -109,7 +109,7 @@ final class HiddenExceptions {
       calls.addAll(interruptedRpcs);
     }
     if (Simulation.isRunning()) {
-      calls.addAll(Simulation.unsupportedCalls()); // calls that the simulator does not support
+      calls.addAll(Simulation.unsupportedCalls());
     }
     // Skip a call if its reason (the text after the last colon) has already been reported.
     String reported = failure + " " + notes;

@@ -22,7 +22,7 @@ public @interface LabTest {
   /** Which faults the simulator may inject into these tests. */
   FaultProfile faultProfile() default FaultProfile.COURSE;
 
-  /** The time limit for each test in this class. */
+  /** The time limit for each test in this class. Values below the default have no effect. */
   int limitSeconds() default 120;
 
   /** How severe the simulator's faults may be. */

@@ -69,7 +69,7 @@ public abstract class LinkedServers {
     return IntStream.range(0, size).boxed().toList();
   }
 
-  /** The servers that are running and not disconnected. */
+  /** The servers that are running and not disconnected, on whichever side of a partition. */
   public synchronized List<Integer> connected() {
     return List.copyOf(connected);
   }
@@ -135,6 +135,7 @@ public abstract class LinkedServers {
     connect(server, all());
   }
 
+  /** Connects a server to those of {@code others} that are connected. */
   synchronized void connect(int server, Collection<Integer> others) {
     if (!hasLinks(server)) {
       throw new IllegalStateException(serverName(server) + " is not running; start it first");
@@ -219,7 +220,7 @@ public abstract class LinkedServers {
     enabled[from][to] = isEnabled;
   }
 
-  /** Whether any two running servers have ever been cut off from each other. */
+  /** Whether the running servers have ever been split into sides with no links between them. */
   public synchronized boolean hasBeenPartitioned() {
     return hasBeenPartitioned;
   }
@@ -254,7 +255,7 @@ public abstract class LinkedServers {
 
   /**
    * Sets whether everything that one server sends to another is lost. The opposite direction is
-   * unaffected. The setting survives later connects and partitions.
+   * unaffected. The setting survives later connects and partitions, but not a restart.
    */
   public synchronized void cutOneWay(int from, int to, boolean isCut) {
     // Either server may be down by the time the cut is healed.

@@ -127,7 +127,7 @@ public final class ServerGroup extends LinkedServers {
         starting.stream()
             .map(instance ->
                 CompletableFuture.runAsync(
-                    () -> instance.start(factory), start -> Thread.ofVirtual().start(start)))
+                    () -> instance.start(factory), Thread::startVirtualThread))
             .toArray(CompletableFuture[]::new);
     try {
       CompletableFuture.allOf(starts).join();

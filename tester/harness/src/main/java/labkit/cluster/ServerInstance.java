@@ -26,7 +26,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     permits RealTimeInstance, SimulatedInstance {
 
   enum StopMode {
-    /** Stops abruptly, as in a power failure. */
+    /** Stops abruptly, as in a power failure, if the server is simulated or a separate process. */
     CRASH,
     /** The student's code is asked to stop. */
     SHUT_DOWN,
@@ -175,7 +175,7 @@ abstract sealed class ServerInstance extends ThreadOwner
    */
   abstract <T> Optional<T> ask(Supplier<T> call);
 
-  /** The instance's own process, or null if it runs in this one. */
+  /** Null if the instance runs in the test's process. */
   @Nullable ProcessControl ownProcess() {
     return null;
   }

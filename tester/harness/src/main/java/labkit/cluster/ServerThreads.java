@@ -144,7 +144,7 @@ final class ServerThreads {
         .map(entry -> new OwnerThreads(entry.getKey(), entry.getValue()));
   }
 
-  /** Where the test's own threads are, such as {@code " at A.java:7, at B.java:9"}. */
+  /** See {@link TestRun#testThreadLocations}. */
   static String testThreadLocations(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.isTestThread(found.thread())) // even inside a server's code

@@ -21,8 +21,8 @@ import mr.SharedFolder;
  * and under {@code target/files} otherwise.
  *
  * <p>A server writes a file in several pieces, and the test can crash it after any of them (see
- * {@link Moment#WRITTEN}). Reading a partially written file is a violation, which is reported if
- * the test fails.
+ * {@link Moment#WRITTEN}). Reading another server's partially written file is a violation, which is
+ * reported if the test fails.
  *
  * <p>Threading: any server or test thread.
  */

@@ -74,7 +74,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Runs a test, and returns once it has passed and everything that it started has been stopped.
+   * Runs a test, and returns once it has passed and its servers have been stopped.
    *
    * @throws Throwable the first failure
    */
@@ -142,8 +142,8 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Hands the cluster over to targeted fault injection. From now on, only the calling thread acts
-   * on the cluster, and only a safety violation fails the test.
+   * Hands the cluster over to targeted fault injection. From now on, only threads that have called
+   * this act on the cluster, and only a safety violation fails the test.
    */
   public void takeOver() {
     control.takeOver();
@@ -285,7 +285,7 @@ public final class TestRun extends ThreadOwner {
     return testThreads.contains(thread);
   }
 
-  /** Registers an action for the end of the test. The last one registered runs first. */
+  /** Registers a cleanup action, which a failed simulation skips. The last one runs first. */
   public void atEnd(Runnable action) {
     endActions.addFirst(action);
   }
@@ -295,7 +295,7 @@ public final class TestRun extends ThreadOwner {
     scriptLine = Optional.of(line);
   }
 
-  /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
+  /** Where the test's own threads are, as in {@code " at A.java:1, at B.java:2"}, or empty. */
   public String testThreadLocations() {
     return ServerThreads.testThreadLocations(this);
   }

@@ -38,7 +38,6 @@ final class TestVerdict {
     return decided.get();
   }
 
-  /** Sets a function that rewrites the message of any failed check. */
   void explainWith(UnaryOperator<String> rewriter) {
     messageRewriter = rewriter;
   }

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The owner of a thread: either a test or a server instance (a server from start to crash).
  *
- * <p>A thread inherits its owner from the thread that starts it. Every thread that a server's code
- * starts therefore has the right owner, without that code being aware of it.
+ * <p>A thread inherits its owner from the thread that starts it. The threads that a server's code
+ * starts therefore belong to that server, without that code being aware of it.
  */
 public abstract sealed class ThreadOwner implements OwnedThread.Owner
     permits TestRun, ServerInstance {
@@ -27,7 +27,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return Objects.requireNonNull(OWNER.get(), "this thread belongs to no test");
   }
 
-  /** The calling thread's owner, or else the latest test, or null if no test has run. */
+  /** Null if the calling thread has no owner and no test has run. */
   static @Nullable ThreadOwner currentOwnerOrLatestTest() {
     ThreadOwner owner = OWNER.get();
     return owner == null ? latestTest : owner;

@@ -15,6 +15,7 @@ final class ErrorOutput {
 
   private static final int MAX_KEPT_LINES = 3;
   private static final int MAX_LINE_BYTES = 2_000;
+  private static final int END_WAIT_MS = 200;
 
   private final Consumer<String> receiver;
   private final Thread reader;
@@ -62,10 +63,10 @@ final class ErrorOutput {
     receiver.accept(line);
   }
 
-  /** Waits up to {@code waitMs} for the output to end, and returns the last lines. */
-  List<String> awaitLastLines(long waitMs) {
+  /** Waits briefly for the output to end, and returns the last lines. */
+  List<String> awaitLastLines() {
     try {
-      reader.join(waitMs);
+      reader.join(END_WAIT_MS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

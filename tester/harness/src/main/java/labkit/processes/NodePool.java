@@ -7,7 +7,7 @@ import java.util.List;
 /**
  * Keeps idle {@link Node} processes ready, so that starting a server need not wait for a JVM.
  *
- * <p>Each process is replaced as soon as it exits. That is a good time, because its server has
+ * <p>A process in use is replaced as soon as it exits. That is a good time, because its server has
  * crashed and the CPU is free until the restart. All nodes exit when this process does, since their
  * input closes.
  *
@@ -44,15 +44,15 @@ public final class NodePool {
       next.close();
       next = idle.pollFirst();
     }
-    NodeProcess process = next == null ? startUnpooled(List.of()) : next;
+    NodeProcess process = next == null ? startProcess(List.of()) : next;
     inUse++;
     targetSize = Math.max(targetSize, inUse);
     process.onExit(this::onProcessExited);
     return process;
   }
 
-  /** Starts a process outside the pool, with extra JVM flags. */
-  public static NodeProcess startUnpooled(List<String> flags) {
+  /** Starts a process with extra JVM flags, without adding it to the pool. */
+  public static NodeProcess startProcess(List<String> flags) {
     return NodeProcess.start(NodeCommand.withFlags(flags));
   }
 
@@ -63,7 +63,7 @@ public final class NodePool {
 
   private synchronized void refill() {
     while (idle.size() + inUse < targetSize) {
-      idle.addLast(startUnpooled(List.of()));
+      idle.addLast(startProcess(List.of()));
     }
   }
 }

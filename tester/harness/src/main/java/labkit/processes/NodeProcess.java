@@ -23,7 +23,6 @@ public final class NodeProcess {
 
   private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
   private static final int EXIT_WAIT_MS = 2_000;
-  private static final int OUTPUT_WAIT_MS = 200;
 
   /**
    * Starts every process from one long-lived thread, because some sandboxes kill a process when the
@@ -170,14 +169,14 @@ public final class NodeProcess {
 
   /** Waits briefly for stderr to end, and returns its last lines. */
   public List<String> awaitLastLines() {
-    return errorOutput.awaitLastLines(OUTPUT_WAIT_MS);
+    return errorOutput.awaitLastLines();
   }
 
   /** Releases the resources of a process. Call this after all its output has been read. */
   public void close() {
     writer.shutdownNow();
     if (isOpen) {
-      errorOutput.awaitLastLines(OUTPUT_WAIT_MS); // drains the remaining output
+      errorOutput.awaitLastLines(); // drains the remaining output
     }
     process.destroyForcibly();
   }

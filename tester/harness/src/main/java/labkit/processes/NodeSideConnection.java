@@ -28,8 +28,7 @@ final class NodeSideConnection extends Connection implements Node {
 
   private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
-  final Reports reports =
-      proxy(Reports.class, 0); // calls to the test, which exports it as object 0
+  final Reports reports = proxy(Reports.class, 0); // the test exports it as object 0
   private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 

@@ -25,10 +25,10 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * Serializes the arguments and results of calls between processes. Data is sent as {@link Json},
- * and byte arrays as they are. An object that implements one of the labs' interfaces (a contract)
- * is sent as an ID, for which the other end creates a proxy. The few remaining classes have a
- * {@link Converter}.
+ * Serializes the arguments and results of calls between processes. Byte arrays, ints and strings
+ * are sent directly, and other data as {@link Json}. An object that implements one of the labs'
+ * interfaces (a contract) is sent as an ID, for which the other end creates a proxy. The few
+ * remaining classes have a {@link Converter}.
  */
 final class Values {
 

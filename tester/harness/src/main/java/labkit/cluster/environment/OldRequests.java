@@ -14,9 +14,8 @@ import java.util.TreeSet;
  * The most recent requests to a test's servers. A network may deliver a request late or twice, and
  * a test uses these requests to make that happen at a bad moment.
  *
- * <p>A request becomes old only once its caller has stopped waiting for a reply. If a copy overtook
- * the original, the original would run second and the caller would get that reply, which no clerk
- * can handle.
+ * <p>A request becomes old only once it has been answered or lost. If a copy overtook the original,
+ * the original would run second and the caller would get that reply, which no clerk can handle.
  *
  * <p>Threading: thread-safe.
  */

@@ -66,22 +66,19 @@ public final class OtherProcesses {
     List<CompletableFuture<Status>> statuses =
         processes.stream()
             .map(process ->
-                CompletableFuture.supplyAsync(
-                    () -> ask(process), task -> Thread.ofVirtual().start(task)))
+                CompletableFuture.supplyAsync(() -> ask(process), Thread::startVirtualThread))
             .toList();
     return statuses.stream().map(CompletableFuture::join);
   }
 
   private static Status ask(ProcessControl process) {
-    Optional<String> locations = Optional.empty();
-    boolean isUnresponsive = false;
     try {
-      locations = process.threadLocations(REPLY_TIMEOUT);
+      return new Status(process.toString(), process.threadLocations(REPLY_TIMEOUT), false);
     } catch (TimeoutException _) {
-      isUnresponsive = true;
+      return new Status(process.toString(), Optional.empty(), true);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
+      return new Status(process.toString(), Optional.empty(), false);
     }
-    return new Status(process.toString(), locations, isUnresponsive);
   }
 }

@@ -66,7 +66,6 @@ final class AppliedLog {
     lastApplied[server] = 0;
   }
 
-  /** Checks a command that a server's service has executed. */
   synchronized void checkAndRecordCommand(
       ThreadOwner owner, int server, int index, @Nullable Object command) {
     if (owner.isGone()) {
@@ -81,7 +80,7 @@ final class AppliedLog {
     lastApplied[server] = index;
   }
 
-  /** Checks a snapshot that a server's service has installed, given the commands in it. */
+  /** {@code commands} are the contents of a snapshot that a server's service has installed. */
   synchronized void checkAndRecordSnapshot(
       ThreadOwner owner, int server, List<? extends @Nullable Object> commands) {
     if (owner.isGone()) {

@@ -12,7 +12,6 @@ import labkit.events.EventLog;
 import labkit.events.Violation;
 import labkit.simulator.SimulatedHost;
 import org.jspecify.annotations.Nullable;
-import raft.RaftState;
 
 /**
  * Performs targeted fault injection. In a rerun, it waits for the moment at which an invariant
@@ -164,9 +163,7 @@ public final class Attacker extends AttackRounds {
     commitWith(server);
   }
 
-  /**
-   * Commits new entries on a majority: the required server and the others with the lowest terms.
-   */
+  /** Commits new entries on a majority: {@code required} and those with the lowest terms. */
   private void commitWith(int required) throws InterruptedException {
     List<Integer> others = new ArrayList<>(allBut(required));
     others.sort(Comparator.comparingInt(this::termRank));
@@ -187,7 +184,7 @@ public final class Attacker extends AttackRounds {
   private int termRank(int other) {
     return target
         .state(other)
-        .map((RaftState state) -> state.isLeader() ? Integer.MAX_VALUE : state.term())
+        .map(state -> state.isLeader() ? Integer.MAX_VALUE : state.term())
         .orElse(0);
   }
 

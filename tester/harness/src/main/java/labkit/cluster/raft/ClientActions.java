@@ -121,16 +121,15 @@ public final class ClientActions<S extends RecordedStore> {
         yield NO_ERROR;
       }
       case ExpectAnswer(int client, String answer) ->
-          client(client).hasAnswer(answer)
-              ? NO_ERROR
-              : Optional.of(client(client).describe(client));
+          expect(client(client).hasAnswer(answer), client);
       case ExpectEitherAnswer(int client, String answer, String other) ->
-          client(client).hasAnswer(answer) || client(client).hasAnswer(other)
-              ? NO_ERROR
-              : Optional.of(client(client).describe(client));
-      case ExpectWaiting(int client) ->
-          client(client).isWaiting() ? NO_ERROR : Optional.of(client(client).describe(client));
+          expect(client(client).hasAnswer(answer) || client(client).hasAnswer(other), client);
+      case ExpectWaiting(int client) -> expect(client(client).isWaiting(), client);
     };
+  }
+
+  private Optional<String> expect(boolean holds, int client) {
+    return holds ? NO_ERROR : Optional.of(client(client).describe(client));
   }
 
   private static String answer(GetReply reply) {

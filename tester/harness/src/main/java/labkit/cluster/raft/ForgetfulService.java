@@ -57,6 +57,7 @@ public final class ForgetfulService {
     }
   }
 
+  /** A separate method, so that no local variable retains a command while the service waits. */
   private boolean applyIfPresent(RaftPeer raft, Optional<ApplyMsg> next) {
     if (next.isPresent() && next.get() instanceof Command(Object command, int index)) {
       appliedCommands.add(index, command);

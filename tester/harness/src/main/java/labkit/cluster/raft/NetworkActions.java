@@ -218,7 +218,7 @@ public final class NetworkActions {
     return new Party(request.from().kind() != Caller.Kind.SERVER, request.from().number());
   }
 
-  /** Whether the fault applies. Only a hold tells a pre-vote from the RequestVote that it names. */
+  /** Whether the fault applies. A hold that names RequestVote lets pre-votes pass. */
   private boolean matches(Disturb fault, Request request) {
     return senderOf(request).equals(fault.from())
         && request.to() == fault.to()

@@ -76,7 +76,7 @@ public final class ScriptPlay {
   /**
    * Runs all lines. A failed check ends the test.
    *
-   * @param performer executes every action other than timing and network actions
+   * @param performer executes every action other than settings, timing and network actions
    */
   public void run(NetworkActions network, Performer performer) throws InterruptedException {
     Performer anyAction =
@@ -151,16 +151,15 @@ public final class ScriptPlay {
    */
   private void failOrSkip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
-    if (script.setting(SkipIfUnreachable.class).isEmpty()) {
-      throw failure(line, problem);
-    }
-    if (line.role() != Role.EXPECT) {
+    boolean maySkip = script.setting(SkipIfUnreachable.class).isPresent();
+    if (maySkip && line.role() != Role.EXPECT) {
       skip(line, problem, network, performer);
-    } else if (faultMayHaveHitWrongRpc(line, network)
+    } else if (maySkip
+        && faultMayHaveHitWrongRpc(line, network)
         && hasCallReturned(line.action(), performer)) {
       skip(line, problem + ", but the clerk's RPCs have custom names", network, performer);
     } else {
-      throw failure(line, problem);
+      throw new CheckFailedError("%s: %s".formatted(locationOf(line), problem), NO_FRAMES);
     }
   }
 
@@ -199,9 +198,5 @@ public final class ScriptPlay {
 
   private String locationOf(Line line) {
     return "%s:%d: %s".formatted(script.name(), line.number(), line.text());
-  }
-
-  private CheckFailedError failure(Line line, String problem) {
-    return new CheckFailedError("%s: %s".formatted(locationOf(line), problem), NO_FRAMES);
   }
 }

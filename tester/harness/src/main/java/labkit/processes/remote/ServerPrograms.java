@@ -24,10 +24,11 @@ import raft.ApplyChannel;
 
 /**
  * Supplies a cluster with the code under test, either directly or through proxies if the code runs
- * in separate processes. Only this class knows which, and the cluster uses both in the same way.
+ * in separate processes. A test uses both in the same way.
  *
  * <p>A factory is an interface whose method creates a server or a client. A separate process
- * obtains it by calling the test class's method that returns that factory type.
+ * obtains it by calling the test class's method that returns that factory type, unless {@link
+ * ServerNodes} has serialized it.
  */
 public final class ServerPrograms {
 
@@ -97,7 +98,7 @@ public final class ServerPrograms {
         "-agentlib:jdwp=transport=dt_socket,server=y,quiet=y,suspend=%s,address=localhost:%d"
             .formatted(waits ? "y" : "n", port);
     System.out.println("Listening for transport dt_socket at address: " + port);
-    return NodePool.startUnpooled(List.of(agent));
+    return NodePool.startProcess(List.of(agent));
   }
 
   // ---- Clients
