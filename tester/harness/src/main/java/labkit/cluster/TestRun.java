@@ -1,5 +1,6 @@
 package labkit.cluster;
 
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Deque;
 import java.util.List;
@@ -12,6 +13,7 @@ import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
+import labkit.ProjectLayout;
 import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.DataRaces;
@@ -72,7 +74,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Runs a test, and returns once it has passed and everything that it started has been stopped.
+   * Runs a test, and returns once it has passed and its servers have been stopped.
    *
    * @throws Throwable the first failure
    */
@@ -140,8 +142,8 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Hands the cluster over to targeted fault injection. From now on, only the calling thread acts
-   * on the cluster, and only a safety violation fails the test.
+   * Hands the cluster over to targeted fault injection. From now on, only threads that have called
+   * this act on the cluster, and only a safety violation fails the test.
    */
   public void takeOver() {
     control.takeOver();
@@ -201,6 +203,11 @@ public final class TestRun extends ThreadOwner {
     return testClass;
   }
 
+  /** The folder under {@code target} for one kind of file that tests leave behind. */
+  static Path outputFolder(String kind) {
+    return ProjectLayout.CURRENT.target().resolve(kind);
+  }
+
   /**
    * Starts a test thread, such as a client. A failure on that thread ends the test.
    *
@@ -214,7 +221,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /** Called on a server's thread. The new thread belongs to the test, so it outlives the server. */
-  void forkFromServer(String threadName, Runnable task) {
+  void forkTestThread(String threadName, Runnable task) {
     callTest(() -> start(Thread.ofVirtual(), threadName, task::run));
   }
 
@@ -278,7 +285,7 @@ public final class TestRun extends ThreadOwner {
     return testThreads.contains(thread);
   }
 
-  /** Registers an action for the end of the test. The last one registered runs first. */
+  /** Registers a cleanup action, which a failed simulation skips. The last one runs first. */
   public void atEnd(Runnable action) {
     endActions.addFirst(action);
   }
@@ -288,9 +295,9 @@ public final class TestRun extends ThreadOwner {
     scriptLine = Optional.of(line);
   }
 
-  /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
+  /** Where the test's own threads are, as in {@code " at A.java:1, at B.java:2"}, or empty. */
   public String testThreadLocations() {
-    return ServerThreads.locationsOf(this);
+    return ServerThreads.testThreadLocations(this);
   }
 
   // ---- Called by TestDriver

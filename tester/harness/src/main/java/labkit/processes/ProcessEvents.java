@@ -1,6 +1,5 @@
 package labkit.processes;
 
-import java.util.Arrays;
 import java.util.function.Consumer;
 import java.util.logging.Level;
 import java.util.logging.Logger;
@@ -29,7 +28,7 @@ final class ProcessEvents {
         PROCESS_START_LOGGER,
         _ -> {
           hasChildren = true;
-          boolean _ = test.startsProcess(); // having a result makes the remote call wait
+          boolean _ = test.processStarting(); // having a result makes the remote call wait
         });
   }
 
@@ -43,15 +42,13 @@ final class ProcessEvents {
     });
   }
 
-  /** Reports a call to exit(). The message of {@code stack} looks like {@code Runtime.exit(3)}. */
+  /** Runs on the exiting thread. The message of {@code stack} is like {@code Runtime.exit(3)}. */
   private static void reportExit(Reports test, Throwable stack) {
-    // The JDK also calls exit() on SIGTERM or SIGINT, which is not the solution's doing.
-    boolean isSignal =
-        Arrays.stream(stack.getStackTrace())
-            .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
-    if (!isSignal) {
+    // The JDK also logs an exit on SIGTERM or SIGINT, which does not go through Runtime.exit().
+    if (StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
+        .walk(frames -> frames.anyMatch(frame -> frame.getDeclaringClass() == Runtime.class))) {
       String call = String.valueOf(stack.getMessage()).replace("Runtime", "System");
-      test.exits(call, RemoteThrowable.of(stack));
+      test.exitCalled(call, RemoteThrowable.of(stack));
     }
   }
 
@@ -73,7 +70,7 @@ final class ProcessEvents {
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {
       if (!(thrown instanceof NetworkClosedException)) {
-        test.died(thread.getName(), RemoteThrowable.of(thrown));
+        test.threadDied(thread.getName(), RemoteThrowable.of(thrown));
       }
     }
   }
