@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import labkit.KitJar;
-import labkit.ProjectLayout;
 import org.jspecify.annotations.Nullable;
 
 /** Builds the command that starts a {@link Node}: a server's or clerk's own process. */
@@ -67,7 +66,7 @@ public final class NodeCommand {
   private static final String GSON_JAR = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
   /** The JVM's ahead-of-time cache of loaded classes, which {@link #main} creates. */
-  private static final Path AOT_CACHE = ProjectLayout.CURRENT.target().resolve("node.aot");
+  private static final Path AOT_CACHE = KitJar.HOME.target().resolve("node.aot");
 
   private NodeCommand() {}
 

@@ -128,10 +128,9 @@ final class KitCalls {
         : null;
   }
 
-  /** The channel that the thread consumes, if it is busy elsewhere instead of receiving. */
-  @Nullable Object channelIfBusyElsewhere() {
-    return lastReceiveChannel != null && !KitMethod.RECEIVE.isOnStack(thread.stackTrace())
-        ? lastReceiveChannel
-        : null;
+  /** Whether the thread consumes this channel, but is doing something other than receiving. */
+  @SuppressWarnings("ReferenceEquality") // channels are compared by identity
+  boolean isBusyConsumerOf(Object channel) {
+    return lastReceiveChannel == channel && !KitMethod.RECEIVE.isOnStack(thread.stackTrace());
   }
 }

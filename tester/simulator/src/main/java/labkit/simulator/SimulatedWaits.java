@@ -21,10 +21,6 @@ final class SimulatedWaits {
    */
   private final Map<String, List<SimulatedThread>> handlersByRpc = new HashMap<>();
 
-  /** An ApplyChannel's consumer that is currently doing something other than receiving. */
-  private record BusyReceiver(SimulatedThread thread, Object channel) {}
-
-  private final List<BusyReceiver> busyReceivers = new ArrayList<>();
   private final SimulatedThreads threads;
 
   private SimulatedWaits(SimulatedThreads threads) {
@@ -33,10 +29,6 @@ final class SimulatedWaits {
       Object rpc = thread.kitCalls.servedRpc();
       if (rpc != null) {
         handlersByRpc.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
-      }
-      Object channel = thread.kitCalls.channelIfBusyElsewhere();
-      if (channel != null) {
-        busyReceivers.add(new BusyReceiver(thread, channel));
       }
     }
   }
@@ -72,11 +64,10 @@ final class SimulatedWaits {
         : new Wait<>(thread, Resource.OTHER, null, null);
   }
 
-  @SuppressWarnings("ReferenceEquality") // channels go by identity
   private @Nullable SimulatedThread busyReceiverOf(Object channel) {
-    return busyReceivers.stream()
-        .filter(receiver -> receiver.channel == channel)
-        .map(BusyReceiver::thread)
+    return threads
+        .alive()
+        .filter(thread -> thread.kitCalls.isBusyConsumerOf(channel))
         .findFirst()
         .orElse(null);
   }

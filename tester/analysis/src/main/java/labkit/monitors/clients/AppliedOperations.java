@@ -69,7 +69,7 @@ public final class AppliedOperations extends Monitor
 
   @Override
   public void onEvent(Event event) {
-    facts.clientRequest().ifPresent(request -> hasCustomRequests |= request.operation.isEmpty());
+    hasCustomRequests |= facts.clientRequest().filter(it -> it.operation.isEmpty()).isPresent();
   }
 
   /**

@@ -54,7 +54,7 @@ public final class FactsUpdater {
           facts.onNetworkModeChanged(mode, isOn);
       default -> {}
     }
-    monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));
+    monitors.publish(recorded.event());
     // These two updates come last, because monitors compare the event with the state before it.
     if (recorded.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.server(server).onSnapshotApplied(index);
@@ -67,7 +67,7 @@ public final class FactsUpdater {
   /** Like {@link #update}, but tracks only time and client requests, which span Raft groups. */
   public void updateAcrossGroups(RecordedEvent recorded) {
     facts.advance(recorded);
-    monitors.publish(monitors.anyEvent, it -> it.onEvent(recorded.event()));
+    monitors.publish(recorded.event());
   }
 
   private void onSent(Event.Sent sent) {

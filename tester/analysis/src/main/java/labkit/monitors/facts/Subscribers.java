@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import labkit.events.Event;
 
 /** Monitors grouped by {@link Listener}, so that each event reaches only those that want it. */
 public final class Subscribers {
@@ -16,7 +17,7 @@ public final class Subscribers {
   List<Listener.ReplySent> replySent;
   List<Listener.ReplyReceived> replyReceived;
   List<Listener.Applied> applied;
-  List<Listener.AnyEvent> anyEvent;
+  private Listener.AnyEvent[] anyEvent;
 
   /** A monitor that throws is passed to {@code onFailure}, and gets no further events. */
   public Subscribers(
@@ -39,7 +40,7 @@ public final class Subscribers {
     replySent = select(monitors, Listener.ReplySent.class);
     replyReceived = select(monitors, Listener.ReplyReceived.class);
     applied = select(monitors, Listener.Applied.class);
-    anyEvent = select(monitors, Listener.AnyEvent.class);
+    anyEvent = select(monitors, Listener.AnyEvent.class).toArray(Listener.AnyEvent[]::new);
   }
 
   private static <L> List<L> select(List<Monitor> monitors, Class<L> listener) {
@@ -51,9 +52,24 @@ public final class Subscribers {
       try {
         callback.accept(listener);
       } catch (RuntimeException | Error thrown) {
-        removeIf(listener::equals);
-        onFailure.accept((Monitor) listener, thrown);
+        unsubscribe((Monitor) listener, thrown);
       }
     }
+  }
+
+  /** The hottest loop of the monitors. The array spares it a slow cast to an interface. */
+  void publish(Event event) {
+    for (Listener.AnyEvent listener : anyEvent) {
+      try {
+        listener.onEvent(event);
+      } catch (RuntimeException | Error thrown) {
+        unsubscribe((Monitor) listener, thrown);
+      }
+    }
+  }
+
+  private void unsubscribe(Monitor failed, Throwable thrown) {
+    removeIf(failed::equals);
+    onFailure.accept(failed, thrown);
   }
 }

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import labkit.KitJar;
-import labkit.ProjectLayout;
 
 /** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
@@ -22,7 +21,7 @@ public final class Jvm {
     NODE;
 
     public Path file() {
-      return ProjectLayout.CURRENT.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
+      return KitJar.HOME.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
     }
 
     /** A cache that is older than the kit may hold outdated classes. */

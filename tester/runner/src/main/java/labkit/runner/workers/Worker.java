@@ -101,6 +101,7 @@ public final class Worker implements AutoCloseable {
   /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
   private final List<String> strayLines = new ArrayList<>();
 
+  private List<ProcessHandle> processTree = List.of();
   private boolean hasEnded;
 
   /** A progress line while the worker analyzes a failure; empty while the test runs. */
@@ -182,9 +183,12 @@ public final class Worker implements AutoCloseable {
     return hasEnded;
   }
 
-  /** The CPU time used so far by the worker and its descendants. */
+  /** The CPU time used so far by the worker's JVM and the sandbox around it, if any. */
   public Duration cpuTime() {
-    return Stream.concat(Stream.of(process.toHandle()), process.descendants())
+    if (processTree.isEmpty()) { // only once, because this scans every process on the machine
+      processTree = Stream.concat(Stream.of(process.toHandle()), process.descendants()).toList();
+    }
+    return processTree.stream()
         .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
         .reduce(Duration.ZERO, Duration::plus);
   }

@@ -5,7 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.ProjectLayout;
+import labkit.KitJar;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Simulation;
@@ -77,6 +77,8 @@ public final class WorkerCommand {
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
     flags.addAll(FAST_WARM_UP);
+    // Only a debugger needs to be told about every switch between virtual threads.
+    flags.add("-XX:-DoJVMTIVirtualThreadTransitions");
     return command(flags, classPath);
   }
 
@@ -123,7 +125,7 @@ public final class WorkerCommand {
   }
 
   private static String argumentFile(String name) {
-    return "@" + ProjectLayout.CURRENT.buildFile(name);
+    return "@" + KitJar.HOME.buildFile(name);
   }
 
   private static List<String> command(List<String> flags, String classPath) {
