@@ -54,7 +54,6 @@ final class CurrentSolution {
     notifyAll();
   }
 
-  /** Runs a script on the newest solution. */
   VersionedResult play(ScriptFile script) throws IOException {
     synchronized (playerLock) {
       int currentVersion;

@@ -12,23 +12,12 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 
 /** Runs several labs or commands, each in its own process, since a test run ends its JVM. */
-final class MultiTargetRun {
+record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
 
   /** Ctrl-C also reaches the child process, which may need this long to print its result. */
   private static final int GRACE_SECONDS = 5;
 
   private static final String DEFAULT_SEEDS = "1-20";
-
-  private final ProjectLayout project;
-  private final CommandLineArgs args;
-  private final Variables variables;
-  private int worstStatus;
-
-  MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
-    this.project = project;
-    this.args = args;
-    this.variables = variables;
-  }
 
   /** Runs the targets until one fails, as make does. Returns the highest exit status. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
@@ -41,28 +30,29 @@ final class MultiTargetRun {
             .filter(this::isInSolution)
             .toList();
     for (String target : targets) {
+      int status = 0;
       switch (target) {
         case "all" -> {
           for (Lab lab : studentLabs) {
-            if (worstStatus == 0) {
-              runChild(lab.name());
+            if (status == 0) {
+              status = Math.max(status, runChild(lab.name()));
             }
           }
         }
         case "test" -> {
           String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
           for (Lab lab : studentLabs) {
-            // The empty assignments clear the user's SEED and RUN.
-            runChild("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
+            // Goes on after a failure. The empty assignments clear the user's SEED and RUN.
+            status = Math.max(status, runChild("SEEDS=" + seeds, "SEED=", "RUN=", lab.name()));
           }
         }
-        default -> runChild(target);
+        default -> status = Math.max(status, runChild(target));
       }
-      if (worstStatus != 0) {
-        break;
+      if (status != 0) {
+        return status;
       }
     }
-    return worstStatus;
+    return 0;
   }
 
   /** False, with a note, only if the solution lacks a lab that early kits did not have. */
@@ -78,15 +68,16 @@ final class MultiTargetRun {
     return true;
   }
 
-  private void runChild(String... arguments) throws IOException, InterruptedException {
+  private int runChild(String... arguments) throws IOException, InterruptedException {
     List<String> childArguments = assignments();
     childArguments.addAll(List.of(arguments)); // these come later, so they take precedence
     childArguments.addAll(args.flags());
     Process process = new ProcessBuilder(JvmCaches.labCommand(childArguments)).inheritIO().start();
     Thread shutdownHook = new Thread(() -> awaitExit(process));
     Runtime.getRuntime().addShutdownHook(shutdownHook);
-    worstStatus = Math.max(worstStatus, process.waitFor());
+    int status = process.waitFor();
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
+    return status;
   }
 
   /** The command line's variables, as a mutable list of {@code NAME=value} arguments. */

@@ -24,6 +24,7 @@ final class Playground {
 
   private final LabRun labRun;
   private final ProjectLayout project;
+  private final String labPackage;
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
@@ -31,16 +32,16 @@ final class Playground {
   Playground(LabRun labRun) {
     this.labRun = labRun;
     project = labRun.lab().project();
+    labPackage = labRun.lab().testPackage();
     files = new WatchedFiles(project, labRun.variables());
   }
 
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
-    Path folder = project.scripts().resolve(labRun.lab().testPackage());
+    Path folder = project.scripts().resolve(labPackage);
     ScriptFolder scripts =
         new ScriptFolder(labRun.lab().name(), folder, labRun.shell().program(), initialScript());
-    Drafts drafts =
-        new Drafts(project.target().resolve("drafts").resolve(labRun.lab().testPackage()));
+    Drafts drafts = new Drafts(project.target().resolve("drafts").resolve(labPackage));
     try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
@@ -56,7 +57,6 @@ final class Playground {
   /** The contents of the script that SCRIPT names, or an empty string. */
   private String initialScript() {
     Optional<Path> script = labRun.variables().get("SCRIPT").map(Path::of);
-    String labPackage = labRun.lab().testPackage();
     try {
       return script.isEmpty()
           ? ""
@@ -70,7 +70,7 @@ final class Playground {
     try {
       SolutionBuild build = labRun.newBuild().inNewFolder();
       ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
-      String buildErrors = Watch.compile(build);
+      String buildErrors = Watch.compileAndCollectErrors(build);
       if (buildErrors.isEmpty()) {
         player.open();
         solution.replacePlayer(player);

@@ -80,7 +80,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
     return new Variables(Map.copyOf(all), List.copyOf(notes));
   }
 
-  /** The names of all variables that this program reads. */
+  /** The name of every {@link Variable}, sorted. */
   public static Set<String> knownNames() {
     return Stream.of(Variable.values())
         .map(Variable::name)

@@ -66,11 +66,11 @@ final class Watch {
           InterruptedException,
           SolutionRejectedException,
           Worker.NotStartedException {
-    screen.begin();
+    screen.beginRound();
     if (next == null) {
       next = prepare(labRun.newBuild());
     }
-    String problems = compile(next.build);
+    String problems = compileAndCollectErrors(next.build);
     if (!problems.isEmpty()) {
       screen.showCompileErrors(problems);
       return;
@@ -93,8 +93,8 @@ final class Watch {
     return new PreparedRound(build, new WatchRound(flags, seeds, failedSeedByTest, screen));
   }
 
-  /** Compiles, and returns the compiler's error messages; empty on success. */
-  static String compile(SolutionBuild build) throws IOException {
+  /** Returns the error messages instead of printing them; empty on success. */
+  static String compileAndCollectErrors(SolutionBuild build) throws IOException {
     PrintStream err = System.err;
     ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
     System.setErr(new PrintStream(diagnostics, true, StandardCharsets.UTF_8));

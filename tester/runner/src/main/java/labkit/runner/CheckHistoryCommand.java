@@ -21,19 +21,11 @@ import org.apache.commons.lang3.StringUtils;
  * <p>Exits with 0 if it is, with 1 if it is not, and with 2 if the file is unreadable or no
  * operation ever returned.
  */
-public final class CheckHistoryCommand {
+public record CheckHistoryCommand(PrintStream out, PrintStream err) {
 
   private static final int EXIT_NOT_LINEARIZABLE = 1;
   private static final int EXIT_CANNOT_CHECK = 2;
   private static final int MAX_ERROR_LENGTH = 400;
-
-  private final PrintStream out;
-  private final PrintStream err;
-
-  CheckHistoryCommand(PrintStream out, PrintStream err) {
-    this.out = out;
-    this.err = err;
-  }
 
   public static void main(String... arguments) {
     Runtime.getRuntime().halt(run(arguments));

@@ -12,8 +12,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all standard output, a whole line at a time: as plain text, or with -json as events in the
- * format of Go's {@code test2json}. Thread-safe.
+ * Writes a test report a whole line at a time: as plain text, or with -json as events in the format
+ * of Go's {@code test2json}. Thread-safe.
  */
 final class Console {
 
@@ -61,13 +61,13 @@ final class Console {
     writeEvent("start", null, null);
   }
 
-  /** Reports that a test has started, and attributes further output to it. */
+  /** Attributes further output to this test. Only -json shows the start and end of a test. */
   synchronized void testStarted(String name) {
     currentTest = name;
     writeEvent("run", null, null);
   }
 
-  /** Reports the start of a test whose output follows only after {@link #testResumed}. */
+  /** Starts a test whose output follows only after {@link #testResumed}. */
   synchronized void concurrentTestStarted(String name) {
     testStarted(name);
     currentTest = null;
@@ -96,15 +96,11 @@ final class Console {
 
   synchronized void commandEnded(Result result, double elapsedSeconds) {
     println(result.name());
-    summarize(result, elapsedSeconds);
+    printSummary(result, elapsedSeconds);
   }
 
-  /** Ends the output of {@code -list}, without a PASS because nothing ran. */
-  synchronized void listEnded(double elapsedSeconds) {
-    summarize(Result.PASS, elapsedSeconds);
-  }
-
-  private void summarize(Result result, double elapsedSeconds) {
+  /** Prints the last line, which has the package and the time. */
+  synchronized void printSummary(Result result, double elapsedSeconds) {
     println(
         String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
     currentTest = null;

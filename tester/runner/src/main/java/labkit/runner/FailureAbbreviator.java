@@ -42,13 +42,12 @@ final class FailureAbbreviator {
   /** The lines with a failure's message, plus the top stack frame of an exception. */
   static List<String> reasonLines(Failure.Kind kind, List<String> lines) {
     List<String> reason = new ArrayList<>(lines.subList(0, 1));
-    List<String> rest = lines.subList(1, lines.size());
-    rest.stream().filter(line -> line.startsWith(CONTINUATION_INDENT)).forEach(reason::add);
-    if (kind == Failure.Kind.PANIC) {
-      rest.stream()
-          .filter(line -> !line.startsWith(CONTINUATION_INDENT))
-          .limit(1)
-          .forEach(reason::add);
+    List<String> frames = new ArrayList<>();
+    for (String line : lines.subList(1, lines.size())) {
+      (line.startsWith(CONTINUATION_INDENT) ? reason : frames).add(line);
+    }
+    if (kind == Failure.Kind.PANIC && !frames.isEmpty()) {
+      reason.add(frames.getFirst());
     }
     return reason.subList(0, Math.min(MAX_REASON_LINES, reason.size()));
   }

@@ -72,7 +72,7 @@ record FlagRules(Flags flags) {
   }
 
   /** Validates the value of -only: the faults and delays to inject (see {@link ChoiceList}). */
-  static final class ChoicesConverter implements ITypeConverter<String> {
+  static final class InjectionsConverter implements ITypeConverter<String> {
 
     @Override
     public String convert(String text) throws Exception {
@@ -118,7 +118,7 @@ record FlagRules(Flags flags) {
     rejectIf(
         flags.sim && flags.processes != Which.NONE,
         "-process cannot be used in simulation, which runs all servers in one process");
-    flags.simulation.check(flags.sim);
+    flags.simulation.check(/* isRealTime= */ !flags.sim);
     rejectIf(
         !flags.scripts.isEmpty() && !Lab.isScriptClass(flags.testClass),
         "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");

@@ -144,7 +144,7 @@ public final class Flags {
    * the variables that select the code under test, then the lab.
    */
   @Option(names = "-target", hidden = true)
-  @Nullable String target;
+  @Nullable String replayTarget;
 
   @Parameters(paramLabel = "CLASS")
   String testClass = "";
@@ -213,12 +213,7 @@ public final class Flags {
 
   /** Parses a command line, with no variables set. */
   static Flags parse(String... arguments) {
-    return parse(Map.of(), List.of(arguments));
-  }
-
-  /** Parses the command line of a runner that was started directly. */
-  public static Flags parse(Map<String, String> variables, List<String> arguments) {
-    return parse(variables, arguments, Launch.DIRECT);
+    return parse(Map.of(), List.of(arguments), Launch.DIRECT);
   }
 
   /** Parses a command line; throws a {@link UsageException} if it is invalid. */
@@ -265,8 +260,9 @@ public final class Flags {
     sim = true;
     if (!isSeedGiven && seeds == null && runFilter.seeds().isEmpty()) {
       seed = 1;
-      // ONLY= limits the random faults and delays. Left empty, it would allow all of them.
-      simulation.only = simulation.only.isEmpty() ? ChoiceList.NONE : simulation.only;
+      if (simulation.allowedInjections.isEmpty()) { // empty would allow all faults and delays
+        simulation.allowedInjections = ChoiceList.NONE;
+      }
     }
   }
 

@@ -11,7 +11,8 @@ import labkit.simulator.Simulation;
 
 /**
  * Runs the tests of one class: {@code labkit.runner.Main rsm.RsmTest [flags]}. The tests run in
- * worker processes, so a solution cannot tamper with the report.
+ * worker processes, so a solution cannot tamper with the report. Only an IDE's simulated run stays
+ * in this process, for the debugger.
  *
  * <p>Exits with 0 if all tests passed, 1 if one failed or none ran, 2 for a usage error or timeout,
  * and 128 + n after signal n.
@@ -41,8 +42,7 @@ public final class Main {
     Locale.setDefault(Locale.US);
     int status;
     try {
-      Flags flags = Flags.parse(System.getenv(), List.of(arguments));
-      status = run(flags, Hooks.NONE);
+      status = run(Flags.parse(System.getenv(), List.of(arguments), Launch.DIRECT), Hooks.NONE);
     } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
       status = EXIT_USAGE;

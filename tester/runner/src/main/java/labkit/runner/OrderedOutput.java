@@ -49,7 +49,7 @@ final class OrderedOutput {
     }
   }
 
-  /** A run has ended. A failure is inconclusive if an overloaded machine may have caused it. */
+  /** A failure is inconclusive if an overloaded machine may have caused it. */
   void ended(PendingRun pending, TaskResult result, boolean isInconclusive) {
     finished.put(pending.index, new Finished(pending, result, isInconclusive));
     for (Finished next; (next = finished.remove(nextIndex)) != null; ) {

@@ -108,11 +108,8 @@ final class ParallelPool implements TestPool {
     TaskResult result;
     try {
       result = worker.slot.run(pending.run);
-    } catch (Worker.NotStartedException e) {
-      Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage()));
-      result = TaskResult.workerExited(0, failure);
     } catch (Throwable e) {
-      result = TaskResult.workerExited(0, FailureText.of(e));
+      result = TaskResult.workerExited(0, WorkerSlot.failureOf(e));
     }
     onRunEnded(worker, pending, result);
   }
@@ -133,6 +130,7 @@ final class ParallelPool implements TestPool {
       boolean isInconclusive =
           result.details().mayBeCausedByLoad() && load.wasOverloadedSince(pending.startNanos);
       output.ended(pending, result, isInconclusive);
+      // The reporter may not have seen this failure yet, because output is held back.
       if (reporter.shouldStopAfter(result) || (flags.failfast && result.isFailure())) {
         abandonAllBut(null);
       }

@@ -124,7 +124,7 @@ final class PerRunReport extends Reporter {
     if (xml != null) {
       xml.setResult(run.test(), isInconclusive ? withOverloadNote(result) : result);
     }
-    print(run, result, isInconclusive);
+    printVerdict(run, result, isInconclusive);
   }
 
   private static TaskResult withOverloadNote(TaskResult result) {
@@ -143,7 +143,7 @@ final class PerRunReport extends Reporter {
     return lines;
   }
 
-  private void print(Run endedRun, TaskResult result, boolean isInconclusive) {
+  private void printVerdict(Run endedRun, TaskResult result, boolean isInconclusive) {
     progressLine.clear();
     boolean ranToCompletion = result.kind() != TaskResult.Kind.WORKER_EXITED;
     double seconds =
@@ -199,7 +199,7 @@ final class PerRunReport extends Reporter {
     if (running == null) {
       failedOutsideTests(reason);
     } else {
-      print(running, TaskResult.workerExited(0, reason), /* isInconclusive= */ false);
+      printVerdict(running, TaskResult.workerExited(0, reason), /* isInconclusive= */ false);
     }
   }
 

@@ -22,10 +22,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   boolean hasFailed;
   boolean hasPassedRun;
 
-  /**
-   * Whether a test ran and found that it does not apply to this solution, as opposed to being
-   * disabled.
-   */
+  /** Whether a test skipped itself because it does not apply to this solution. */
   boolean hasInapplicableRun;
 
   Reporter(Flags flags, Console console) {
@@ -50,7 +47,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   final synchronized void printList(List<String> tests) {
     console.commandStarted();
     tests.forEach(console::println);
-    console.listEnded(secondsSince(startNanos));
+    console.printSummary(Console.Result.PASS, secondsSince(startNanos)); // no PASS line: none ran
   }
 
   abstract void runStarted(Run run);
@@ -66,7 +63,6 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   /** Reports that the command was stopped early, which fails any running test. */
   abstract void aborted(Failure reason);
 
-  /** Prints the overall result. */
   abstract void commandEnded();
 
   @Override
@@ -75,7 +71,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     failure.lines().forEach(this::println);
   }
 
-  /** Whether anything failed. After {@link #commandEnded}, tests that never ran count too. */
+  /** Not settled until {@link #commandEnded}, which can fail a command whose tests did not run. */
   synchronized boolean hasFailed() {
     return hasFailed;
   }

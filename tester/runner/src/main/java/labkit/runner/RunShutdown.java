@@ -25,8 +25,7 @@ final class RunShutdown implements ExitDetector.Listener {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_TIMEOUT = 2;
 
-  /** The exit status after Ctrl-C. */
-  private static final int EXIT_INTERRUPTED = 130;
+  private static final int EXIT_CTRL_C = 130;
 
   private static final Duration REPORT_GRACE_PERIOD = Duration.ofSeconds(5);
 
@@ -60,7 +59,7 @@ final class RunShutdown implements ExitDetector.Listener {
             ThreadUtils.sleepQuietly(timeout);
             String limit = timeout.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
             Failure reason = Failure.of(Failure.Kind.PANIC, "test timed out after " + limit);
-            stop(new Stop(reason, EXIT_TIMEOUT), /* wantsThreadDump= */ true);
+            stop(new Stop(reason, EXIT_TIMEOUT));
           });
     }
   }
@@ -92,11 +91,11 @@ final class RunShutdown implements ExitDetector.Listener {
   }
 
   /** Halts, unless the running test reports in time for the main thread to finish normally. */
-  private void stop(Stop request, boolean wantsThreadDump) {
+  private void stop(Stop request) {
     if (!earlyStop.compareAndSet(null, request)) {
       return;
     }
-    if (stopper.stop(request.reason, wantsThreadDump)) {
+    if (stopper.stop(request.reason, /* wantsThreadDump= */ request.status == EXIT_TIMEOUT)) {
       ThreadUtils.sleepQuietly(REPORT_GRACE_PERIOD);
     }
     claimShutdown();
@@ -123,10 +122,10 @@ final class RunShutdown implements ExitDetector.Listener {
   @Override
   public void signalReceived(int status, String name) {
     Stop stopped = earlyStop.get();
-    if (stopped != null && status == EXIT_INTERRUPTED) {
+    if (stopped != null && status == EXIT_CTRL_C) {
       haltNow(stopped);
     }
-    stop(new Stop(Failure.of(Failure.Kind.STOPPED, "signal: " + name), status), false);
+    stop(new Stop(Failure.of(Failure.Kind.STOPPED, "signal: " + name), status));
     while (true) { // returning would exit before the result is printed
       LockSupport.park(this);
     }
@@ -135,6 +134,6 @@ final class RunShutdown implements ExitDetector.Listener {
   @Override
   public void shuttingDown() {
     Failure reason = Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly");
-    stop(new Stop(reason, EXIT_FAILED), /* wantsThreadDump= */ false);
+    stop(new Stop(reason, EXIT_FAILED));
   }
 }

@@ -38,8 +38,8 @@ final class SimulationFlags {
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
-      converter = FlagRules.ChoicesConverter.class)
-  String only = "";
+      converter = FlagRules.InjectionsConverter.class)
+  String allowedInjections = "";
 
   /** Searches thoroughly for the fewest injected faults and delays that cause a failure. */
   @Option(names = "-why")
@@ -49,18 +49,17 @@ final class SimulationFlags {
   @Option(names = "-patience", hidden = true)
   Duration hangTimeout = Duration.ofSeconds(20);
 
-  void check(boolean isSimulated) {
-    boolean isRealTime = !isSimulated;
+  void check(boolean isRealTime) {
     rejectIf(isRealTime && twice, "-twice requires simulation: add SIM=1 or SEEDS=1-20");
     rejectIf(isRealTime && race, "-race requires simulation: add SIM=1 or SEEDS=1-20");
     rejectIf(
         isRealTime && !faults.isEmpty(), "-faults requires simulation: add SIM=1 or SEEDS=1-20");
     rejectIf(stale && !race, "-stale requires race detection: add RACE=1");
     rejectIf(isRealTime && why, "-why requires simulation: add SIM=1");
-    rejectIf(isRealTime && !only.isEmpty(), "-only requires simulation: add SIM=1");
+    rejectIf(isRealTime && !allowedInjections.isEmpty(), "-only requires simulation: add SIM=1");
   }
 
-  /** The make variables of a replay command. Scripts imply SIM=1, so they need not include it. */
+  /** The variables of a replay command. A script implies SIM=1, so its command can omit that. */
   List<String> replayVariables(boolean includesSim) {
     List<String> variables = new ArrayList<>();
     if (race) {
@@ -81,17 +80,20 @@ final class SimulationFlags {
   }
 
   SimulationSetup setup(Flags flags) {
-    Runs runs = twice ? Runs.TWICE : Runs.ONCE;
-    long timeoutMillis = hangTimeout.toMillis();
     return new SimulationSetup(
-        Set.copyOf(faults), raceDetection(), runs, timeoutMillis, only, minimization(flags));
+        Set.copyOf(faults),
+        raceDetection(),
+        twice ? Runs.TWICE : Runs.ONCE,
+        hangTimeout.toMillis(),
+        allowedInjections,
+        minimization(flags));
   }
 
   private Minimization minimization(Flags flags) {
     if (why && !flags.scripts.isEmpty()) {
       return Minimization.THOROUGH;
     }
-    if (flags.isSweep() || twice || !only.isEmpty()) {
+    if (flags.isSweep() || twice || !allowedInjections.isEmpty()) {
       return Minimization.NONE;
     }
     return why ? Minimization.THOROUGH : Minimization.IF_CHEAP;

@@ -33,7 +33,7 @@ final class SuggestedCommands {
         };
     return new ReplayLine(
         flags.launch.program(),
-        flags.target,
+        flags.replayTarget,
         scriptCommand,
         flags.testClass,
         variables,
@@ -45,10 +45,10 @@ final class SuggestedCommands {
    * lab even after a torture test, because the torture targets cannot run scripts.
    */
   private static @Nullable ScriptCommand findScriptCommand(Flags flags) {
-    if (flags.target == null) {
+    if (flags.replayTarget == null) {
       return null;
     }
-    String makeVariables = flags.target.substring(0, flags.target.lastIndexOf(' ') + 1);
+    String makeVariables = flags.replayTarget.substring(0, flags.replayTarget.lastIndexOf(' ') + 1);
     String races = flags.simulation.race ? "RACE=1 " : "";
     try {
       return Lab.all(flags.launch.project()).stream()
@@ -64,14 +64,14 @@ final class SuggestedCommands {
 
   /** The command that reruns a seed, with any {@code ONLY=} restriction on injected faults. */
   String replay(String test, long seed) {
-    return replay(test).forSeed(seed, flags.simulation.only);
+    return replay(test).forSeed(seed, flags.simulation.allowedInjections);
   }
 
   /** The command that simulates many seeds, to hunt for one that reproduces a real-time failure. */
   String hunt(String test) {
     String run = "-failfast " + runFlags(test); // one failing seed is enough
     return new ReplayLine(
-            flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
+            flags.launch.program(), flags.replayTarget, null, flags.testClass, List.of(), run)
         .withVariables(List.of("SEEDS=" + HUNT_SEEDS));
   }
 
@@ -80,10 +80,7 @@ final class SuggestedCommands {
         flags.monitors == null
             ? ""
             : "-monitors " + flags.monitors.name().toLowerCase(Locale.ROOT) + " ";
-    String run =
-        flags.simulation.replayFlags()
-            + monitors
-            + (flags.scripts.size() == 1 ? "" : "-run '^" + test + "$'");
-    return run.strip();
+    String filter = flags.scripts.size() == 1 ? "" : "-run '^" + test + "$'";
+    return (flags.simulation.replayFlags() + monitors + filter).strip();
   }
 }

@@ -129,11 +129,7 @@ record Suite(
             .filter(name -> DISTANCE.apply(wanted, name) <= maxTypos)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
-    return NO_TESTS
-        + caseHint(flags)
-            .or(() -> labWithTest(flags).map(lab -> labHint(lab, flags)))
-            .or(() -> similar)
-            .orElse("");
+    return NO_TESTS + caseHint(flags).or(() -> labHint(flags)).or(() -> similar).orElse("");
   }
 
   /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */
@@ -146,14 +142,8 @@ record Suite(
         .map("; test names are case-sensitive, as in %s"::formatted);
   }
 
-  private static String labHint(Lab lab, Flags flags) {
-    return lab.testClass().equals(flags.testClass)
-        ? "; the matching test runs only in simulation, so add SIM=1"
-        : "; there is a matching test in %s".formatted(lab.name());
-  }
-
-  /** The first lab that has a matching test. */
-  private static Optional<Lab> labWithTest(Flags flags) {
+  /** A hint that names the first lab with a matching test. */
+  private static Optional<String> labHint(Flags flags) {
     TestSelection wanted = flags.runFilter;
     try {
       List<Lab> labs =
@@ -161,7 +151,11 @@ record Suite(
       return TestFinder.inSources(labs).entrySet().stream()
           .filter(lab -> lab.getValue().stream().anyMatch(test -> wanted.matches(test.name())))
           .map(Map.Entry::getKey)
-          .findFirst();
+          .findFirst()
+          .map(lab ->
+              lab.testClass().equals(flags.testClass)
+                  ? "; the matching test runs only in simulation, so add SIM=1"
+                  : "; there is a matching test in " + lab.name());
     } catch (IOException | UncheckedIOException _) { // there is no list of labs, or no sources
       return Optional.empty();
     }

@@ -18,7 +18,7 @@ import labkit.runner.workers.TaskResult;
  */
 final class SweepReport extends Reporter {
 
-  /** How many failing tests list every kind of failure. Later ones list only one kind. */
+  /** How many failing tests list several kinds of failure. Later ones list only one kind. */
   private static final int MAX_FULL_REPORTS = 3;
 
   // Guarded by this.
@@ -115,9 +115,8 @@ final class SweepReport extends Reporter {
   }
 
   private void showProgress() {
-    Map.Entry<String, TestTally> first = unreported.firstEntry();
-    if (first != null) {
-      progressLine.show(first.getValue().progressText());
+    if (!unreported.isEmpty()) {
+      progressLine.show(unreported.firstEntry().getValue().progressText());
     }
   }
 
@@ -138,10 +137,15 @@ final class SweepReport extends Reporter {
     reportRemaining();
     reason.lines().forEach(this::println);
     if (reason.kind() != Failure.Kind.STOPPED) {
-      println("running: " + describeRunning());
+      String running =
+          runStartNanos.keySet().stream()
+              .map(run -> run.test() + " with seed " + run.seed())
+              .collect(Collectors.joining(", "));
+      println("running: " + (running.isEmpty() ? "no test" : running));
     }
   }
 
+  /** Reports the tests that have some results, and counts the rest as not run. */
   private void reportRemaining() {
     List<TestTally> partlyRun =
         unreported.values().stream().filter(tally -> tally.finishedSeeds() > 0).toList();
@@ -164,22 +168,13 @@ final class SweepReport extends Reporter {
     // A test that never ran did not pass.
     hasFailed |= !unreported.isEmpty() || !(hasPassedRun || hasInapplicableRun);
     reportRemaining();
-    progressLine.clear();
     if (abbreviatedTests > 0) {
-      console.println(
+      println(
           abbreviatedTests == 1
               ? "note: one test shows only its first failure; run it on its own to see the rest"
               : "note: %d tests show only their first failure; run one on its own to see the rest"
                   .formatted(abbreviatedTests));
     }
     printResult(secondsSince(startNanos));
-  }
-
-  private String describeRunning() {
-    String running =
-        runStartNanos.keySet().stream()
-            .map(run -> run.test() + " with seed " + run.seed())
-            .collect(Collectors.joining(", "));
-    return running.isEmpty() ? "no test" : running;
   }
 }

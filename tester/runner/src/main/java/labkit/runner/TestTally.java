@@ -66,19 +66,17 @@ final class TestTally {
     private long count;
 
     static void add(Map<String, Group> groups, String key, long seed, List<String> lines) {
-      if (groups.containsKey(key) || groups.size() < MAX_KINDS) {
-        groups.computeIfAbsent(key, _ -> new Group()).add(seed, lines);
+      if (!groups.containsKey(key) && groups.size() >= MAX_KINDS) {
+        return;
       }
-    }
-
-    private void add(long seed, List<String> seedLines) {
-      count++;
-      seeds.add(seed);
-      if (seeds.first() == seed) {
-        lines = seedLines;
+      Group group = groups.computeIfAbsent(key, _ -> new Group());
+      group.count++;
+      group.seeds.add(seed);
+      if (group.first() == seed) {
+        group.lines = lines;
       }
-      if (seeds.size() > MAX_SEEDS_SHOWN) {
-        seeds.pollLast();
+      if (group.seeds.size() > MAX_SEEDS_SHOWN) {
+        group.seeds.pollLast();
       }
     }
 
@@ -181,7 +179,7 @@ final class TestTally {
     return failures.size() > 1;
   }
 
-  /** Each kind of failure with a replay command, ordered by earliest seed. */
+  /** The first few kinds of failure, each with a replay command, ordered by earliest seed. */
   List<String> failureLines(SuggestedCommands commands) {
     return failureLines(commands, MAX_KINDS_SHOWN);
   }

@@ -9,8 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Settings given as {@code NAME=value} on the command line or in the environment, each with its
- * equivalent flag, if any. docs/command-line.md describes them. Commands that the kit suggests list
- * them in declaration order.
+ * equivalent flag, if any. docs/command-line.md describes them.
  */
 @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
 public enum Variable {
@@ -50,7 +49,7 @@ public enum Variable {
   public enum Trait {
     /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /** Selects what is tested, so it appears in the command that reruns a failure. */
+    /** Selects what is tested, so a failure's replay command lists it, in declaration order. */
     IN_REPLAY_COMMAND,
     /** Other programs use the same name, so an invalid value in the environment gets no note. */
     SILENT_IF_INVALID,

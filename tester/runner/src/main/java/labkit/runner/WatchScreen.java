@@ -41,7 +41,7 @@ public final class WatchScreen {
         Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).isPresent();
   }
 
-  public void begin() {
+  public void beginRound() {
     failedTests.clear();
     startNanos = System.nanoTime();
     finishedRuns = 0;

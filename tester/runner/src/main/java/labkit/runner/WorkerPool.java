@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
-import labkit.runner.execution.FailureText;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -87,10 +86,8 @@ final class WorkerPool implements TestPool {
         onRunEnded(
             run, comparisonSlot == null ? result : checkDeterminism(run, result, comparisonSlot));
       }
-    } catch (Worker.NotStartedException e) {
-      abort(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
     } catch (Throwable e) {
-      abort(FailureText.of(e));
+      abort(WorkerSlot.failureOf(e));
     }
   }
 

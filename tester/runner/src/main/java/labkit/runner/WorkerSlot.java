@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureText;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -35,7 +36,7 @@ final class WorkerSlot implements AutoCloseable {
 
   private volatile @Nullable Worker worker;
   private volatile boolean isClosed;
-  private boolean hasDied;
+  private boolean hasDied; // in the last run, other than by being killed for not responding
   private long taskCount;
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
@@ -92,6 +93,13 @@ final class WorkerSlot implements AutoCloseable {
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
     return result.orElseGet(() -> TaskResult.workerExited(task.number(), current.causeOfDeath()));
+  }
+
+  /** Describes what {@link #run} threw. A worker that did not start needs no stack trace. */
+  static Failure failureOf(Throwable thrown) {
+    return thrown instanceof NotStartedException
+        ? Failure.of(Failure.Kind.PANIC, String.valueOf(thrown.getMessage()))
+        : FailureText.of(thrown);
   }
 
   /** Whether the worker died in its last run, and an earlier run in this slot may be to blame. */

@@ -22,7 +22,7 @@ import org.apache.commons.text.StringEscapeUtils;
 
 /**
  * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
- * so however the run ends, it shows which tests never ran ({@code skipped}) and which one was
+ * so however the command ends, it shows which tests never ran ({@code skipped}) and which one was
  * aborted ({@code error}).
  */
 final class XmlReport {
@@ -47,7 +47,7 @@ final class XmlReport {
   private long seed;
   private LocalDateTime startTime;
 
-  /** Each test's result if the run were to end now. */
+  /** Each test's result if the command were to end now. */
   private Map<String, TaskResult> results = new LinkedHashMap<>();
 
   /**

@@ -22,13 +22,13 @@ import org.jspecify.annotations.Nullable;
  * timeline, an HTML visualization of the run. An error here is reported in one line and never
  * changes the verdict.
  *
- * @param timelinePolicy which runs get a timeline
  * @param timelineFile the timeline's file; null for one file per test
  * @param rpcDetail how fully the text log shows RPCs that are not in the Raft paper
  */
 public record FailureArtifacts(
     TimelinePolicy timelinePolicy, @Nullable String timelineFile, MessageDetail rpcDetail) {
 
+  /** Which runs get a timeline. */
   public enum TimelinePolicy {
     ALL,
     FAILED,

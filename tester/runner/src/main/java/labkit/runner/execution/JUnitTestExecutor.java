@@ -51,7 +51,7 @@ public final class JUnitTestExecutor implements TestExecutor {
     try {
       launcher.execute(
           LauncherDiscoveryRequestBuilder.request()
-              .selectors(selector(TestFinder.named(test, testClass).orElseThrow()))
+              .selectors(selector(TestFinder.findByName(test, testClass).orElseThrow()))
               .filters(onlyMethod(test))
               .enableImplicitConfigurationParameters(false)
               .configurationParameters(settings.asParameters())

@@ -76,18 +76,20 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   /** The class that runs a test. For a user's script, which has no method, the main test class. */
   private Class<?> ownerOf(String test) {
-    return TestFinder.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
+    return TestFinder.findByName(test, testClass)
+        .<Class<?>>map(LoadedTest::owner)
+        .orElse(testClass);
   }
 
   private Optional<ScriptFile> bundledScript(String test) {
-    return TestFinder.named(test, testClass).flatMap(LoadedTest::script);
+    return TestFinder.findByName(test, testClass).flatMap(LoadedTest::script);
   }
 
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
     Class<?> type = ownerOf(test);
     String disabled =
-        TestFinder.named(test, testClass)
+        TestFinder.findByName(test, testClass)
             .flatMap(it -> LoadedTest.disabledReason(it.method()))
             .or(() -> LoadedTest.disabledReason(type))
             .orElse(null);
@@ -128,7 +130,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  /** Whether all classes that the tests need could be initialized. */
+  /** False until the test classes have been initialized, and for good if that failed. */
   public boolean canRerun() {
     return isPrepared && initializationFailure == null;
   }
@@ -184,15 +186,9 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private void addNotes(Outcome run) {
     pendingNotes.forEach(RunNotes::add);
     pendingNotes.clear();
-    noteFailedInitializers(run);
-  }
-
-  /**
-   * Classes are initialized before the first run, so the run itself sees only a {@link
-   * NoClassDefFoundError}. A library often has classes that fail this way and are never used, so
-   * those are mentioned only if the run failed.
-   */
-  private static void noteFailedInitializers(Outcome run) {
+    // Classes are initialized before the first run, so the run itself sees only a
+    // NoClassDefFoundError. A library often has classes that fail this way and are never used, so
+    // those are mentioned only if the run failed.
     StaticState.failedInitializers().stream()
         .filter(failed -> run.failure() != null || !failed.isInLibrary())
         .limit(MAX_INITIALIZER_NOTES)

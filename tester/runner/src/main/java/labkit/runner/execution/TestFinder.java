@@ -106,15 +106,13 @@ public final class TestFinder {
         testClass, type -> find(type, outlineOf).stream().map(LoadedTest::of).toList());
   }
 
-  static Optional<LoadedTest> named(String name, Class<?> testClass) {
+  static Optional<LoadedTest> findByName(String name, Class<?> testClass) {
     return load(testClass).stream().filter(test -> test.name().equals(name)).findFirst();
   }
 
   /** A class and the classes that its {@code @LabTest(with = ...)} includes, transitively. */
-  static List<Class<?>> withIncluded(Class<?> testClass) {
-    return List.copyOf(
-        TestFinder.<Class<?>>reachable(
-            testClass, type -> ClassOutline.of(type).included().stream()));
+  static Set<Class<?>> withIncluded(Class<?> testClass) {
+    return TestFinder.<Class<?>>reachable(testClass, it -> ClassOutline.of(it).included().stream());
   }
 
   /** All of the class's tests, in order. Only a whole class can be unfit for simulation. */
@@ -138,7 +136,7 @@ public final class TestFinder {
    */
   public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
     Predicate<TestMethod> isQuick =
-        test -> named(test.name(), testClass).filter(LoadedTest::isQuick).isPresent();
+        test -> findByName(test.name(), testClass).filter(LoadedTest::isQuick).isPresent();
     List<TestMethod> others = tests.stream().filter(isQuick.negate()).toList();
     List<TestMethod> order = new ArrayList<>(others);
     for (TestMethod test : tests.stream().filter(isQuick).toList()) {

@@ -5,7 +5,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * A test, as a worker process describes it to its parent.
  *
- * @param packageName the package of its class
  * @param disabledReason why it is disabled; null if it is enabled
  * @param measuresSpeed whether it is tagged {@code speed}, so that no other test may run beside it
  */

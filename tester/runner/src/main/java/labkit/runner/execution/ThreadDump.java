@@ -45,7 +45,6 @@ public final class ThreadDump {
     }
   }
 
-  /** The lines to print. */
   public static List<String> take() {
     try {
       List<String> lines = realThreadLines();

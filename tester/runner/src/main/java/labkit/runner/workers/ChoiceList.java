@@ -11,9 +11,9 @@ import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Parses and formats the {@code ONLY=} option, which limits the faults and delays ("choices") that
- * the simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such
- * as {@code 1B2K9,3QZ}.
+ * Parses and formats the {@code ONLY=} option, which limits the faults and delays that the
+ * simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as
+ * {@code 1B2K9,3QZ}.
  */
 public final class ChoiceList {
 
@@ -24,9 +24,9 @@ public final class ChoiceList {
 
   private ChoiceList() {}
 
-  public static String format(List<AdverseChoice> choices) {
-    return choices.stream()
-        .map(choice -> Long.toUnsignedString(choice.id(), RADIX).toUpperCase(Locale.ROOT))
+  public static String format(List<AdverseChoice> injections) {
+    return injections.stream()
+        .map(injection -> Long.toUnsignedString(injection.id(), RADIX).toUpperCase(Locale.ROOT))
         .collect(Collectors.joining(","));
   }
 

@@ -6,7 +6,7 @@ import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Describes an injected fault or delay (a "choice") to students.
+ * Describes an injected fault or delay to students.
  *
  * @param affectsMessage whether it happens to a message rather than a thread or server
  * @param template contains {ns}, {ms} or {%} for the chosen value, depending on that value's unit
@@ -52,22 +52,23 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
   }
 
   /** One line with the time, subject, effect and location. */
-  static String describe(AdverseChoice choice, UnaryOperator<String> describeRpc) {
-    ChoiceText text = of(choice.kind());
+  static String describe(AdverseChoice injection, UnaryOperator<String> describeRpc) {
+    ChoiceText text = of(injection.kind());
     String effect =
         text.template
-            .replace("{ns}", formatMillis(choice.value() / NANOS_PER_MS))
-            .replace("{ms}", formatMillis((double) choice.value()))
-            .replace("{%}", choice.value() + " %");
+            .replace("{ns}", formatMillis(injection.value() / NANOS_PER_MS))
+            .replace("{ms}", formatMillis((double) injection.value()))
+            .replace("{%}", injection.value() + " %");
     String line;
     if (text.affectsMessage) {
-      String rpc = choice.rpc().isEmpty() ? choice.chooserName() : describeRpc.apply(choice.rpc());
+      String rpc =
+          injection.rpc().isEmpty() ? injection.chooserName() : describeRpc.apply(injection.rpc());
       line = effect + ": " + rpc;
     } else {
-      String place = choice.place().isEmpty() ? "" : " at " + choice.place();
-      line = choice.chooserName() + " " + effect + place;
+      String place = injection.place().isEmpty() ? "" : " at " + injection.place();
+      line = injection.chooserName() + " " + effect + place;
     }
-    return String.format(Locale.ROOT, "%.6f s  %s", choice.nanos() / NANOS_PER_S, line);
+    return String.format(Locale.ROOT, "%.6f s  %s", injection.nanos() / NANOS_PER_S, line);
   }
 
   private static String formatMillis(double ms) {

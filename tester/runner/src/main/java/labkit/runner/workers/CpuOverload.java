@@ -33,7 +33,6 @@ final class CpuOverload {
   private final long startNanos = System.nanoTime();
   private final long startCpuNanos = system.getProcessCpuTime();
 
-  /** Starts measuring. */
   CpuOverload() {
     system.getCpuLoad(); // starts the interval that the next call reports
   }

@@ -6,8 +6,8 @@ import java.util.function.UnaryOperator;
 import labkit.simulator.AdverseChoice;
 
 /**
- * The result of minimizing a failure: the search for the fewest injected faults and delays
- * ("choices") that still cause it.
+ * The result of minimizing a failure: the search for the fewest injected faults and delays that
+ * still cause it.
  *
  * @param verdict the finding, as a sentence for the user
  * @param choices the faults and delays that the failure needs; empty if none, or too many to list
@@ -46,7 +46,7 @@ record FailureExplanation(
   /** The lines to print. {@code describeRpc} turns an RPC's name into a description. */
   List<String> lines(UnaryOperator<String> describeRpc) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
-    choices.forEach(choice -> lines.add("  " + ChoiceText.describe(choice, describeRpc)));
+    choices.forEach(injection -> lines.add("  " + ChoiceText.describe(injection, describeRpc)));
     comparisons.forEach(line -> lines.add("  " + line));
     return lines;
   }

@@ -17,16 +17,16 @@ import labkit.simulator.ChoiceKind;
 import labkit.simulator.ChoiceRecordingLevel;
 
 /**
- * Finds the few injected faults and delays ("choices") that a simulated failure needs. It first
- * injects nothing, which is enough for more than half of the kit's mutants (solutions with planted
- * bugs). Then it tries each kind of choice alone, with this seed or nearby ones, and finally ever
+ * Finds the few injected faults and delays that a simulated failure needs. It first injects
+ * nothing, which is enough for more than half of the kit's mutants (solutions with planted bugs).
+ * Then it tries each kind of injection alone, with this seed or nearby ones, and finally ever
  * smaller subsets. This order proved cheapest on the mutants.
  */
 public final class FailureMinimizer {
 
   /**
    * Limits the total cost of a search. It counts runs and thread switches rather than seconds, so
-   * that a failure gets the same explanation on every machine.
+   * that a failure's explanation rarely depends on the machine's speed.
    */
   record Budget(int runs, long switches) {
 
@@ -43,7 +43,7 @@ public final class FailureMinimizer {
   /** Reruns the failed test with a subset of its faults and delays. */
   public interface TestRerun {
 
-    /** A run that reaches the limit, in virtual time, counts as passed. */
+    /** The run is cut off when its virtual time reaches the limit. */
     Result run(long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit);
   }
 
@@ -59,12 +59,12 @@ public final class FailureMinimizer {
 
     Set<ChoiceKind> kinds() {
       Set<ChoiceKind> kinds = EnumSet.noneOf(ChoiceKind.class);
-      injected.forEach(choice -> kinds.add(choice.kind()));
+      injected.forEach(injection -> kinds.add(injection.kind()));
       return kinds;
     }
   }
 
-  /** A longer list would not help the user, because most of its choices merely shift the timing. */
+  /** A longer list would not help the user, because most of its items merely shift the timing. */
   private static final int MAX_LISTED = 5;
 
   /** For runs too long to minimize within the quick budget. */
@@ -130,15 +130,15 @@ public final class FailureMinimizer {
     boolean isUnfinished = isBudgetSpent() && smallest.size() > MAX_LISTED;
     return isUnfinished && budget.equals(Budget.QUICK)
         ? FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "")
-        : explainChoices(from.seed, smallest);
+        : explainInjections(from.seed, smallest);
   }
 
-  /** The runs for two binary searches over the choices. A smaller budget is not worth spending. */
+  /** The runs for two binary searches over the injections. A smaller budget would be wasted. */
   private static int minRunsNeeded(Result failing) {
     return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.injected().size()));
   }
 
-  /** A failing run whose choices the search goes on to reduce. */
+  /** A failing run whose injections the search goes on to reduce. */
   private record StartingPoint(long seed, Result result) {}
 
   private Optional<StartingPoint> trySingleKinds(long runSeed) {
@@ -164,33 +164,31 @@ public final class FailureMinimizer {
     return Optional.empty();
   }
 
-  /** After each rerun that still fails, keeps only the choices that it actually injected. */
+  /** After each rerun that still fails, keeps only what it actually injected. */
   private List<AdverseChoice> reduce(StartingPoint from) {
-    ListReduction<AdverseChoice> choices =
+    ListReduction<AdverseChoice> injections =
         new ListReduction<>(
             from.result.injected(),
             subset -> reproduce(from.seed, allowOnly(subset)).map(Result::injected),
             this::isBudgetSpent);
-    choices.removeGroups(AdverseChoice::kind);
-    choices.removeSuffix();
-    choices.removeGroups(AdverseChoice::kind);
-    choices.removeChunks();
-    return choices.smallest();
+    injections.removeGroups(AdverseChoice::kind);
+    injections.removeSuffix();
+    injections.removeGroups(AdverseChoice::kind);
+    injections.removeChunks();
+    return injections.smallest();
   }
 
   private FailureExplanation explainNothingInjected(long runSeed) {
     String suffix = runSeed == seed ? "" : ", as seed " + runSeed + " shows";
     String verdict = "the failure does not depend on any injected fault or delay" + suffix;
-    List<String> comparisons = compareOtherSeeds(runSeed);
+    List<String> comparisons =
+        budget.equals(Budget.THOROUGH) ? compareOtherSeeds(runSeed) : List.of();
     return new FailureExplanation(
         Kind.NOTHING_INJECTED, verdict, List.of(), comparisons, runSeed, ChoiceList.NONE);
   }
 
   /** Counts the seeds that fail with nothing injected. They differ in the solution's randomness. */
   private List<String> compareOtherSeeds(long runSeed) {
-    if (!budget.equals(Budget.THOROUGH)) {
-      return List.of();
-    }
     long failing =
         LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
             .takeWhile(_ -> !isBudgetSpent())
@@ -208,7 +206,7 @@ public final class FailureMinimizer {
         "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
-  private FailureExplanation explainChoices(long runSeed, List<AdverseChoice> smallest) {
+  private FailureExplanation explainInjections(long runSeed, List<AdverseChoice> smallest) {
     Optional<Result> described =
         reproduce(runSeed, allowOnly(smallest), ChoiceRecordingLevel.DETAILS);
     if (described.isEmpty()) {
@@ -216,25 +214,26 @@ public final class FailureMinimizer {
           "not deterministic: the same faults and delays caused a failure once, but not on a rerun";
       return FailureExplanation.of(Kind.NONDETERMINISTIC, verdict, seed, "");
     }
-    List<AdverseChoice> choices = described.get().injected();
+    List<AdverseChoice> injections = described.get().injected();
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
     String count =
-        String.format(Locale.ROOT, "%,d of %,d events", choices.size(), original.injected().size());
+        String.format(
+            Locale.ROOT, "%,d of %,d events", injections.size(), original.injected().size());
     int maxListed = budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED;
-    if (choices.size() > maxListed) {
+    if (injections.size() > maxListed) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
     }
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
     String verdict = "the failure needs only " + count + suffix;
     return new FailureExplanation(
-        Kind.FEW_CHOICES, verdict, choices, comparisons, runSeed, ChoiceList.format(choices));
+        Kind.FEW_CHOICES, verdict, injections, comparisons, runSeed, ChoiceList.format(injections));
   }
 
   /**
    * Counts the failing seeds with everything injected, with only one kind, and without that kind.
-   * This often reveals a pattern when no single choice does.
+   * This often reveals a pattern when no single injection does.
    */
   private List<String> compareKinds(long firstSeed, Set<ChoiceKind> kinds) {
     List<String> lines = new ArrayList<>();
@@ -265,7 +264,7 @@ public final class FailureMinimizer {
 
   // ---- Runs within the budget
 
-  /** Reruns with only these choices allowed; empty unless it fails like the original. */
+  /** Reruns with only these injections allowed; empty unless it fails like the original. */
   private Optional<Result> reproduce(long runSeed, AllowedChoices allowed) {
     return reproduce(runSeed, allowed, ChoiceRecordingLevel.IDS);
   }
@@ -296,8 +295,8 @@ public final class FailureMinimizer {
         && switches + moreRuns * original.switches() <= budget.switches();
   }
 
-  private static AllowedChoices allowOnly(List<AdverseChoice> choices) {
+  private static AllowedChoices allowOnly(List<AdverseChoice> injections) {
     return new AllowedChoices.Only(
-        choices.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
+        injections.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
   }
 }

@@ -87,12 +87,8 @@ final class ListReduction<E> {
       int begin = Math.max(0, end - length);
       List<E> rest = new ArrayList<>(smallest);
       rest.subList(begin, end).clear();
-      if (tryCandidate(rest)) {
-        isReduced = true;
-        end = Math.min(begin, size()); // this may have removed elements before the chunk, too
-      } else {
-        end = begin;
-      }
+      isReduced |= tryCandidate(rest);
+      end = Math.min(begin, size()); // a success may remove elements before the chunk, too
     }
     return isReduced;
   }

@@ -38,7 +38,6 @@ final class OutputCapture {
     err.flushPartialLine();
   }
 
-  /** Forwards a line, unless the limit has been reached. */
   void accept(String line) {
     boolean exceedsLimit;
     synchronized (this) {

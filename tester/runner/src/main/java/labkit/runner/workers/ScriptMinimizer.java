@@ -38,17 +38,13 @@ final class ScriptMinimizer {
   }
 
   private List<String> reduce(ScriptFile script, List<String> all, String failureKey) {
-    ListReduction<String> reduction =
-        new ListReduction<>(
-            all,
-            subset -> {
-              runs++;
-              return failureKeyOf
-                  .apply(withLines(script, subset))
-                  .filter(failureKey::equals)
-                  .map(_ -> subset);
-            },
-            () -> runs >= MAX_RUNS);
+    Function<List<String>, Optional<List<String>>> reproduce =
+        subset -> {
+          runs++;
+          Optional<String> key = failureKeyOf.apply(withLines(script, subset));
+          return key.filter(failureKey::equals).map(_ -> subset);
+        };
+    ListReduction<String> reduction = new ListReduction<>(all, reproduce, () -> runs >= MAX_RUNS);
     reduction.removeChunks();
     return reduction.smallest();
   }

@@ -197,7 +197,7 @@ record SimulatedReruns(
     report.setMinimized(describeMinimization(explanation), similarRun);
   }
 
-  /** Runs a script, and returns a key that is equal for similar failures; empty if it passes. */
+  /** Runs a script; empty if it passes. */
   private Optional<String> groupingKeyOf(ScriptFile script) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(script));

@@ -39,7 +39,7 @@ final class TaskReport {
   private final WorkerSetup setup;
   private final Task task;
   private final long startNanos = System.nanoTime();
-  private final @Nullable CpuOverload overload;
+  private final @Nullable CpuOverload overload; // null in simulation
   private final List<String> warnings = new ArrayList<>();
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
@@ -83,6 +83,7 @@ final class TaskReport {
     this.similarRun = similarRun;
   }
 
+  /** Also writes the timeline, if this kind of result gets one. */
   TaskResult result(TestOutcome outcome) {
     Kind kind = Kind.SKIPPED;
     Details details = Details.NONE;
@@ -120,8 +121,7 @@ final class TaskReport {
         setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
     boolean wasSlowedByLoad = overload != null && overload.explains(cause);
     boolean mayBeCausedByLoad =
-        setup.simulation() == null
-            && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
+        overload != null && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
     return new Details(
         notes, minimized, serverStateLines(lines), files, wasSlowedByLoad, mayBeCausedByLoad);
   }

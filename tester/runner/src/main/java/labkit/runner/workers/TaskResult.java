@@ -38,7 +38,7 @@ public record TaskResult(
   }
 
   /**
-   * The rest of a failure report.
+   * What to print besides the failure. A run that did not fail has at most {@code fileLines}.
    *
    * @param notes the kit's notes on a simulated run, printed above the failure
    * @param minimized null if the needed faults were not sought, or the failure did not recur

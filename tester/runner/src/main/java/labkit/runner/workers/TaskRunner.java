@@ -182,7 +182,7 @@ final class TaskRunner {
     if (setup.traces() != TraceLevel.NONE) {
       return LatestRun.describeFailure(thrown);
     }
-    if (outcome.hash() == null) { // no run hash: real time or nondeterministic, so not repeatable
+    if (outcome.hash() == null) { // real time or nondeterministic, so it cannot be repeated
       return FailureText.of(thrown);
     }
     TestOutcome again =
@@ -257,9 +257,7 @@ final class TaskRunner {
     return report.abort(stop);
   }
 
-  /**
-   * Names the running test, as in {@code during TestBasic4A (1.20s)}; empty unless fully traced.
-   */
+  /** Such as " during TestBasic4A (1.20s)". Empty unless runs are fully traced. */
   String describeRunningTest() {
     return setup.traces() == TraceLevel.FULL
         ? " during " + Objects.toString(running, "no test")

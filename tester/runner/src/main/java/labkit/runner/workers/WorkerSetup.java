@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Which tests a worker (a child JVM) runs, and how. It is sent to the worker as JSON.
  *
- * @param monitorMode what to do about invariant violations
  * @param traces how much of each run to record
  * @param topics which of the solution's trace messages to print
  * @param processes whether servers and clerks run in separate processes
@@ -86,9 +85,9 @@ public record WorkerSetup(
       Minimization minimization) {
 
     /** Runs each test once, with no extra faults, race detection or minimization. */
-    public static SimulationSetup defaults(Duration timeout) {
+    public static SimulationSetup defaults(Duration hangTimeout) {
       return new SimulationSetup(
-          Set.of(), RaceDetection.OFF, Runs.ONCE, timeout.toMillis(), "", Minimization.NONE);
+          Set.of(), RaceDetection.OFF, Runs.ONCE, hangTimeout.toMillis(), "", Minimization.NONE);
     }
 
     public SimulationSetup with(RaceDetection newRaces, String newOnly, Minimization newEffort) {
@@ -140,7 +139,7 @@ public record WorkerSetup(
         List.of());
   }
 
-  public WorkerSetup withScripts(List<ScriptFile> newScripts) {
+  private WorkerSetup withScripts(List<ScriptFile> newScripts) {
     return new WorkerSetup(
         testClass, monitorMode, traces, topics, artifacts, processes, simulation, newScripts);
   }
@@ -155,13 +154,8 @@ public record WorkerSetup(
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
 
-  /**
-   * For the playground, which gets each run's timeline data. Nothing is injected beyond what the
-   * script says.
-   *
-   * @param timeout the real time without progress after which a run counts as hung
-   */
-  public WorkerSetup forPlayground(Path timelineFile, Duration timeout) {
+  /** For the playground, which gets each run's timeline data and injects only scripted faults. */
+  public WorkerSetup forPlayground(Path timelineFile, Duration hangTimeout) {
     return new WorkerSetup(
         testClass,
         MonitorMode.EXPLAIN,
@@ -172,12 +166,12 @@ public record WorkerSetup(
             timelineFile.toString(),
             MessageDetail.SHORT),
         ProcessMode.NONE,
-        SimulationSetup.defaults(timeout)
+        SimulationSetup.defaults(hangTimeout)
             .with(RaceDetection.OFF, ChoiceList.NONE, Minimization.NONE),
         List.of());
   }
 
-  /** A copy that skips traces, timelines and minimization. */
+  /** A sweep's setup for the same simulation, which resets the monitor mode to its default. */
   public WorkerSetup resultsOnly() {
     SimulationSetup current = Objects.requireNonNull(simulation);
     return forSweep(testClass, current.withoutMinimization(current.runs)).withScripts(scripts);
