@@ -149,6 +149,11 @@ public record Lab(
     return testClass.endsWith(SCRIPT_TEST);
   }
 
+  /** Whether a test method runs a script, judging by its name. */
+  public static boolean isScriptTest(String test) {
+    return test.startsWith(SCRIPT_METHOD);
+  }
+
   /** Whether this lab extends one of these: it tests the same package but needs more packages. */
   public boolean extendsOneOf(Collection<Lab> labs) {
     return labs.stream()
@@ -158,10 +163,5 @@ public record Lab(
 
   private boolean hasTestSource() {
     return Files.exists(project.testSource(testClass));
-  }
-
-  /** Whether a test method runs one of the kit's scripts, judging by its name. */
-  public static boolean isScriptTest(String test) {
-    return test.startsWith(SCRIPT_METHOD);
   }
 }

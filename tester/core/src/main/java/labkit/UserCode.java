@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the user's own code in stack traces. Frames in precompiled parts of a solution, such as a
- * Raft supplied as a jar, are reported only if the stack has no frame whose source the user has.
+ * Raft supplied as a jar, rank below those whose source the user has.
  */
 public final class UserCode {
 

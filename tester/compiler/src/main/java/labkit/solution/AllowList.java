@@ -17,7 +17,7 @@ public final class AllowList {
   /** Keyed by binary class name, such as {@code java.util.Map$Entry}. */
   final Map<String, Members> classes = new HashMap<>();
 
-  /** Packages that are allowed entirely. A leading star matches any top-level package. */
+  /** Packages whose classes need no entry. A leading star matches any top-level package. */
   private final Set<String> packages = new HashSet<>();
 
   /** A class's allowed members: the named ones if the mode is "only", all others if "except". */

@@ -3,7 +3,8 @@ package labkit.solution;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -13,7 +14,7 @@ import java.util.regex.Pattern;
  */
 public final class CompilerErrors {
 
-  /** An error line and the detail lines that follow it. */
+  /** An error line (group 1) and the detail lines that follow it (group 2). */
   private static final Pattern ERROR =
       Pattern.compile("(?m)^(.*\\.java:\\d+: error: .*)((?:\\R(?!.*\\.java:\\d+: ).*)*)");
 
@@ -28,32 +29,37 @@ public final class CompilerErrors {
   /** Says in one sentence why a solution does not compile. */
   public static String summarizeForSolution(String messages, Set<String> labPackages) {
     // Report a missing file only in a lab's package, because other unknown classes may be typos.
-    return summarize(messages, (_, namedPackage) -> namedPackage.filter(labPackages::contains));
+    return summarize(messages, error -> namedPackage(error).filter(labPackages::contains));
   }
 
   /** Says in one sentence why a lab's tests do not compile against a solution. */
   static String summarizeForTests(String messages) {
-    return summarize(
-        messages,
-        (currentPackage, namedPackage) -> Optional.of(namedPackage.orElse(currentPackage)));
+    // If javac names no package, the missing class belongs next to the file with the error.
+    return summarize(messages, error -> namedPackage(error).or(() -> Optional.of(folderOf(error))));
+  }
+
+  private static Optional<String> namedPackage(MatchResult error) {
+    return find(PACKAGE, error.group(2));
+  }
+
+  private static String folderOf(MatchResult error) {
+    return error.group(1).replaceFirst("/?[^/]*$", "");
   }
 
   /**
    * Names the missing files, or the first error if none are missing.
    *
-   * @param missingFilePackage given the package of the file with the error and the package that
-   *     javac names, if any, returns the missing file's package; empty to report no missing file
+   * @param packageOfMissingClass given an error about an unknown class; empty to report no file
    */
   private static String summarize(
-      String messages, BiFunction<String, Optional<String>, Optional<String>> missingFilePackage) {
+      String messages, Function<MatchResult, Optional<String>> packageOfMissingClass) {
     Set<String> missing = new TreeSet<>();
     Matcher error = ERROR.matcher(messages);
     while (error.find()) {
       Matcher type = TYPE.matcher(find(SYMBOL, error.group(2)).orElse(""));
-      String currentPackage = error.group(1).replaceFirst("/?[^/]*$", "");
       if (type.matches()) {
-        missingFilePackage
-            .apply(currentPackage, find(PACKAGE, error.group(2)))
+        packageOfMissingClass
+            .apply(error)
             .ifPresent(folder -> missing.add(folder + "/" + type.group(1) + ".java"));
       }
     }

@@ -243,10 +243,10 @@ public final class KitFiles {
 
   /** Whether the file is a contract and this text differs from it, ignoring line endings. */
   public static boolean isEditedContract(Path file, String text) {
-    return isExistingContract(file) && !isUnedited(file, text);
+    return isExistingContract(file) && !isUneditedContract(file, text);
   }
 
-  private static boolean isUnedited(Path file, String text) {
+  private static boolean isUneditedContract(Path file, String text) {
     return isExistingContract(file)
         && haveSameLines(SourceText.of(KitJar.HOME.mainSources().resolve(file)).text(), text);
   }
@@ -270,7 +270,7 @@ public final class KitFiles {
     return files.stream()
         .filter(file ->
             !ownPackagesWithKitNames.contains(file.getParent())
-                || isUnedited(file, readText.apply(file)))
+                || isUneditedContract(file, readText.apply(file)))
         .filter(file ->
             isKitFile(file)
                 || isKitPackage(SolutionSources.packageOf(file))

@@ -36,7 +36,7 @@ import java.util.function.ObjIntConsumer;
 
 /**
  * Finds the classes and members that a class file refers to, and the source lines that use them.
- * Constant pool entries that no instruction uses are reported too.
+ * Constant pool entries that no instruction uses, such as supertypes, are reported without a line.
  */
 final class References {
 
@@ -65,7 +65,6 @@ final class References {
       ObjIntConsumer<MemberReference> memberVisitor) {
     References references = new References(model, classVisitor, memberVisitor);
     model.methods().forEach(method -> method.code().ifPresent(references::visitCode));
-    references.line = 0;
     references.visitPool();
   }
 
@@ -101,6 +100,7 @@ final class References {
   }
 
   private void visitPool() {
+    line = 0;
     // Skip the classes that InnerClasses lists (any nested class mentioned, and its outer class),
     // unless they are supertypes. Their uses in code have already been reported.
     Set<String> innerOrOuter = new HashSet<>();

@@ -3,9 +3,9 @@ package labkit.solution;
 import java.util.List;
 
 /**
- * The reasons for objecting to a solution's code, each with advice. {@link AllowList} alone decides
- * whether a JDK name is allowed; the rule with the longest matching prefix only explains why not.
- * So a prefix may also match allowed names, such as printStackTrace() without arguments.
+ * The reasons for objecting to a solution's code, each with advice. {@link AllowList} decides
+ * whether a JDK name is reported; the rule with the longest matching prefix only explains why. So a
+ * prefix may also match allowed names, such as printStackTrace() without arguments.
  */
 public enum Rule {
   STACK_TRACES(

@@ -50,10 +50,8 @@ public final class SharedStatics {
 
   private final ClassModel model;
   private final Set<Finding> found;
-
   private final Map<String, Integer> initializerLines = new HashMap<>();
-
-  private final Set<String> mutableFields = new HashSet<>();
+  private final Set<String> fieldsWithMutableValues = new HashSet<>();
 
   private SharedStatics(ClassModel model, Set<Finding> found) {
     this.model = model;
@@ -91,7 +89,7 @@ public final class SharedStatics {
       String name = field.fieldName().stringValue();
       if (field.flags().has(AccessFlag.STATIC)
           && !field.flags().has(AccessFlag.SYNTHETIC)
-          && (!field.flags().has(AccessFlag.FINAL) || mutableFields.contains(name))) {
+          && (!field.flags().has(AccessFlag.FINAL) || fieldsWithMutableValues.contains(name))) {
         report(initializerLines.getOrDefault(name, 0), Finding.Kind.STATIC_FIELD, nameOf(name));
       }
     }
@@ -114,7 +112,7 @@ public final class SharedStatics {
             when put.opcode() == Opcode.PUTSTATIC && name.equals("<clinit>") -> {
           initializerLines.putIfAbsent(put.name().stringValue(), line);
           if (previous != null && createsMutableObject(previous)) {
-            mutableFields.add(put.name().stringValue());
+            fieldsWithMutableValues.add(put.name().stringValue());
           }
         }
         case MonitorInstruction enter when enter.opcode() == Opcode.MONITORENTER -> {

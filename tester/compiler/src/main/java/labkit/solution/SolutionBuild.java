@@ -42,7 +42,7 @@ public final class SolutionBuild {
 
   private final Spec spec;
   private final BuildRequest request;
-  private final SolutionSources solution;
+  private final SolutionSources solutionSources;
   private final Collection<Path> files;
   private final Path cacheFolder;
   private final Path classFolder;
@@ -59,8 +59,8 @@ public final class SolutionBuild {
       throws SolutionRejectedException, IOException {
     this.spec = spec;
     request = BuildRequest.from(spec.lab.project(), spec.variables);
-    solution = SolutionSources.of(request);
-    files = solution.without(spec.lab.otherPackages());
+    solutionSources = SolutionSources.of(request);
+    files = solutionSources.filesWithout(spec.lab.otherPackages());
     cacheFolder = Files.createDirectories(spec.cacheFolder);
     indexFile = cacheFolder.resolve(fingerprint());
     Optional<Path> cached = requestedFolder.isPresent() ? Optional.empty() : cachedFolder();
@@ -114,7 +114,7 @@ public final class SolutionBuild {
 
   /** Compiles unless the classes are cached. Prints notes and compile errors. */
   public void compile() throws SolutionRejectedException, IOException {
-    solution.notes().forEach(System.err::println);
+    solutionSources.notes().forEach(System.err::println);
     if (isCached) {
       FileTime now = FileTime.from(Instant.now());
       Files.setLastModifiedTime(indexFile, now);

@@ -27,7 +27,6 @@ final class SolutionClasses {
   private static final String OBJECT = "java/lang/Object";
 
   private final Map<String, ClassModel> solutionClasses = new HashMap<>();
-
   private final Map<String, Optional<ClassModel>> externalClasses = new HashMap<>();
 
   SolutionClasses(List<ClassModel> classes) {
@@ -71,18 +70,20 @@ final class SolutionClasses {
 
   /** Finds a member's declaring class as the JVM does: its owner, superclasses, then interfaces. */
   Optional<ClassModel> resolve(MemberReference member) {
-    List<ClassModel> chain = superclassChain(member.owner());
-    return Stream.concat(chain.stream(), interfaces(chain).stream())
-        .filter(model -> declares(model, member))
-        .findFirst();
+    return resolveInSuperclasses(member)
+        .or(() -> firstDeclaring(member, interfacesOf(member.owner())));
   }
 
   Optional<ClassModel> resolveInSuperclasses(MemberReference member) {
-    return superclassChain(member.owner()).stream()
-        .filter(model -> declares(model, member))
-        .findFirst();
+    return firstDeclaring(member, superclassChain(member.owner()));
   }
 
+  private static Optional<ClassModel> firstDeclaring(
+      MemberReference member, List<ClassModel> classes) {
+    return classes.stream().filter(it -> flags(it, member).findAny().isPresent()).findFirst();
+  }
+
+  /** The class itself, followed by its superclasses. */
   private List<ClassModel> superclassChain(String internalName) {
     List<ClassModel> chain = new ArrayList<>();
     Optional<ClassModel> next = find(internalName);
@@ -93,14 +94,10 @@ final class SolutionClasses {
     return chain;
   }
 
-  Set<ClassModel> interfacesOf(ClassModel model) {
-    return interfaces(superclassChain(model.thisClass().asInternalName()));
-  }
-
-  private Set<ClassModel> interfaces(List<ClassModel> chain) {
+  List<ClassModel> interfacesOf(String internalName) {
     Set<ClassModel> found = new LinkedHashSet<>();
-    chain.forEach(model -> addInterfaces(model, found));
-    return found;
+    superclassChain(internalName).forEach(model -> addInterfaces(model, found));
+    return List.copyOf(found);
   }
 
   private void addInterfaces(ClassModel model, Set<ClassModel> found) {
@@ -109,10 +106,6 @@ final class SolutionClasses {
           .filter(found::add)
           .ifPresent(parent -> addInterfaces(parent, found));
     }
-  }
-
-  private static boolean declares(ClassModel model, MemberReference member) {
-    return flags(model, member).findAny().isPresent();
   }
 
   /** Whether the member is public or protected. */

@@ -82,7 +82,8 @@ public final class SolutionCommand {
     for (String name : nonRaftPackages) {
       List<Path> omitted =
           labPackages.stream().filter(other -> !other.equals(name)).map(Path::of).toList();
-      Set<String> needed = SolutionSources.neededBy(Path.of(name), omitted, request.solution());
+      Set<String> needed =
+          SolutionSources.packagesNeededBy(Path.of(name), omitted, request.solution());
       for (Path file : FileTree.files(allClasses)) {
         Path relative = allClasses.relativize(file);
         if (needed.contains(SolutionSources.packageOf(relative))) {

@@ -13,8 +13,8 @@ import labkit.CodeOrigin;
 import labkit.FileTree;
 
 /**
- * Checks the jars that a solution uses. If the kit has a class of the same name, the kit's class
- * wins because it comes first on the class path.
+ * Checks and extracts the jars that a solution uses. If the kit has a class of the same name, the
+ * kit's class wins because it comes first on the class path.
  */
 final class SolutionLibraries {
 
@@ -32,7 +32,7 @@ final class SolutionLibraries {
   static List<String> check(List<Path> jars) throws SolutionRejectedException {
     SolutionLibraries libraries = new SolutionLibraries();
     for (Path jar : jars) {
-      libraries.check(jar, false);
+      libraries.check(jar, /* isRaft= */ false);
     }
     if (!libraries.rejections.isEmpty()) {
       throw new SolutionRejectedException(libraries.rejections);
@@ -46,7 +46,7 @@ final class SolutionLibraries {
     SolutionLibraries libraries = new SolutionLibraries();
     Optional<Path> raft = request.raftJar();
     if (raft.isPresent()) {
-      libraries.check(raft.get(), true);
+      libraries.check(raft.get(), /* isRaft= */ true);
       // The jar may hold a whole solution, so leave out Lab 4.
       extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES);
     }

@@ -5,8 +5,6 @@ import java.util.List;
 /** Thrown when a solution is rejected. The message has one line per reason. */
 public final class SolutionRejectedException extends Exception {
 
-  private static final long serialVersionUID = 1;
-
   /** The exit status: 1 for a problem with the solution, 2 for a usage error. */
   private final int status;
 
@@ -23,7 +21,7 @@ public final class SolutionRejectedException extends Exception {
     return new SolutionRejectedException(2, reason);
   }
 
-  /** Prints the reasons (none if javac printed its own errors) and returns the exit status. */
+  /** Prints the reasons and returns the exit status. Javac prints compile errors itself. */
   public int report() {
     if (!String.valueOf(getMessage()).isEmpty()) {
       System.err.println(getMessage());

@@ -51,17 +51,17 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   private static Predicate<Path> neededByRaft(Path folder) {
-    Set<String> needed = neededBy(RAFT_PACKAGE, LAB_4_PACKAGES, folder);
+    Set<String> needed = packagesNeededBy(RAFT_PACKAGE, LAB_4_PACKAGES, folder);
     return file -> file.startsWith(RAFT_PACKAGE) || needed.contains(packageOf(file));
   }
 
   /**
    * Returns the package {@code root} and all packages that its source mentions, even indirectly.
    *
-   * @param omitted other labs' packages, which are never included
+   * @param omitted other labs' packages, which are not followed
    * @param folder the solution's source root
    */
-  static Set<String> neededBy(Path root, Collection<Path> omitted, Path folder) {
+  static Set<String> packagesNeededBy(Path root, Collection<Path> omitted, Path folder) {
     List<Path> all = SourceFolder.read(folder).files();
     Set<Path> copies = KitFiles.copiesIn(all, file -> text(folder.resolve(file)));
     Map<String, List<Path>> packages =
@@ -93,7 +93,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    * The files outside these packages. One of the {@link Lab#PACKAGES_ADDED_LATER} is kept anyway if
    * the remaining files use it, since an older solution may have its own package of that name.
    */
-  Collection<Path> without(Collection<String> packages) {
+  Collection<Path> filesWithout(Collection<String> packages) {
     String text = outside(packages).stream().map(SolutionSources::text).collect(joining("\n"));
     Set<String> omitted = new HashSet<>(packages);
     omitted.removeIf(name -> Lab.PACKAGES_ADDED_LATER.contains(name) && mentions(text, name));

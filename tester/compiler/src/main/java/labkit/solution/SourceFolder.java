@@ -14,7 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The non-hidden Java files in a folder, and a message for each file that is not allowed. */
+/** A folder's non-hidden Java files, as relative paths, and why any others are not allowed. */
 record SourceFolder(List<Path> files, List<String> rejections) {
 
   static SourceFolder read(Path folder) {

@@ -25,10 +25,10 @@ import labkit.FileTree;
 import labkit.MethodReferenceRewriter;
 
 /**
- * Instruments a solution so that exceptions in its tasks reach the tester. Each task passed to a
- * JDK executor or future is first wrapped by {@code labkit.cluster.WatchedTasks}, and so is each
- * uncaught exception handler. {@link TaskSubclassInstrumenter} covers classes that extend a JDK
- * task class instead.
+ * Instruments a solution so that exceptions in its tasks reach the tester. Where a JDK executor,
+ * future or uncaught exception handler could swallow them (see {@link TaskCall}), the task or
+ * handler is first wrapped by {@code labkit.cluster.WatchedTasks}. {@link TaskSubclassInstrumenter}
+ * covers classes that extend a JDK task class instead.
  *
  * <p>A Java agent could patch the JDK's futures in one place instead, but a JVM with an agent
  * cannot use its AOT cache, so every real-time test would start more slowly.

@@ -30,7 +30,7 @@ public final class Verifier {
     this.classes = new SolutionClasses(classes);
   }
 
-  /** Returns each rule violation in a folder of classes, sorted by location. */
+  /** Returns the findings in a folder of classes, sorted by location. */
   public static List<Finding> verify(AllowList allowList, Path folder) throws IOException {
     List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);
@@ -82,7 +82,7 @@ public final class Verifier {
       return;
     }
     String name = model.thisClass().asInternalName();
-    classes.interfacesOf(model).stream()
+    classes.interfacesOf(name).stream()
         .filter(supertype -> classes.isInSolution(supertype.thisClass().asInternalName()))
         .flatMap(supertype -> supertype.methods().stream())
         .filter(method -> !method.flags().has(AccessFlag.STATIC))

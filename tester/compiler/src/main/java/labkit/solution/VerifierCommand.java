@@ -87,7 +87,7 @@ public final class VerifierCommand {
     found.addAll(SharedStatics.find(folder));
     boolean isRejected = false;
     for (Finding each : found.stream().sorted().toList()) {
-      if (isAllowed(allowed, each)) {
+      if (isAllowedByPlan(allowed, each)) {
         System.out.println(
             NOTE_PREFIX + each.location() + ": the grading plan allows " + each.description());
       } else if (isHarmless(each)) {
@@ -111,7 +111,7 @@ public final class VerifierCommand {
   }
 
   /** Whether the list names the class or member that was found, or that member's class. */
-  private static boolean isAllowed(Collection<String> allowed, Finding finding) {
+  private static boolean isAllowedByPlan(Collection<String> allowed, Finding finding) {
     return allowed.stream()
         .anyMatch(name ->
             finding.sourceName().equals(name)

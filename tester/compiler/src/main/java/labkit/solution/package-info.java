@@ -4,8 +4,9 @@
  *
  * <p>Start with {@link labkit.solution.SolutionSources}, which selects the files, and {@link
  * labkit.solution.SolutionBuild}, which compiles and caches them. {@link labkit.solution.Verifier}
- * rejects anything that {@code build/allowed} does not list, so that a solution cannot forge a
- * result or reach outside its process.
+ * finds uses of APIs that {@code build/allowed} does not list, and {@link
+ * labkit.solution.VerifierCommand} rejects all but the harmless ones, so that a solution cannot
+ * forge a result or reach outside its process.
  */
 @NullMarked
 package labkit.solution;

@@ -28,9 +28,8 @@ public final class DroppedEvents {
             .map(gap -> "S" + gap.bufferId() + " " + describeTime(gap))
             .collect(Collectors.joining(", "));
     long dropped = gaps.stream().mapToLong(EventLog.Gap::dropped).sum();
-    String subject = dropped == 1 ? "event was" : "events were";
-    return Optional.of(
-        String.format(Locale.ROOT, "(%,d %s dropped: %s)", dropped, subject, servers));
+    String noun = dropped == 1 ? "event was" : "events were";
+    return Optional.of(String.format(Locale.ROOT, "(%,d %s dropped: %s)", dropped, noun, servers));
   }
 
   private static String note(EventLog.Gap gap, boolean keptFirstViolation) {

@@ -5,8 +5,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that happened during a test. The text log, the timeline and all other reports are built
- * from events alone. Servers are identified by their {@link ServerId}.
+ * Something that happened during a test. Monitors check these events, and the text log and the
+ * timeline show them. Servers are identified by their {@link ServerId}.
  */
 public sealed interface Event {
 

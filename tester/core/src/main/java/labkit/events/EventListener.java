@@ -9,7 +9,7 @@ public interface EventListener {
   /** Called for each event, always after the events that caused it. */
   void onEvent(RecordedEvent entry);
 
-  /** Called when recording stops. */
+  /** Called when recording stops, possibly more than once. */
   void onEnd();
 
   /** The violations that the last event revealed; empty if events are processed asynchronously. */

@@ -34,7 +34,7 @@ public final class EventLog {
   private final AtomicLong nextNumber = new AtomicLong();
   private final AtomicLong progressCount = new AtomicLong();
   final RetainedEvents retained = new RetainedEvents();
-  private final BestExplanation causeRanker = new BestExplanation();
+  private final CauseRanker causeRanker = new CauseRanker();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String skipReason;

@@ -11,7 +11,6 @@ public final class LogLine {
 
   public static final int TIME_WIDTH = 11;
 
-  private static final int SERVER_WIDTH = 2;
   private static final int MAX_TEXT_LENGTH = 1000;
   private static final long NANOS_PER_MICRO = 1000;
   private static final long MICROS_PER_SECOND = 1_000_000;
@@ -20,9 +19,7 @@ public final class LogLine {
 
   /** A line that the student's code logs, as printed while the test runs. */
   public static String studentLine(long nanos, int server, String topic, String text) {
-    String name = server(server);
-    String gap = " ".repeat(Math.max(0, SERVER_WIDTH - name.length()) + 1);
-    return time(nanos) + " " + name + gap + topicAndText(topic, text);
+    return time(nanos) + " " + server(server) + " " + topicAndText(topic, text);
   }
 
   /** The time in seconds, padded to {@link #TIME_WIDTH} characters. */

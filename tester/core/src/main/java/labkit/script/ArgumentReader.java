@@ -24,7 +24,6 @@ final class ArgumentReader {
   private static final int SERVERS_PER_GROUP = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);
   private static final String SIDE_SEPARATOR = "|";
-  private static final BigDecimal NANOS_PER_SECOND = BigDecimal.valueOf(1_000_000_000);
 
   private final Iterator<String> words;
   private final int servers;
@@ -72,7 +71,7 @@ final class ArgumentReader {
 
   Duration seconds() throws ScriptException {
     String word = word(SECONDS, "expected a number of seconds, such as 0.3, but got '%s'");
-    return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
+    return Duration.ofNanos(new BigDecimal(word).movePointRight(9).longValue());
   }
 
   /** Reads a message latency. It is capped because a higher one would trigger election timeouts. */

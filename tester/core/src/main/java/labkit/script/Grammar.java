@@ -38,7 +38,7 @@ public record Grammar(String lab, List<Syntax> all) {
   }
 
   /** Keeps the lines that start with one verb, and renames it: "expect ..." gives "await ...". */
-  Grammar onlyVerbRenamed(String verb, String newVerb) {
+  Grammar linesWithVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,
         all.stream()

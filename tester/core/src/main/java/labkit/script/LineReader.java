@@ -69,7 +69,7 @@ record LineReader(Grammar grammar, int servers, int groups) {
       words.removeLast();
     }
     // Every expect form also works with await as its verb.
-    Grammar forms = role == Role.AWAIT ? grammar.onlyVerbRenamed(EXPECT, AWAIT) : grammar;
+    Grammar forms = role == Role.AWAIT ? grammar.linesWithVerbRenamed(EXPECT, AWAIT) : grammar;
     Action action = forms.parse(words, servers, groups);
     if (action instanceof ExpectAgreement && !timeout.isZero()) {
       throw new ScriptException(

@@ -2,7 +2,6 @@ package labkit.script;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import labkit.script.Action.Groups;
@@ -90,7 +89,8 @@ public record Script(String name, int servers, List<Line> lines) {
           } else if (action instanceof Groups(int count)) {
             groups = requireAtMost(MAX_GROUPS, count, "groups");
           } else if (action instanceof Wait(Duration time)) {
-            totalWait = checkTotalWait(totalWait.plus(time));
+            totalWait = totalWait.plus(time);
+            checkTotalWait(totalWait);
           }
           lines.add(line);
         }
@@ -123,7 +123,7 @@ public record Script(String name, int servers, List<Line> lines) {
     }
   }
 
-  private static void checkSettingPlacement(Action action, Collection<Line> before)
+  private static void checkSettingPlacement(Action action, List<Line> before)
       throws ScriptException {
     if (action instanceof Setting) {
       if (before.stream().anyMatch(line -> !(line.action instanceof Setting))) {
@@ -142,11 +142,10 @@ public record Script(String name, int servers, List<Line> lines) {
     return count;
   }
 
-  private static Duration checkTotalWait(Duration totalWait) throws ScriptException {
+  private static void checkTotalWait(Duration totalWait) throws ScriptException {
     if (totalWait.compareTo(MAX_TOTAL_WAIT) > 0) {
       throw new ScriptException(
           "a script can wait for at most %d s in total".formatted(MAX_TOTAL_WAIT.toSeconds()));
     }
-    return totalWait;
   }
 }

@@ -157,7 +157,7 @@ public record ScriptFile(String name, String text) {
     }
   }
 
-  /** The files in a lab's folder whose steps differ from the kit's script of the same name. */
+  /** The files in a lab's folder whose actions differ from the kit's script of the same name. */
   public static List<Path> editedCopies(ProjectLayout project, String labPackage) {
     try {
       List<Path> edited = new ArrayList<>();

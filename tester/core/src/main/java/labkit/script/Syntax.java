@@ -119,7 +119,6 @@ public record Syntax(String form, String example, Parser parser) {
               "expect SENDER has called SERVER",
               "expect C0 has called S0",
               args -> new ExpectCalled(args.sender(), args.server())),
-          // If an action cannot be performed on this solution, skips the run instead of failing it.
           new Syntax("skip if unreachable", "skip if unreachable", _ -> new SkipIfUnreachable()),
           new Syntax(
               "partition SIDE...",

@@ -17,7 +17,7 @@ interface Harness {
    *
    * @param isDetailed whether to record the details that {@link #describe} needs
    */
-  Body supervise(Body test, long seed, Duration timeLimit, boolean isDetailed);
+  Body supervised(Body test, long seed, Duration timeLimit, boolean isDetailed);
 
   /** Returns the same string for failures that are most likely the same bug. */
   String groupingKey(Throwable failure);

@@ -8,32 +8,33 @@ import java.util.Properties;
  * One test method for the simulator's JVM to run.
  *
  * @param classes the test class, preceded by its enclosing classes if it is {@code @Nested}
- * @param isInherited whether one of those nested classes is inherited from a superclass
+ * @param hasInheritedNestedClass whether one of those classes comes from a superclass
  * @param seeds how many consecutive seeds to run
- * @param races whether a data race fails the test
+ * @param detectsRaces whether a data race fails the test
  * @param properties the system properties of JUnit's JVM
  */
 record Job(
     List<String> classes,
     String method,
-    boolean isInherited,
+    boolean hasInheritedNestedClass,
     long firstSeed,
     int seeds,
-    boolean races,
+    boolean detectsRaces,
     int limitSeconds,
     Properties properties)
     implements Serializable {
 
   /** The test's name as Surefire's {@code -Dtest} takes it. */
-  String name() {
+  String displayName() {
     return withoutPackage(classes.getLast()) + "#" + method;
   }
 
   String replayCommand(long seed) {
     // Surefire can select an inherited nested class only through the class that inherits it.
-    String selector = isInherited ? withoutPackage(classes.getFirst()) : name();
+    String selector = hasInheritedNestedClass ? withoutPackage(classes.getFirst()) : displayName();
     // If -Dsim.races was given, the replay command must include it, even when it is false.
-    String racesFlag = races || properties.containsKey("sim.races") ? " -Dsim.races=" + races : "";
+    String racesFlag =
+        detectsRaces || properties.containsKey("sim.races") ? " -Dsim.races=" + detectsRaces : "";
     return "mvn test -Dtest='%s' -Dsim.seed=%d%s".formatted(selector, seed, racesFlag);
   }
 

@@ -70,7 +70,7 @@ record JvmCommand(List<String> options, String classPath) {
     CURRENT_JVM_ARGS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     // Tells the simulator that it runs any project's @SimulatedTest, not a graded lab run.
     options.add("-D" + Standalone.PROPERTY + "=true");
-    options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.races());
+    options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.detectsRaces());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
     List<String> classPath = classPath(testClass);
     // Mockito would otherwise attach this agent from inside a simulation, by starting a process.

@@ -14,7 +14,7 @@ import javax.management.MBeanServer;
 import javax.management.MBeanServerFactory;
 import javax.management.ObjectName;
 
-/** Resets the global JDK state that tests and libraries change, so that no run affects the next. */
+/** Resets global JDK state that tests and libraries often change, which could affect later runs. */
 final class JvmState {
 
   private static final Locale LOCALE = Locale.getDefault();

@@ -41,7 +41,7 @@ record LabHarness(Class<?> testClass, String method) implements Harness {
   }
 
   @Override
-  public Body supervise(Body test, long seed, Duration limit, boolean isDetailed) {
+  public Body supervised(Body test, long seed, Duration limit, boolean isDetailed) {
     TraceLevel traces = isDetailed ? TraceLevel.FULL : TraceLevel.NONE;
     RunSettings settings = new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, limit);
     return () -> TestRun.execute(method, settings, test::run);

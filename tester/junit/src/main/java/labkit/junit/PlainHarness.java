@@ -21,7 +21,7 @@ final class PlainHarness implements Harness {
   private static final int MAX_RACES_SHOWN = 3;
 
   @Override
-  public Body supervise(Body test, long seed, Duration limit, boolean isDetailed) {
+  public Body supervised(Body test, long seed, Duration limit, boolean isDetailed) {
     return () -> {
       CompletableFuture<Optional<Throwable>> result = new CompletableFuture<>();
       Thread.setDefaultUncaughtExceptionHandler(

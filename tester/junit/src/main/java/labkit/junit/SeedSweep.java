@@ -45,13 +45,13 @@ final class SeedSweep {
     }
     test = new TestLifecycle(classes, job.method());
     harness =
-        Standalone.hasLabHarness() // whether the labs' test harness is on the class path
+        Standalone.hasLabHarness()
             ? new LabHarness(classes.getFirst(), job.method())
             : new PlainHarness();
   }
 
   Verdict run() {
-    if (job.races() && Simulation.raceDetectionOffReason().isPresent()) {
+    if (job.detectsRaces() && Simulation.raceDetectionOffReason().isPresent()) {
       throw new IllegalStateException(
           "cannot detect races: " + Simulation.raceDetectionOffReason().get());
     }
@@ -59,12 +59,12 @@ final class SeedSweep {
     // way, so that a seed behaves the same alone as it does after other seeds.
     Outcome warmUp = runQuietly(job.firstSeed());
     if (job.seeds() == 1 || failureOf(warmUp).isPresent()) {
-      return replay(warmUp);
+      return rerunAndReport(warmUp);
     }
     for (int i = 0; i < job.seeds(); i++) {
       Outcome outcome = runQuietly(job.firstSeed() + i);
       if (failureOf(outcome).isPresent()) {
-        return replay(outcome);
+        return rerunAndReport(outcome);
       }
       tally(outcome);
     }
@@ -73,17 +73,17 @@ final class SeedSweep {
 
   /** The verdict for a simulation that is stuck in real time, with the stack trace of the hang. */
   Verdict hangVerdict(Throwable where) {
-    return failed(List.of(String.valueOf(where.getMessage())), where, false);
+    return failed(List.of(String.valueOf(where.getMessage())), where, /* isJvmReusable= */ false);
   }
 
   private Outcome runQuietly(long seed) {
-    return Simulation.run(seed, harness.options(), prepare(seed, limit, false));
+    return Simulation.run(seed, harness.options(), prepare(seed, limit, /* isDetailed= */ false));
   }
 
   private Body prepare(long seed, Duration timeLimit, boolean isDetailed) {
     currentSeed = seed;
     JvmState.resetGlobals(/* isOutputShown= */ isDetailed);
-    return harness.supervise(test::run, seed, timeLimit, isDetailed);
+    return harness.supervised(test::run, seed, timeLimit, isDetailed);
   }
 
   private static Optional<Throwable> failureOf(Outcome outcome) {
@@ -110,7 +110,7 @@ final class SeedSweep {
     JvmState.printUnmuted(
         "%s: %s passed%s (run hash %016x)"
             .formatted(
-                job.name(),
+                job.displayName(),
                 job.seeds() == 1 ? "seed " + currentSeed : passed + " of " + job.seeds() + " seeds",
                 passed < job.seeds() ? ", and the others failed an assumption" : "",
                 combinedHash));
@@ -118,10 +118,11 @@ final class SeedSweep {
   }
 
   /** Repeats the latest seed with its output shown, and with stack traces for any races. */
-  private Verdict replay(Outcome earlier) {
+  private Verdict rerunAndReport(Outcome earlier) {
     long seed = currentSeed;
     Outcome again =
-        Simulation.rerunForRaceStacks(seed, harness.options(), earlier, prepare(seed, limit, true));
+        Simulation.rerunForRaceStacks(
+            seed, harness.options(), earlier, prepare(seed, limit, /* isDetailed= */ true));
     Throwable failure = failureOf(again).or(() -> failureOf(earlier)).orElse(null);
     if (failure == null) {
       tally(again);
@@ -135,18 +136,18 @@ final class SeedSweep {
     if (failureOf(again).isEmpty()) {
       lines.add("note: the seed passed when rerun; look for state outside the simulation");
     } else if (again.races().isEmpty() && !JvmCommand.isDebugged()) {
-      lines.addAll(FailureMinimizer.explainSimulatedTest(this::rerun, seed));
+      lines.addAll(FailureMinimizer.explainSimulatedTest(this::rerunForMinimizer, seed));
     }
     lines.add("run hash: %016x".formatted(again.hash()));
     return failed(lines, failure, !(failure instanceof VirtualMachineError));
   }
 
   /** Reruns a seed with fewer injected faults and delays, to find those that the failure needs. */
-  private FailureMinimizer.Result rerun(
+  private FailureMinimizer.Result rerunForMinimizer(
       long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration cutoff) {
     // The minimizer may set a cutoff below the test's limit. Reaching it counts as a pass.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;
-    Body body = prepare(seed, hasCutoff ? cutoff : limit, false);
+    Body body = prepare(seed, hasCutoff ? cutoff : limit, /* isDetailed= */ false);
     Outcome run = Simulation.run(seed, harness.options().with(allowed, recording), body);
     return new FailureMinimizer.Result(
         failureOf(run)

@@ -49,7 +49,7 @@ final class SimulatorMain {
       return sweep.run();
     } catch (Throwable e) {
       return Verdict.failed(
-          "cannot simulate " + job.name() + ": " + e, e, /* isJvmReusable= */ false);
+          "cannot simulate " + job.displayName() + ": " + e, e, /* isJvmReusable= */ false);
     }
   }
 

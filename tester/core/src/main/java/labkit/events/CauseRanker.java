@@ -5,8 +5,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ranks the violations that can explain a test's failure. Every kind of report uses this ranking,
- * so that they all blame the same violation.
+ * Ranks the violations that can explain a test's failure. Reports share this ranking, so that they
+ * blame the same violation.
  *
  * <p>A violation counts only if its {@link Harm} could have caused the failure. Ongoing violations
  * rank above those that have ended, unless the failure is a wrong answer: data that a past
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
-final class BestExplanation {
+final class CauseRanker {
 
   /** The kind of harm that the failure demonstrates; null if unknown. */
   private volatile @Nullable Harm failureHarm;

@@ -7,7 +7,7 @@ import labkit.events.Violation.Certainty;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-class BestExplanationTest {
+class CauseRankerTest {
 
   private static final Violation VOTE = violation(3, Certainty.SURE, "S0 votes twice");
   private static final Violation SILENCE = violation(5, Certainty.SUSPECTED, "S0 is silent");
@@ -17,11 +17,11 @@ class BestExplanationTest {
   }
 
   private static List<Violation> rank(@Nullable Harm failureHarm, Violation... all) {
-    BestExplanation best = new BestExplanation();
+    CauseRanker ranker = new CauseRanker();
     if (failureHarm != null) {
-      best.setFailureHarm(failureHarm);
+      ranker.setFailureHarm(failureHarm);
     }
-    return best.rank(List.of(all));
+    return ranker.rank(List.of(all));
   }
 
   @Test
@@ -55,18 +55,18 @@ class BestExplanationTest {
 
   @Test
   void ignoresSuspicionsIfBlockedThreadsAreKnown() {
-    BestExplanation best = new BestExplanation();
-    best.markBlockedThreadsKnown();
-    assertThat(best.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
+    CauseRanker ranker = new CauseRanker();
+    ranker.markBlockedThreadsKnown();
+    assertThat(ranker.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
   }
 
   @Test
   void ignoresSuspicionsBeforeTheTrigger() {
-    BestExplanation best = new BestExplanation();
-    best.setTriggeringFaultTime(5);
-    assertThat(best.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE, SILENCE);
-    best.setTriggeringFaultTime(6);
-    assertThat(best.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
+    CauseRanker ranker = new CauseRanker();
+    ranker.setTriggeringFaultTime(5);
+    assertThat(ranker.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE, SILENCE);
+    ranker.setTriggeringFaultTime(6);
+    assertThat(ranker.rank(List.of(VOTE, SILENCE))).containsExactly(VOTE);
   }
 
   @Test
