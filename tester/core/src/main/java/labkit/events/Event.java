@@ -411,6 +411,13 @@ public sealed interface Event {
     return buffer >= 0 ? Optional.of(buffer) : Optional.empty();
   }
 
+  /** The earlier name of {@link #laneServer}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  default Optional<Integer> lane() {
+    return laneServer();
+  }
+
   /**
    * Whether the event shows that the test is making progress. Events that also occur while servers
    * are stuck, such as unanswered vote requests, do not.

@@ -93,6 +93,13 @@ public final class EventLog {
     causeRanker.setFailureHarm(harm);
   }
 
+  /** The earlier name of {@link #setFailureHarm}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void shows(Harm harm) {
+    setFailureHarm(harm);
+  }
+
   /** Whether the test's failure demonstrates this kind of harm. */
   public boolean failureDemonstrates(Harm harm) {
     return causeRanker.failureDemonstrates(harm);
@@ -156,6 +163,13 @@ public final class EventLog {
   /** From now on keeps only the text of applied commands, for tests that measure memory. */
   public void stopRetainingCommands() {
     retainsCommands = false;
+  }
+
+  /** The earlier name of {@link #stopRetainingCommands}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void holdNoCommands() {
+    stopRetainingCommands();
   }
 
   /** What an event should store: the command itself, or only its text. */

@@ -52,6 +52,13 @@ public final class OperationText {
     return CONTROL.matcher(shown).replaceAll("?");
   }
 
+  /** The earlier name of {@link #truncate}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public static String cut(String text) {
+    return truncate(text);
+  }
+
   /** A key or value in quotes, truncated if it is long. */
   public static String quoted(String text) {
     return '"' + truncate(text) + '"';
