@@ -50,8 +50,10 @@ public final class TaskInstrumenter {
               ClassFile.ClassHierarchyResolverOption.of(
                   ClassHierarchyResolver.ofResourceParsing(loader)
                       .orElse(ClassHierarchyResolver.defaultResolver())));
-      for (Path file :
-          FileTree.files(folder).stream().filter(it -> isSolutionClass(folder, it)).toList()) {
+      for (Path file : FileTree.files(folder)) {
+        if (!isSolutionClass(folder.relativize(file).toString(), File.separatorChar)) {
+          continue;
+        }
         Optional<byte[]> instrumented = instrument(classFile, Files.readAllBytes(file));
         if (instrumented.isPresent()) {
           Files.write(file, instrumented.get());
@@ -60,8 +62,9 @@ public final class TaskInstrumenter {
     }
   }
 
-  private static boolean isSolutionClass(Path folder, Path file) {
-    String name = folder.relativize(file).toString().replace(File.separatorChar, '.');
+  /** Whether a file in the class folder is a class that does not belong to the kit. */
+  static boolean isSolutionClass(String relativePath, char separator) {
+    String name = relativePath.replace(separator, '.');
     return name.endsWith(".class")
         && !KitFiles.hasClass(name.replaceFirst("([$].*)?\\.class$", ""));
   }
