@@ -49,7 +49,7 @@ public final class CompilerErrors {
   /**
    * Names the missing files, or the first error if none are missing.
    *
-   * @param packageOfMissingClass given an error about an unknown class; empty to report no file
+   * @param packageOfMissingClass maps an error to a package, or to empty if no file is to blame
    */
   private static String summarize(
       String messages, Function<MatchResult, Optional<String>> packageOfMissingClass) {

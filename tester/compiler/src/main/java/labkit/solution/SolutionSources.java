@@ -58,7 +58,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   /**
    * Returns the package {@code root} and all packages that its source mentions, even indirectly.
    *
-   * @param omitted other labs' packages, which are not followed
+   * @param omitted other labs' packages, which are never included
    * @param folder the solution's source root
    */
   static Set<String> packagesNeededBy(Path root, Collection<Path> omitted, Path folder) {
