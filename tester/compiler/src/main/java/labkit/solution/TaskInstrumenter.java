@@ -25,10 +25,10 @@ import labkit.FileTree;
 import labkit.MethodReferenceRewriter;
 
 /**
- * Instruments a solution so that exceptions in its tasks reach the tester. Each task passed to a
- * JDK executor or future is first wrapped by {@code labkit.cluster.WatchedTasks}, and so is each
- * uncaught exception handler. {@link TaskSubclassInstrumenter} covers classes that extend a JDK
- * task class instead.
+ * Instruments a solution so that exceptions in its tasks reach the tester. Where a JDK executor,
+ * future or uncaught exception handler could swallow them (see {@link TaskCall}), the task or
+ * handler is first wrapped by {@code labkit.cluster.WatchedTasks}. {@link TaskSubclassInstrumenter}
+ * covers classes that extend a JDK task class instead.
  *
  * <p>A Java agent could patch the JDK's futures in one place instead, but a JVM with an agent
  * cannot use its AOT cache, so every real-time test would start more slowly.
@@ -50,8 +50,10 @@ public final class TaskInstrumenter {
               ClassFile.ClassHierarchyResolverOption.of(
                   ClassHierarchyResolver.ofResourceParsing(loader)
                       .orElse(ClassHierarchyResolver.defaultResolver())));
-      for (Path file :
-          FileTree.files(folder).stream().filter(it -> isSolutionClass(folder, it)).toList()) {
+      for (Path file : FileTree.files(folder)) {
+        if (!isSolutionClass(folder.relativize(file).toString(), File.separatorChar)) {
+          continue;
+        }
         Optional<byte[]> instrumented = instrument(classFile, Files.readAllBytes(file));
         if (instrumented.isPresent()) {
           Files.write(file, instrumented.get());
@@ -60,8 +62,9 @@ public final class TaskInstrumenter {
     }
   }
 
-  private static boolean isSolutionClass(Path folder, Path file) {
-    String name = folder.relativize(file).toString().replace(File.separatorChar, '.');
+  /** Whether a file in the class folder is a class that does not belong to the kit. */
+  static boolean isSolutionClass(String relativePath, char separator) {
+    String name = relativePath.replace(separator, '.');
     return name.endsWith(".class")
         && !KitFiles.hasClass(name.replaceFirst("([$].*)?\\.class$", ""));
   }

@@ -34,7 +34,7 @@ public final class EventLog {
   private final AtomicLong nextNumber = new AtomicLong();
   private final AtomicLong progressCount = new AtomicLong();
   final RetainedEvents retained = new RetainedEvents();
-  private final BestExplanation causeRanker = new BestExplanation();
+  private final CauseRanker causeRanker = new CauseRanker();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String skipReason;
@@ -91,6 +91,13 @@ public final class EventLog {
   /** Records what kind of damage the failure shows, such as wrong data or lack of progress. */
   public void setFailureHarm(Harm harm) {
     causeRanker.setFailureHarm(harm);
+  }
+
+  /** The earlier name of {@link #setFailureHarm}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void shows(Harm harm) {
+    setFailureHarm(harm);
   }
 
   /** Whether the test's failure demonstrates this kind of harm. */
@@ -156,6 +163,13 @@ public final class EventLog {
   /** From now on keeps only the text of applied commands, for tests that measure memory. */
   public void stopRetainingCommands() {
     retainsCommands = false;
+  }
+
+  /** The earlier name of {@link #stopRetainingCommands}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public void holdNoCommands() {
+    stopRetainingCommands();
   }
 
   /** What an event should store: the command itself, or only its text. */
