@@ -70,21 +70,18 @@ final class CheckCommand extends GraderCommand.Subcommand {
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
     List<String> precompiled = plan.map(Plan::given).orElse(List.of());
     KitClasses kit = KitClasses.open(project());
-    Map<String, Optional<Submission>> all = read(plan.isPresent() ? planLabs : Lab.all(project()));
-    all.replaceAll((_, found) -> found.map(each -> kit.addGivenPackages(each, precompiled)));
+    Map<String, Submission> all = read(plan.isPresent() ? planLabs : Lab.all(project()));
+    all.replaceAll((_, submission) -> kit.addGivenPackages(submission, precompiled));
 
     int rejectedCount = 0;
     try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
-      for (Map.Entry<String, Optional<Submission>> entry : all.entrySet()) {
+      for (Map.Entry<String, Submission> entry : all.entrySet()) {
         String prefix = entry.getKey() + ": ";
-        List<String> reasons = List.of("file not found");
-        if (entry.getValue().isPresent()) {
-          Submission submission = entry.getValue().get();
-          List<String> allowedCode =
-              plan.map(each -> each.allowedCode(submission.id())).orElse(List.of());
-          reasons = check(preparation, submission, allowedCode, planLabs, prefix);
-        }
+        Submission submission = entry.getValue();
+        List<String> allowedCode =
+            plan.map(each -> each.allowedCode(submission.id())).orElse(List.of());
+        List<String> reasons = check(preparation, submission, allowedCode, planLabs, prefix);
         if (reasons.isEmpty()) {
           System.out.println(prefix + "accepted");
         } else {
@@ -122,9 +119,9 @@ final class CheckCommand extends GraderCommand.Subcommand {
     }
   }
 
-  /** Maps each submission's display name to the submission; empty if its file does not exist. */
-  private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
-    Map<String, Optional<Submission>> all = new LinkedHashMap<>();
+  /** The submissions by display name. A file that does not exist becomes a refused submission. */
+  private Map<String, Submission> read(List<Lab> labs) throws IOException {
+    Map<String, Submission> all = new LinkedHashMap<>();
     if (sources.size() == 1 && Submission.containsSeveral(project(), sources.getFirst())) {
       List<Submission> submissions =
           Submission.readAll(project(), sources.getFirst(), /* hasResults= */ _ -> false, labs);
@@ -134,14 +131,16 @@ final class CheckCommand extends GraderCommand.Subcommand {
         String source = submission.origin().toString();
         boolean sourceShowsId = FileNames.fileName(submission.origin()).startsWith(submission.id());
         String nameFormat = shareOneArchive ? "%s: %s" : sourceShowsId ? "%s" : "%s (%s)";
-        all.put(nameFormat.formatted(source, submission.id()), Optional.of(submission));
+        all.put(nameFormat.formatted(source, submission.id()), submission);
       }
       return all;
     }
     for (Path source : sources) {
       all.put(
           source.toString(),
-          Files.exists(source) ? Optional.of(Submission.read(source, labs)) : Optional.empty());
+          Files.exists(source)
+              ? Submission.read(source, labs)
+              : Submission.refused("", "", source, "file not found"));
     }
     return all;
   }

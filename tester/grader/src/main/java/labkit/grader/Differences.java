@@ -74,7 +74,6 @@ final class Differences {
 
   private static Map<String, String> mainFacts(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
-    // The files, the kit and the secret seed key are compared by hash.
     facts.put("files", result.submission());
     facts.put("kit", result.kit());
     facts.put("plan", result.plan().label());

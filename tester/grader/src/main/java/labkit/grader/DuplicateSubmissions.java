@@ -34,7 +34,7 @@ final class DuplicateSubmissions {
     }
   }
 
-  /** The first of each set of identical submissions, and all that cannot be graded. */
+  /** The first of each set of identical submissions, and all that are already refused. */
   List<Submission> originals() {
     return originals;
   }

@@ -3,10 +3,12 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import labkit.events.Plurals;
 import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.Plan;
+import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.TestList;
 import labkit.runner.UsageException;
 
@@ -20,11 +22,9 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
 
   static EarlierGrading of(ResultsFolder resultsFolder, Set<String> regradedIds)
       throws IOException {
-    return new EarlierGrading(
-        resultsFolder,
-        resultsFolder.isInitialized()
-            ? resultsFolder.ids().stream().filter(id -> !regradedIds.contains(id)).toList()
-            : List.of());
+    List<String> otherIds =
+        resultsFolder.ids().stream().filter(id -> !regradedIds.contains(id)).toList();
+    return new EarlierGrading(resultsFolder, otherIds);
   }
 
   /**
@@ -37,7 +37,9 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
       return requested;
     }
     if (otherIds.isEmpty()) {
-      if (!resultsFolder.hasPlan(requested, testList)) {
+      Optional<String> storedHash =
+          PlanFile.tryRead(resultsFolder.planFile(), testList).map(Plan::hash);
+      if (!storedHash.equals(Optional.of(requested.hash()))) {
         System.err.println(
             "%s has changed since the last grading run; updating the grader's copy, %s"
                 .formatted(requestedFile, resultsFolder.planFile()));

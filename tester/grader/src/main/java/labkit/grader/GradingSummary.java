@@ -46,9 +46,7 @@ final class GradingSummary {
   static String lineFor(SubmissionResult result) {
     String grade =
         result.points().isPresent()
-            ? PlainText.formatNumber(result.points().getAsDouble(), 2)
-                + " of "
-                + PlainText.formatNumber(result.maxPoints(), 2)
+            ? PlainText.formatScore(result.points().getAsDouble(), result.maxPoints())
             : "no grade";
     String why = result.why().isEmpty() ? "" : ": " + result.why().getFirst();
     return "%s\t%s\t%s\t%d runs%s"

@@ -62,7 +62,6 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private Audits audits() {
-    // Lab 4's tests may run on the student's Raft, the kit's or both.
     return new Audits(scorer.plan().raft());
   }
 
@@ -71,11 +70,9 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
-    return scorer.score(
-        intake,
-        intake.isRunnable()
-            ? journal(intake.id(), /* filesHash= */ intake.submission())
-            : new RunJournal());
+    RunJournal runs =
+        intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal();
+    return scorer.score(intake, runs);
   }
 
   /** Reads the runs that count: those with the same files, run settings, kit and seed key. */
@@ -146,7 +143,6 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     }
   }
 
-  /** Compares the hashes of the submitted files, the kit and the seed key. */
   private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {
     return one.submission().equals(other.submission())
         && one.kit().equals(other.kit())

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,7 +49,7 @@ record ResultsFolder(Path path) {
    *
    * @param kitVersion null if that kit did not record its version
    */
-  record Metadata(String kit, String keyHash, @Nullable String kitVersion) {
+  record Metadata(@SerializedName("kit") String kit, String keyHash, @Nullable String kitVersion) {
 
     Metadata(String kit, String keyHash) {
       this(kit, keyHash, KitVersion.number());
@@ -66,11 +67,11 @@ record ResultsFolder(Path path) {
   }
 
   /**
-   * Throws if any stored file has a format that this kit does not support. Commands call this
-   * before changing anything.
+   * Throws if a stored file has a format that this kit does not support. Commands call this before
+   * changing anything.
    */
   void requireSupportedFormats(boolean includingJournals) throws IOException {
-    JsonFile.requireSupported(path.resolve(PlanFile.NAME));
+    JsonFile.requireSupported(planFile());
     JsonFile.requireSupportedLines(path.resolve(MANIFEST));
     // tryRead throws only for an unknown format. Missing or corrupt files are fine here, because
     // they are rewritten, or reported when needed.
@@ -110,15 +111,6 @@ record ResultsFolder(Path path) {
 
   Plan readPlan(TestList testList) throws IOException {
     return PlanFile.read(planFile(), testList);
-  }
-
-  /** Whether the stored plan is this one; false if it cannot be read. */
-  boolean hasPlan(Plan plan, TestList testList) throws IOException {
-    try {
-      return readPlan(testList).hash().equals(plan.hash());
-    } catch (UsageException _) {
-      return false;
-    }
   }
 
   Metadata readMetadata() throws IOException {

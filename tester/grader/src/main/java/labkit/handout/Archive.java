@@ -7,7 +7,9 @@ import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
+import java.util.zip.ZipFile;
 import labkit.FileTree;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
@@ -57,6 +59,19 @@ public final class Archive {
         out.closeArchiveEntry();
       }
     }
+  }
+
+  /** The contents of the wanted files in a zip, sorted by name. */
+  public static Map<String, byte[]> read(Path zip, Predicate<String> isWanted) throws IOException {
+    Map<String, byte[]> files = new TreeMap<>();
+    try (ZipFile file = new ZipFile(zip.toFile())) {
+      for (var entry : file.stream().toList()) {
+        if (!entry.isDirectory() && isWanted.test(entry.getName())) {
+          files.put(entry.getName(), file.getInputStream(entry).readAllBytes());
+        }
+      }
+    }
+    return files;
   }
 
   private static ZipArchiveEntry entry(String name, byte[] content) {

@@ -9,7 +9,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -93,8 +92,8 @@ final class HandoutLibraries {
       Files.copy(library, folder.resolve(library.getFileName()));
     }
     ThirdPartyNotices.write(libraries, folder.resolve(".."));
-    Archive.write(
-        folder.resolve("hooks.jar"), entries(KitJar.path().resolveSibling("hooks.jar"), _ -> true));
+    Path hooks = KitJar.path().resolveSibling("hooks.jar");
+    Archive.write(folder.resolve("hooks.jar"), Archive.read(hooks, _ -> true));
     writeKit();
     writeSources();
     for (String name : precompiled) {
@@ -104,22 +103,9 @@ final class HandoutLibraries {
     }
   }
 
-  private static Map<String, byte[]> entries(Path jar, Predicate<String> isWanted)
-      throws IOException {
-    Map<String, byte[]> entries = new TreeMap<>();
-    try (JarFile file = new JarFile(jar.toFile())) {
-      for (var entry : Collections.list(file.entries())) {
-        if (!entry.isDirectory() && isWanted.test(entry.getName())) {
-          entries.put(entry.getName(), file.getInputStream(entry).readAllBytes());
-        }
-      }
-    }
-    return entries;
-  }
-
   /** Writes the kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
   private void writeKit() throws IOException {
-    Map<String, byte[]> entries = entries(KitJar.path(), this::isForStudents);
+    Map<String, byte[]> entries = Archive.read(KitJar.path(), this::isForStudents);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
     String names =
         libraries.stream()

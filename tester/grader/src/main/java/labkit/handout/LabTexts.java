@@ -40,7 +40,8 @@ record LabTexts(
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
-        "@test-classes", String.join("\", \"", testClasses()),
+        "@test-classes",
+            String.join("\", \"", labs.stream().map(Lab::testClass).distinct().toList()),
         "@first-test-class", labs.getFirst().testClass());
   }
 
@@ -56,10 +57,6 @@ record LabTexts(
     packages.forEach((part, names) ->
         rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", names))));
     return PACKAGE_TABLE.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
-  }
-
-  private List<String> testClasses() {
-    return labs.stream().map(Lab::testClass).distinct().toList();
   }
 
   /** Leaves out the torture tests, which hunt for rare bugs across many seeds. */
@@ -82,7 +79,7 @@ record LabTexts(
   private List<String> taskLines() throws IOException {
     List<String> lines = new ArrayList<>();
     for (String part : labs.stream().map(Lab::part).distinct().toList()) {
-      lines.add("* **%s.**%s".formatted(title(part), link(part)));
+      lines.add(heading(part));
       List<String> files = new ArrayList<>();
       for (String name : testPackages(part)) {
         List<String> skeletons = skeletonClassNames(name);
@@ -135,17 +132,13 @@ record LabTexts(
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 
-  private String title(String part) throws IOException {
-    Path document = folder.resolve(LabPages.pageOf(part));
-    return Files.exists(document)
-        ? Files.readAllLines(document).getFirst().replaceFirst("^#+ *", "")
-        : displayName(part);
-  }
-
-  private String link(String part) {
-    Path document = LabPages.pageOf(part);
-    return Files.exists(folder.resolve(document))
-        ? " See [%s](%s) for the assignment.".formatted(document, document)
-        : "";
+  /** The lab's title, and a link to its page if it has one. */
+  private String heading(String part) throws IOException {
+    Path page = LabPages.pageOf(part);
+    if (!Files.exists(folder.resolve(page))) {
+      return "* **%s.**".formatted(displayName(part));
+    }
+    String title = Files.readAllLines(folder.resolve(page)).getFirst().replaceFirst("^#+ *", "");
+    return "* **%s.** See [%s](%s) for the assignment.".formatted(title, page, page);
   }
 }

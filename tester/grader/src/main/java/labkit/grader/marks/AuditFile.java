@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -11,12 +12,13 @@ import java.util.stream.Stream;
  * tests with each server and clerk (client) in a separate process. Failure reasons vary from run to
  * run, so they are kept here and not in the result.
  *
- * @param submission the hash of the audited files
- * @param kit the hash of the kit that ran the audit
  * @param isolation how strictly the student's code was sandboxed from the machine
  */
 public record AuditFile(
-    String submission, String kit, Isolation isolation, List<Finding> findings) {
+    @SerializedName("submission") String submission,
+    @SerializedName("kit") String kit,
+    Isolation isolation,
+    List<Finding> findings) {
 
   public static final String NAME = "audit.json";
 

@@ -49,10 +49,10 @@ public record CompletedRun(
   }
 
   /**
-   * Identifies one of a submission's runs: the test's k-th seed (counting from 1), on the student's
-   * Raft or the kit's.
+   * Identifies one of a submission's runs by its test, its Raft (the student's or the kit's) and
+   * its seed's number, counting from 1.
    */
-  public record RunKey(String test, RaftImplementation raft, int k) {}
+  public record RunKey(String test, RaftImplementation raft, @SerializedName("k") int k) {}
 
   public enum Outcome {
     PASSED,
@@ -66,7 +66,7 @@ public record CompletedRun(
     SKIPPED
   }
 
-  /** The failure kind for a seed that produced different runs. Only the grader reports it. */
+  /** The failure kind for a seed that produced different runs. */
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
   /**

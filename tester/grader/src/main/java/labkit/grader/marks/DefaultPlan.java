@@ -49,19 +49,19 @@ public final class DefaultPlan {
   }
 
   /**
-   * Gives each test enough seeds to catch its mutants. In a part without mutants, tests get the
-   * default number.
+   * Gives each test enough seeds to catch its mutants, up to {@link #DEFAULT_SEEDS}. In a part
+   * without mutants, tests get their default number.
    */
   public static Plan withNeededSeeds(Plan plan) {
     return plan.mapParts(part ->
-        part.tests().stream().anyMatch(test -> TestPower.hasMutants(test.name()))
+        part.tests().stream().anyMatch(test -> TestPower.seedsNeededBy(test.name()).isPresent())
             ? part.withSeeds(DefaultPlan::neededSeeds)
             : part.withSeeds(test -> scaledSeeds(test, DEFAULT_SEEDS)));
   }
 
   private static int neededSeeds(String test) {
-    return TestPower.seedsNeeded(
-        test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_COURSE_SEEDS, DEFAULT_SEEDS);
+    int min = TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_COURSE_SEEDS;
+    return Math.clamp(TestPower.seedsNeededBy(test).orElse(0), min, DEFAULT_SEEDS);
   }
 
   /** A plan with this many seeds for each of the course's tests. */

@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -8,17 +9,21 @@ import labkit.grader.marks.SubmissionResult.Status;
 
 /**
  * {@code OUT/ID/intake.json}: the outcome of reading, compiling and verifying a submission. With
- * it, results can be recomputed without the submission's files.
+ * it, results can be recomputed without the submission's files. The hash of those files is empty if
+ * the upload was refused before compiling.
  *
  * @param source the path of the folder or archive that was submitted
- * @param submission the hash of the submitted files; empty if they could not be read
- * @param kit the hash of the kit that compiled it
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise
  *     NOT_COMPILED, or REFUSED if it is unreadable or breaks a rule
  * @param why the reasons for rejecting the submission
  */
 public record IntakeFile(
-    String id, String source, String submission, String kit, Status status, List<String> why) {
+    String id,
+    String source,
+    @SerializedName("submission") String submission,
+    @SerializedName("kit") String kit,
+    Status status,
+    List<String> why) {
 
   public static final String NAME = "intake.json";
 

@@ -156,7 +156,7 @@ public final class JsonFile {
     }
   }
 
-  /** Throws if any line of a JSON lines file has an unsupported format. */
+  /** Throws if any line of a JSON Lines file has an unsupported format. */
   public static void requireSupportedLines(Path file) throws IOException {
     if (Files.notExists(file)) {
       return;

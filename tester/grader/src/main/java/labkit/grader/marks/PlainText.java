@@ -4,7 +4,7 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
-/** Sanitizes text from a submission before it reaches a terminal, page or table. */
+/** Prepares numbers, and untrusted text from a submission, for a terminal, page or table. */
 public final class PlainText {
 
   // Control and formatting characters, and unpaired surrogates, which cannot be encoded.
@@ -26,6 +26,11 @@ public final class PlainText {
   /** Like {@link #sanitize}, but also collapses all whitespace into single spaces. */
   public static String sanitizeLine(String text, int maxLength) {
     return sanitize(text.strip().replaceAll("\\s+", " "), maxLength);
+  }
+
+  /** Such as {@code 30.24 of 34}. */
+  public static String formatScore(double points, double maxPoints) {
+    return formatNumber(points, 2) + " of " + formatNumber(maxPoints, 2);
   }
 
   /** Formats a number with at most this many decimals and no trailing zeros. */

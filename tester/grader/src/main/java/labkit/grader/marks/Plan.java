@@ -19,24 +19,24 @@ import labkit.Lab;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A grading plan: which tests run, and what they are worth.
+ * A grading plan: which tests run, and what they are worth. Its given packages are those that
+ * students received precompiled; a submission that lacks one is graded with the kit's.
  *
  * @param name the hidden seeds are derived from this name, so renaming the plan changes them
  * @param isolation the weakest acceptable sandbox for running submissions
- * @param allowed waivers for individual submissions, by id; see {@link #allowancesFor(String)}
- * @param given packages that students received precompiled; a submission that lacks one is graded
- *     with the kit's
+ * @param allowed waivers by submission id: forbidden classes and members that it may use, and tests
+ *     that do not count for it
  */
 public record Plan(
     String name,
-    RaftSetting raft,
+    @SerializedName("raft") RaftSetting raft,
     Isolation isolation,
     AuditMode audit,
     RunLimits limits,
     StopRules stops,
     List<LabPart> parts,
     Map<String, List<String>> allowed,
-    List<String> given) {
+    @SerializedName("given") List<String> given) {
 
   private static final Gson GSON = new Gson();
   private static final String RAFT_PACKAGE = "raft";
@@ -111,13 +111,13 @@ public record Plan(
   public record PlannedTest(
       String name, double points, int seeds, double floor, @Nullable String after) {
 
-    /** A test that always counts. */
+    /** A test that depends on no earlier part. */
     public PlannedTest(String name, double points, int seeds, double floor) {
       this(name, points, seeds, floor, null);
     }
   }
 
-  /** The Raft implementation that a submission's Lab 4 runs on: the student's or the kit's. */
+  /** The Raft that a later lab, such as Lab 4, runs on: the student's or the kit's. */
   public enum RaftImplementation {
     @SerializedName("own")
     OWN,
@@ -126,7 +126,7 @@ public record Plan(
     GIVEN
   }
 
-  /** Which Raft implementations a plan uses for Lab 4's tests. */
+  /** Which Raft implementations a plan uses for the labs that build on Raft. */
   public enum RaftSetting {
     @SerializedName("own")
     OWN(RaftImplementation.OWN),
@@ -202,7 +202,7 @@ public record Plan(
   /** The settings that affect a run's outcome. Points and the number of seeds do not. */
   private record RunSettings(String name, RunLimits limits) {}
 
-  /** Hashes everything that affects grades, except the per-student waivers ({@code allowed}). */
+  /** Hashes the whole plan, except the per-student waivers ({@code allowed}). */
   public String hash() {
     JsonObject json = toJson();
     json.remove("allowed");
@@ -221,17 +221,13 @@ public record Plan(
     return json;
   }
 
-  /** A submission's waivers: forbidden classes and members that it may use, and waived tests. */
-  public List<String> allowancesFor(String id) {
-    return allowed.getOrDefault(id, List.of());
-  }
-
+  /** The otherwise forbidden classes and members that a submission may use. */
   public List<String> allowedCode(String id) {
-    return allowancesFor(id).stream().filter(item -> !isTestName(item)).toList();
+    return allowed.getOrDefault(id, List.of()).stream().filter(item -> !isTestName(item)).toList();
   }
 
   public List<String> waivedTests(String id) {
-    return allowancesFor(id).stream().filter(Plan::isTestName).toList();
+    return allowed.getOrDefault(id, List.of()).stream().filter(Plan::isTestName).toList();
   }
 
   /** Whether an entry in {@code allowed} names a test rather than a class or member. */
@@ -239,7 +235,7 @@ public record Plan(
     return item.matches("Test\\w*");
   }
 
-  /** Stored runs stay valid while this is unchanged. It omits points, floors and seed counts. */
+  /** Changing this hash invalidates stored runs. It omits points, floors and seed counts. */
   public String runSettingsHash() {
     return ShortHash.of(GSON.toJson(new RunSettings(name, limits)));
   }

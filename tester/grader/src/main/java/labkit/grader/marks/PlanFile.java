@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
@@ -49,7 +50,7 @@ public final class PlanFile {
 
   // ---- Reading
 
-  /** Reads a plan, or throws a {@link UsageException} that lists every error, one per line. */
+  /** Reads a plan, or throws a {@link UsageException} with one line per error found. */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
     if (!(FileFormat.removeFormatNumber(file.toString(), parse(file)) instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
@@ -62,6 +63,15 @@ public final class PlanFile {
     Plan plan = GSON.fromJson(json, Plan.class);
     throwIfAny(file, new PlanFile(plan).check(testList));
     return plan;
+  }
+
+  /** Like {@link #read}, but returns empty if the file is missing or invalid. */
+  public static Optional<Plan> tryRead(Path file, TestList testList) throws UnknownFormatException {
+    try {
+      return Optional.of(read(file, testList));
+    } catch (UsageException _) {
+      return Optional.empty();
+    }
   }
 
   private static void throwIfAny(Path file, List<String> problems) {
@@ -144,7 +154,7 @@ public final class PlanFile {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
-    for (String name : plan.given()) { // packages that students received precompiled
+    for (String name : plan.given()) {
       boolean isLabPackage = testList.packages().contains(name);
       require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }
@@ -191,7 +201,7 @@ public final class PlanFile {
 
   /**
    * Checks that the part a test depends on ({@code after}) comes earlier. That part may also be
-   * absent from the plan, in which case the test always counts.
+   * absent from the plan, in which case {@code after} has no effect.
    */
   private void checkAfter(PlannedTest test, Set<String> partsSoFar) {
     String after = test.after();

@@ -10,12 +10,11 @@ import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
  * {@code OUT/ID/replays.json}: commands that let a student reproduce failures. They are kept apart
- * from the result because they are found later and do not affect the grade.
- *
- * @param submission the hash of the submission's files
- * @param lines one for each failure that the grader has tried to reproduce
+ * from the result because they are found later and do not affect the grade. There is an entry for
+ * each failure that the grader has tried to reproduce.
  */
-public record ReplaysFile(String submission, List<Replay> lines) {
+public record ReplaysFile(
+    @SerializedName("submission") String submission, @SerializedName("lines") List<Replay> lines) {
 
   public static final String NAME = "replays.json";
 
@@ -26,12 +25,11 @@ public record ReplaysFile(String submission, List<Replay> lines) {
   }
 
   /**
-   * The command that reproduces one failure.
+   * The command that reproduces one failure, or an empty command if none was found.
    *
    * @param run which of the test's seeds failed during grading, counting from 1
-   * @param line the command line; empty if none was found
    */
-  public record Replay(String test, int run, SeedSource seed, String line) {
+  public record Replay(String test, int run, SeedSource seed, @SerializedName("line") String line) {
 
     private boolean isFor(String testName, FailureGroup failure) {
       return run == failure.run() && test.equals(testName);

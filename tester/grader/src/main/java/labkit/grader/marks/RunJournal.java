@@ -40,8 +40,6 @@ public final class RunJournal {
   private final List<String> corruptLines = new ArrayList<>();
   private final List<String> ignoredRunNotes = new ArrayList<>();
 
-  public RunJournal() {}
-
   /**
    * Reads a submission's journal, ignoring runs that used other inputs (files, plan, kit or seed
    * key) or weaker isolation.

@@ -15,8 +15,6 @@ import org.jspecify.annotations.Nullable;
  * determined by the files, the grading plan, the kit and the seed key.
  *
  * @param id the submission's id, which is also its folder name
- * @param submission the hash of the submitted files
- * @param kit the hash of the kit that ran the tests
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
  * @param keyHash the hash of the secret key from which the seeds are derived
  * @param isolation the weakest sandbox level of any run
@@ -29,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SubmissionResult(
     String id,
-    String submission,
-    String kit,
+    @SerializedName("submission") String submission,
+    @SerializedName("kit") String kit,
     @Nullable String kitVersion,
     PlanId plan,
     String keyHash,
@@ -152,7 +150,7 @@ public record SubmissionResult(
   /**
    * The score for one part of a lab, such as 4A.
    *
-   * @param why explains any difference from the sum of its tests' points; otherwise empty
+   * @param why explains the score to the student; empty if it needs no explanation
    */
   public record PartResult(
       String name, double points, @SerializedName("of") double maxPoints, String why) {
@@ -165,7 +163,7 @@ public record SubmissionResult(
   public enum Status {
     /** All of the plan's runs have completed. */
     GRADED,
-    /** The submission was not run, because it has files or code that are not allowed. */
+    /** The submission was not run, because it is unreadable or breaks a submission rule. */
     REFUSED,
     NOT_COMPILED,
     /** All runs have completed, but a person must review the submission before it gets a grade. */

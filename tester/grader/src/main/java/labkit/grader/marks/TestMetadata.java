@@ -5,58 +5,53 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.apache.commons.lang3.Validate;
 
 /**
  * Default grading settings for some tests: one line of {@code tests.txt}, whose header explains the
  * format.
  *
  * @param namePattern matches the names of the tests that the line applies to
- * @param attributes the line's keys and values, such as {@code after 3C}
+ * @param line has a named group for each setting, such as {@code after}
  */
-record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
+record TestMetadata(Pattern namePattern, MatchResult line) {
 
-  private static final String FILE = "tests.txt";
   private static final Pattern LINE =
-      Pattern.compile("[\\w*]+(?= )(?: in \\w+)?(?: floor [0-9.]+)?(?: after \\w+)?");
+      Pattern.compile(
+          "([\\w*]+)(?= )(?: in (?<in>\\w+))?(?: floor (?<floor>[0-9.]+))?(?: after (?<after>\\w+))?");
 
   private static final List<TestMetadata> ALL =
-      readTable(FILE).stream().map(TestMetadata::parse).toList();
+      readTable("tests.txt", LINE)
+          .map(line -> new TestMetadata(Pattern.compile(line.group(1).replace("*", "\\w*")), line))
+          .toList();
 
-  /** Reads a resource in this package, skipping comments and blank lines. */
-  static List<String> readTable(String resource) {
+  /** Parses the lines of a resource in this package, skipping comments and blank lines. */
+  static Stream<MatchResult> readTable(String resource, Pattern lineFormat) {
     try (InputStream file = TestMetadata.class.getResourceAsStream(resource)) {
       return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
           .lines()
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .toList();
+          .map(line -> {
+            Matcher match = lineFormat.matcher(line);
+            Validate.isTrue(match.matches(), "%s contains an invalid line: %s", resource, line);
+            return match.toMatchResult();
+          });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static TestMetadata parse(String line) {
-    if (!LINE.matcher(line).matches()) {
-      throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
-    }
-    String[] words = line.split(" ", -1);
-    Map<String, String> attributes = new HashMap<>();
-    for (int i = 1; i < words.length; i += 2) {
-      attributes.put(words[i], words[i + 1]);
-    }
-    return new TestMetadata(Pattern.compile(words[0].replace("*", "\\w*")), attributes);
-  }
-
   /** The tests that the file assigns to a part, such as 3C. Others go by their names' suffix. */
   static List<String> testsAssignedTo(String part) {
     return ALL.stream()
-        .filter(test -> part.equals(test.attributes.get("in")))
+        .filter(test -> part.equals(test.line.group("in")))
         .map(test -> test.namePattern.pattern())
         .toList();
   }
@@ -74,7 +69,7 @@ record TestMetadata(Pattern namePattern, Map<String, String> attributes) {
   private static Optional<String> attribute(String test, String key) {
     return ALL.stream()
         .filter(known -> known.namePattern.matcher(test).matches())
-        .flatMap(known -> Stream.ofNullable(known.attributes.get(key)))
+        .flatMap(known -> Stream.ofNullable(known.line.group(key)))
         .findFirst();
   }
 }

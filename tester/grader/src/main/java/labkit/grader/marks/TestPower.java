@@ -1,7 +1,8 @@
 package labkit.grader.marks;
 
 import java.util.List;
-import java.util.regex.Matcher;
+import java.util.OptionalInt;
+import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
@@ -15,30 +16,18 @@ public record TestPower(String test, int failed, int runs, String mutant) {
 
   private static final double DETECTION_PROBABILITY = 0.99;
 
-  private static final String FILE = "power.txt";
   private static final Pattern LINE = Pattern.compile("(\\w+) (\\d+) of (\\d+) ([a-z0-9-]+)");
 
+  private static final List<TestPower> ALL =
+      TestMetadata.readTable("power.txt", LINE).map(TestPower::parse).toList();
+
   public static List<TestPower> all() {
-    return Table.ALL;
+    return ALL;
   }
 
-  /** Loads the file on first use. */
-  private static final class Table {
-
-    private static final List<TestPower> ALL =
-        TestMetadata.readTable(FILE).stream().map(TestPower::parse).toList();
-  }
-
-  private static TestPower parse(String line) {
-    Matcher matcher = LINE.matcher(line);
-    if (!matcher.matches()) {
-      throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
-    }
-    return new TestPower(
-        matcher.group(1),
-        Integer.parseInt(matcher.group(2)),
-        Integer.parseInt(matcher.group(3)),
-        matcher.group(4));
+  private static TestPower parse(MatchResult line) {
+    int failed = Integer.parseInt(line.group(2));
+    return new TestPower(line.group(1), failed, Integer.parseInt(line.group(3)), line.group(4));
   }
 
   /** Formats this as a line of {@code power.txt}. */
@@ -52,18 +41,11 @@ public record TestPower(String test, int failed, int runs, String mutant) {
     return (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
   }
 
-  static boolean hasMutants(String test) {
-    return all().stream().anyMatch(power -> power.test.equals(test));
-  }
-
-  /** How many seeds a test needs to catch all of its mutants, clamped to these limits. */
-  static int seedsNeeded(String test, int min, int max) {
-    int needed =
-        all().stream()
-            .filter(power -> power.test.equals(test))
-            .mapToInt(TestPower::seedsNeeded)
-            .max()
-            .orElse(0);
-    return Math.clamp(needed, min, max);
+  /** How many seeds a test needs to catch its most elusive mutant; empty if it has none. */
+  static OptionalInt seedsNeededBy(String test) {
+    return ALL.stream()
+        .filter(power -> power.test.equals(test))
+        .mapToInt(TestPower::seedsNeeded)
+        .max();
   }
 }

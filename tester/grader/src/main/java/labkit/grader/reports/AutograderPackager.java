@@ -181,9 +181,8 @@ public final class AutograderPackager {
 
   /** Zips an exported folder with file permissions, in a deterministic order. */
   public static void zip(Path folder, Path zip) throws IOException {
-    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip);
-        Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
+    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
+      for (Path file : FileTree.files(folder)) {
         ZipArchiveEntry entry =
             new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
         boolean isKey = file.getFileName().toString().endsWith(".key");

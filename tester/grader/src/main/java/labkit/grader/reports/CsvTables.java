@@ -100,7 +100,7 @@ final class CsvTables {
 
   /**
    * One row per student, including each member of a group, with the identifiers that a gradebook
-   * uses. Empty unless the submissions came from an LMS export.
+   * uses. Empty unless an LMS export gave student numbers or email addresses.
    */
   static String students(ClassResults all) throws IOException {
     List<String> header = List.of("id", "name", "number", "email", "status", "points", "of");

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import labkit.FileTree;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
@@ -68,24 +69,29 @@ public final class Exports {
     }
     for (SubmissionResult result : all.results()) {
       Path file = all.folder(result).resolve("exports").resolve(format.fileName);
-      if (!writeSubmission(format, result, file)) {
+      Optional<String> text = formatSubmission(format, result);
+      writeOrDelete(FileTree.withParents(file), text);
+      if (text.isEmpty()) {
         notes.add(result.id() + ": not exported to " + format + ", because it has no grade yet");
       }
     }
     return notes;
   }
 
-  /** Writes a table, or deletes its file if the table is empty so that no stale rows remain. */
   private static void writeTable(Format format, Path out, String name, String table)
       throws IOException {
     // Without a byte order mark, Excel assumes the system's legacy encoding.
     String prefix = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
-    String suffix = format == Format.EXCEL ? "-excel.csv" : ".csv";
-    Path file = out.resolve(name + suffix);
-    if (table.isEmpty()) {
-      Files.deleteIfExists(file);
+    Path file = out.resolve(name + (format == Format.EXCEL ? "-excel.csv" : ".csv"));
+    writeOrDelete(file, table.isEmpty() ? Optional.empty() : Optional.of(prefix + table));
+  }
+
+  /** If there is no text, deletes any old file, which would be mistaken for current results. */
+  private static void writeOrDelete(Path file, Optional<String> text) throws IOException {
+    if (text.isPresent()) {
+      Files.writeString(file, text.get());
     } else {
-      Files.writeString(file, prefix + table);
+      Files.deleteIfExists(file);
     }
   }
 
@@ -98,25 +104,15 @@ public final class Exports {
     };
   }
 
-  /** Returns false, and deletes any old file, if the format cannot represent this result. */
-  private static boolean writeSubmission(Format format, SubmissionResult result, Path file)
-      throws IOException {
-    Optional<String> text =
-        switch (format) {
-          case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
-          case GRADESCOPE -> GradescopeOutput.format(result);
-          case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result));
-          case AUTOLAB -> formatAutolab(result);
-          case JUNIT -> Optional.of(JUnitXml.format(result));
-        };
-    Files.createDirectories(file.toAbsolutePath().getParent());
-    if (text.isPresent()) {
-      Files.writeString(file, text.get());
-    } else {
-      // A file from an earlier grading run would be mistaken for the current result.
-      Files.deleteIfExists(file);
-    }
-    return text.isPresent();
+  /** Empty if the format requires a grade and the result has none. */
+  private static Optional<String> formatSubmission(Format format, SubmissionResult result) {
+    return switch (format) {
+      case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
+      case GRADESCOPE -> GradescopeOutput.format(result);
+      case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result));
+      case AUTOLAB -> formatAutolab(result);
+      case JUNIT -> Optional.of(JUnitXml.format(result));
+    };
   }
 
   /** Autolab reads one score per part from the last line. Empty if there is no grade. */

@@ -74,11 +74,7 @@ final class FeedbackText {
 
   /** Such as {@code 30.24 of 34}. The submission must have a grade. */
   static String formatScore(SubmissionResult result) {
-    return formatScore(result.points().orElseThrow(), result.maxPoints());
-  }
-
-  static String formatScore(double points, double maxPoints) {
-    return formatPoints(points) + " of " + formatPoints(maxPoints);
+    return PlainText.formatScore(result.points().orElseThrow(), result.maxPoints());
   }
 
   static String formatPoints(double points) {
@@ -119,8 +115,8 @@ final class FeedbackText {
    */
   static String describeDetails(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
-    lines.add(
-        describeOutcome(test) + ": " + formatScore(test.points(), test.maxPoints()) + " points");
+    String score = PlainText.formatScore(test.points(), test.maxPoints());
+    lines.add(describeOutcome(test) + ": " + score + " points");
     if (maxLength > 0) {
       test.failures().stream()
           .limit(MAX_FAILURES_PER_TEST)

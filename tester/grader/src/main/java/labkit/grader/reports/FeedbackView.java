@@ -219,7 +219,7 @@ public final class FeedbackView {
                 test.passed(),
                 test.seeds(),
                 test.notRun(),
-                FeedbackText.formatScore(test.points(), test.maxPoints())))
+                PlainText.formatScore(test.points(), test.maxPoints())))
         .toList();
   }
 

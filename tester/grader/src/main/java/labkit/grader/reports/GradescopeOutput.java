@@ -67,10 +67,7 @@ final class GradescopeOutput {
     return tests;
   }
 
-  /**
-   * Gradescope stores this with the score, so that a grade can be traced later. The submission, kit
-   * and secret seed key are given as hashes.
-   */
+  /** Gradescope stores this with the score, so that a grade can be traced later. */
   private static Map<String, String> extraData(SubmissionResult result) {
     Map<String, String> data = new LinkedHashMap<>();
     data.put("submission", result.submission());

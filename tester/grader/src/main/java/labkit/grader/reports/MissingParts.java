@@ -23,7 +23,6 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestList.Part;
 import labkit.grader.marks.TestResult;
-import labkit.runner.UsageException;
 
 /**
  * Records which lab parts, such as 3C, each student has not implemented. A test that fails because
@@ -50,14 +49,14 @@ public final class MissingParts {
 
   private final Map<String, Set<String>> notSubmittedById = new HashMap<>();
 
-  /** Determines which Raft each test ran on; empty if the plan cannot be read. */
+  /** Determines which Raft each test may use; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
   public MissingParts(ClassResults classResults, TestList testList) throws IOException {
     this.testList = testList;
     standardParts =
         testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
-    plan = readPlan(classResults.resultsFolder().resolve(PlanFile.NAME));
+    plan = PlanFile.tryRead(classResults.resultsFolder().resolve(PlanFile.NAME), testList);
     UnimplementedParts detector = new UnimplementedParts(testList.project().skeletons());
     for (SubmissionResult result : classResults.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
@@ -83,16 +82,10 @@ public final class MissingParts {
         && tests.stream().anyMatch(test -> !TestList.passesWithoutItsPart(test.name()));
   }
 
-  private Optional<Plan> readPlan(Path file) throws IOException {
-    try {
-      return Optional.of(PlanFile.read(file, testList));
-    } catch (UsageException _) {
-      return Optional.empty();
-    }
-  }
-
-  /** Whether a test also ran on the kit's Raft, where it does not depend on the student's Lab 3. */
-  private boolean ranOnKitRaft(TestResult test) {
+  /**
+   * Whether the plan lets a test run on the kit's Raft, which does not need the student's Lab 3.
+   */
+  private boolean mayUseKitRaft(TestResult test) {
     return plan.isPresent()
         && testList.has(test.name())
         && plan.get().rafts(testList.lab(test.name())).contains(RaftImplementation.GIVEN);
@@ -128,7 +121,7 @@ public final class MissingParts {
     if (TestList.passesWithoutItsPart(test.name()) && wasSubmitted(result, part)) {
       needed.remove(part);
     }
-    if (ranOnKitRaft(test)) {
+    if (mayUseKitRaft(test)) {
       needed.removeIf(name -> name.startsWith("3"));
     }
     return !Collections.disjoint(needed, unimplementedById.getOrDefault(result.id(), Set.of()));

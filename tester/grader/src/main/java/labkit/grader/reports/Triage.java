@@ -11,7 +11,7 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /** Picks out the submissions that need the instructor's attention, for the class report. */
-public final class Triage {
+public record Triage(ClassResults all, MissingParts missingParts) {
 
   private static final int MAX_REASON_LENGTH = 400;
   private static final int MAX_REASONS = 3;
@@ -38,14 +38,6 @@ public final class Triage {
    * @param score empty unless the score is the concern
    */
   public record Entry(SubmissionLink link, String score, List<String> reasons) {}
-
-  private final ClassResults all;
-  private final MissingParts missingParts;
-
-  Triage(ClassResults all, MissingParts missingParts) {
-    this.all = all;
-    this.missingParts = missingParts;
-  }
 
   List<Group> groups() {
     return Stream.of(Concern.values())

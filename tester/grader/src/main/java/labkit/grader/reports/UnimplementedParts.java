@@ -14,14 +14,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedSet;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import labkit.FileTree;
 
 /**
  * Finds the lab parts that a submission has not started, by comparing it with the starter code (the
@@ -29,10 +28,7 @@ import javax.tools.ToolProvider;
  */
 final class UnimplementedParts {
 
-  /**
-   * The skeleton's placeholder comment. A method belongs to the first lab part that its placeholder
-   * names.
-   */
+  /** The skeleton's placeholder comment, up to the first lab part that it names. */
   private static final Pattern YOUR_CODE = Pattern.compile("Your code here \\((\\d[A-Z])");
 
   /** This call shows that persistence is implemented, even if the skeleton's method is unused. */
@@ -40,7 +36,8 @@ final class UnimplementedParts {
 
   private static final String PERSISTENCE_PART = "3C";
 
-  private record Method(String bodyWithoutComments, String fullText) {}
+  /** {@code part} is the lab part that its placeholder names; empty if it has no placeholder. */
+  private record Method(String bodyWithoutComments, String part) {}
 
   /** The skeleton's files, relative to the source root. */
   private final List<Path> files;
@@ -51,24 +48,22 @@ final class UnimplementedParts {
   UnimplementedParts(Path skeletonRoot) throws IOException {
     files = javaFiles(skeletonRoot);
     skeleton = parseMethods(skeletonRoot, files);
+    skeleton.values().removeIf(method -> method.part().isEmpty());
   }
 
   /** The parts, such as 3D, whose methods in these sources are still as in the skeleton. */
   SortedSet<String> unchangedIn(Path sources) throws IOException {
     Map<String, Method> methods = parseMethods(sources, files);
-    Map<String, Boolean> changedByPart = new TreeMap<>();
+    SortedSet<String> unchanged = new TreeSet<>();
+    SortedSet<String> changed = new TreeSet<>();
     skeleton.forEach((name, original) -> {
-      Matcher placeholder = YOUR_CODE.matcher(original.fullText());
       Method method = methods.get(name);
-      if (method != null && placeholder.find()) {
-        changedByPart.merge(
-            placeholder.group(1),
-            !method.bodyWithoutComments().equals(original.bodyWithoutComments()),
-            Boolean::logicalOr);
+      if (method != null) {
+        boolean isSame = method.bodyWithoutComments().equals(original.bodyWithoutComments());
+        (isSame ? unchanged : changed).add(original.part());
       }
     });
-    SortedSet<String> unchanged = new TreeSet<>(changedByPart.keySet());
-    unchanged.removeIf(changedByPart::get);
+    unchanged.removeAll(changed);
     if (unchanged.contains(PERSISTENCE_PART) && persistsState(sources)) {
       unchanged.remove(PERSISTENCE_PART);
     }
@@ -79,11 +74,10 @@ final class UnimplementedParts {
   SortedSet<String> notSubmitted(Path sources) {
     SortedSet<String> parts = new TreeSet<>();
     skeleton.forEach((name, method) -> {
-      Matcher placeholder = YOUR_CODE.matcher(method.fullText());
       // A method's key starts with the path of its file.
       Path packageFolder = sources.resolve(name.replaceFirst("/.*", ""));
-      if (placeholder.find() && Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
-        parts.add(placeholder.group(1));
+      if (Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
+        parts.add(method.part());
       }
     });
     return parts;
@@ -98,18 +92,19 @@ final class UnimplementedParts {
     if (!Files.isDirectory(root)) {
       return List.of();
     }
-    try (Stream<Path> all = Files.walk(root)) {
-      return all.filter(file -> file.toString().endsWith(".java")).map(root::relativize).toList();
-    }
+    return FileTree.files(root).stream()
+        .filter(file -> file.toString().endsWith(".java"))
+        .map(root::relativize)
+        .toList();
   }
 
   /** Parses the files that exist. Methods are keyed by file, name and number of parameters. */
   private static Map<String, Method> parseMethods(Path root, List<Path> files) throws IOException {
     List<Path> existing = files.stream().map(root::resolve).filter(Files::isRegularFile).toList();
-    if (existing.isEmpty()) {
-      return Map.of();
-    }
     Map<String, Method> methods = new HashMap<>();
+    if (existing.isEmpty()) {
+      return methods;
+    }
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
       JavacTask task =
@@ -132,9 +127,11 @@ final class UnimplementedParts {
             int end = (int) positions.getEndPosition(unit, method);
             boolean isConstructor = method.getReturnType() == null; // shared by all parts
             if (method.getBody() != null && !isConstructor && 0 <= start && start < end) {
+              Matcher placeholder = YOUR_CODE.matcher(text.substring(start, end));
               methods.put(
                   "%s %s %d".formatted(file, method.getName(), method.getParameters().size()),
-                  new Method(method.getBody().toString(), text.substring(start, end)));
+                  new Method(
+                      method.getBody().toString(), placeholder.find() ? placeholder.group(1) : ""));
             }
             return super.visitMethod(method, null);
           }

@@ -62,7 +62,7 @@ final class BubblewrapSandbox extends Sandbox {
     writable.forEach(mounts::addWritable);
     mounts.addReadOnly(readOnly);
     List<String> wrapped = new ArrayList<>(List.of("/usr/bin/setsid", "/usr/bin/env", "-i"));
-    SandboxUser.ENVIRONMENT.forEach((name, value) -> wrapped.add(name + "=" + value));
+    wrapped.addAll(SandboxUser.ENVIRONMENT);
     wrapped.add(program.toString());
     wrapped.addAll(List.of("--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts"));
     wrapped.addAll(List.of("--unshare-cgroup-try", "--die-with-parent"));

@@ -6,15 +6,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import java.util.zip.CRC32;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.marks.ShortHash;
+import labkit.handout.Archive;
 import labkit.solution.KitFiles;
 
 /**
@@ -46,7 +44,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   /** Includes the reference solution's hash, because students may be given its packages. */
   String compute(String solutionHash) throws IOException {
     ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solutionHash);
-    addJar(hash);
+    Archive.read(jar, KitHash::affectsRuns).forEach((name, bytes) -> hash.add(name).add(bytes));
     for (Path file : files) {
       hash.add(file.toString()).add(Files.readAllBytes(file));
     }
@@ -64,20 +62,8 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     return hash.toString();
   }
 
-  private void addJar(ShortHash hash) throws IOException {
-    try (JarFile file = new JarFile(jar.toFile())) {
-      Stream<JarEntry> entries = file.stream().filter(KitHash::affectsRuns);
-      for (JarEntry entry : entries.sorted(Comparator.comparing(JarEntry::getName)).toList()) {
-        hash.add(entry.getName()).add(file.getInputStream(entry).readAllBytes());
-      }
-    }
-  }
-
-  private static boolean affectsRuns(JarEntry entry) {
-    String name = entry.getName();
-    return !entry.isDirectory()
-        && (!GRADER_FILES.matcher(name).matches()
-            || (name.endsWith(".class") && isAnnotated(name)));
+  private static boolean affectsRuns(String name) {
+    return !GRADER_FILES.matcher(name).matches() || (name.endsWith(".class") && isAnnotated(name));
   }
 
   private static boolean isAnnotated(String classFile) {

@@ -29,7 +29,7 @@ final class LatinLetters {
     }
   }
 
-  /** Strips accents, and drops letters that have no customary equivalent. */
+  /** Strips accents, and drops non-ASCII characters that have no customary equivalent. */
   static String transliterate(String name) {
     return Normalizer.normalize(name, Normalizer.Form.NFD)
         .codePoints()

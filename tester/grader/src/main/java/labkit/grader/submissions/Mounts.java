@@ -8,6 +8,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
+import org.apache.commons.io.function.IOUnaryOperator;
 
 /** Builds the bubblewrap arguments that define a sandbox's file system. */
 final class Mounts {
@@ -27,16 +28,13 @@ final class Mounts {
   private final List<String> tmpfsFolders = new ArrayList<>();
   private final Set<String> supportedOptions; // of the installed bubblewrap version
   private final String tmpfsBytes;
-  private final MountSource source;
 
   /** Chooses what to mount at a path: the path itself, or a copy if the sandbox cannot read it. */
-  interface MountSource {
-    Path sourceFor(Path path) throws IOException;
-  }
+  private final IOUnaryOperator<Path> mountSource;
 
-  Mounts(Set<String> supportedOptions, ProcessLimits limits, MountSource source) {
+  Mounts(Set<String> supportedOptions, ProcessLimits limits, IOUnaryOperator<Path> mountSource) {
     this.supportedOptions = supportedOptions;
-    this.source = source;
+    this.mountSource = mountSource;
     tmpfsBytes = Long.toString((long) limits.temporaryMb() << 20);
   }
 
@@ -85,7 +83,7 @@ final class Mounts {
   void addReadOnly(List<Path> paths) throws IOException {
     for (Path path : paths) {
       Path absolute = path.toAbsolutePath().normalize();
-      bind("--ro-bind", source.sourceFor(absolute), absolute);
+      bind("--ro-bind", mountSource.apply(absolute), absolute);
     }
   }
 

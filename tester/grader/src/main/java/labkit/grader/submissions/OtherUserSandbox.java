@@ -62,38 +62,35 @@ final class OtherUserSandbox extends Sandbox {
   public List<String> wrapCommand(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
-    Map<Path, Path> replacements = new LinkedHashMap<>(copies);
     for (Path path : readOnly) {
-      Path absolute = path.toAbsolutePath().normalize();
-      replacements.put(absolute, copy(absolute));
+      copy(path.toAbsolutePath().normalize());
     }
     List<String> wrapped = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kitCopy.toString()));
-    SandboxUser.ENVIRONMENT.forEach((name, value) -> wrapped.add(name + "=" + value));
+    wrapped.addAll(SandboxUser.ENVIRONMENT);
     wrapped.addAll(user.orElseThrow().commandPrefix());
     wrapped.addAll(limits.commandPrefix());
-    command.forEach(argument -> wrapped.add(redirectPaths(argument, replacements)));
+    command.forEach(argument -> wrapped.add(redirectPaths(argument)));
     return List.copyOf(wrapped);
   }
 
   /** Points paths at their copies, longest first so that no path is partially replaced. */
-  private static String redirectPaths(String argument, Map<Path, Path> replacements) {
+  private String redirectPaths(String argument) {
     String result = argument;
-    List<Path> longestFirst = new ArrayList<>(replacements.keySet());
+    List<Path> longestFirst = new ArrayList<>(copies.keySet());
     longestFirst.sort(Comparator.comparingInt(path -> -path.toString().length()));
     for (Path path : longestFirst) {
-      result = result.replace(path.toString(), String.valueOf(replacements.get(path)));
+      result = result.replace(path.toString(), String.valueOf(copies.get(path)));
     }
     return result;
   }
 
-  private Path copy(Path from) throws IOException {
+  private void copy(Path from) throws IOException {
     Path to =
         from.startsWith(KIT_ROOT)
             ? kitCopy.resolve(KIT_ROOT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
     ReadableFiles.copy(from, to);
     copies.put(from, to);
-    return to;
   }
 
   @Override

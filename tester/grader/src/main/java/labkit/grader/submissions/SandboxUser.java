@@ -9,9 +9,7 @@ import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -32,8 +30,8 @@ final class SandboxUser implements AutoCloseable {
   private static final int MAX_KILL_ROUNDS = 100;
 
   /** A sandboxed process's entire environment. It inherits nothing from the grader. */
-  static final Map<String, String> ENVIRONMENT =
-      new TreeMap<>(Map.of("PATH", "/usr/bin:/bin", "LANG", "C.UTF-8", "HOME", "/nonexistent"));
+  static final List<String> ENVIRONMENT =
+      List.of("HOME=/nonexistent", "LANG=C.UTF-8", "PATH=/usr/bin:/bin");
 
   /**
    * The ids that this process holds. Their lock files must not be reopened, because closing a

@@ -11,25 +11,19 @@ import labkit.solution.VerifierCommand;
 /**
  * Runs the verifier, which checks that a submission's bytecode follows the submission rules, as
  * {@code make check-submission} does. Each broken rule is a <em>refusal</em>.
+ *
+ * @param mainClass the verifier's, unless a test substitutes another
  */
-public final class SandboxedVerifier {
+public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
 
   /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
   private static final Path BUILD_FOLDER = Path.of("build");
 
   private static final String SUMMARY_PREFIX = "check-submission: "; // starts its last line
-
-  private final Sandbox sandbox;
-  private final String mainClass;
+  private static final String CANNOT_VERIFY = "the submission's classes cannot be verified";
 
   public SandboxedVerifier(Sandbox sandbox) {
     this(sandbox, VerifierCommand.class.getName());
-  }
-
-  /** Lets tests substitute another main class. */
-  SandboxedVerifier(Sandbox sandbox, String mainClass) {
-    this.sandbox = sandbox;
-    this.mainClass = mainClass;
   }
 
   /** Verifies the classes. {@code allowed} lists extra classes and members that they may use. */
@@ -38,16 +32,23 @@ public final class SandboxedVerifier {
     if (!hasSummaryLine(result)) {
       requireWorkingVerifier();
     }
-    return switch (result.status()) {
-      case 0, 1 -> parse(result); // accepted or refused
-      case Result.LIMIT_EXCEEDED ->
-          VerifierResult.refused(
-              "the submission's classes cannot be verified: the verifier " + result.output());
-      default ->
-          VerifierResult.refused(
-              "the submission's classes cannot be verified (exit status %d)"
-                  .formatted(result.status()));
-    };
+    int status = result.status();
+    if (status == Result.LIMIT_EXCEEDED) {
+      return VerifierResult.refused(CANNOT_VERIFY + ": the verifier " + result.output());
+    }
+    List<String> refusals = new ArrayList<>();
+    List<String> notes = new ArrayList<>();
+    for (String line : result.output().lines().toList()) {
+      if (line.startsWith(VerifierCommand.NOTE_PREFIX)) {
+        notes.add(line.substring(VerifierCommand.NOTE_PREFIX.length()));
+      } else if (status != 0 && !line.startsWith(SUMMARY_PREFIX)) {
+        refusals.add(line);
+      }
+    }
+    // Status 0 means accepted. Status 1 means refused, and must come with reasons.
+    return status == 0 || (status == 1 && !refusals.isEmpty())
+        ? new VerifierResult(refusals, notes)
+        : VerifierResult.refused(CANNOT_VERIFY + " (exit status %d)".formatted(status));
   }
 
   private static boolean hasSummaryLine(Result result) {
@@ -76,20 +77,5 @@ public final class SandboxedVerifier {
         new ArrayList<>(List.of(mainClass, classes.toAbsolutePath().toString()));
     arguments.addAll(allowed);
     return SandboxedProgram.runKitClass(sandbox, arguments, BUILD_FOLDER, classes);
-  }
-
-  private static VerifierResult parse(Result result) {
-    List<String> refusals = new ArrayList<>();
-    List<String> notes = new ArrayList<>();
-    for (String line : result.output().lines().toList()) {
-      if (line.startsWith(VerifierCommand.NOTE_PREFIX)) {
-        notes.add(line.substring(VerifierCommand.NOTE_PREFIX.length()));
-      } else if (!line.startsWith(SUMMARY_PREFIX)) {
-        refusals.add(line);
-      }
-    }
-    return result.status() == 1 && refusals.isEmpty()
-        ? VerifierResult.refused("the submission's classes cannot be verified (exit status 1)")
-        : new VerifierResult(result.status() == 0 ? List.of() : refusals, notes);
   }
 }

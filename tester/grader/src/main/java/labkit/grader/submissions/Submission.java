@@ -56,6 +56,11 @@ public record Submission(
     this(id, name, origin, files, refusals, notes, List.of());
   }
 
+  /** A submission without files, which cannot be graded for this reason. */
+  public static Submission refused(String id, String name, Path origin, String why) {
+    return new Submission(id, name, origin, new TreeMap<>(), List.of(why), List.of());
+  }
+
   // ---- Reading
 
   /**
@@ -72,10 +77,6 @@ public record Submission(
     try (SubmissionsFolder entries = SubmissionsFolder.open(project, source)) {
       return new SubmissionReader(entries, hasResults).read(Lab.packagesOf(labs));
     }
-  }
-
-  public static List<Submission> readAll(ProjectLayout project, Path source) throws IOException {
-    return readAll(project, source, _ -> false, Lab.all(project));
   }
 
   /** Whether a folder or archive holds several students' submissions rather than one. */

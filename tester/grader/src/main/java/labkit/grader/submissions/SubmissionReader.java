@@ -1,5 +1,7 @@
 package labkit.grader.submissions;
 
+import static labkit.grader.submissions.Submission.refused;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.text.Normalizer;
@@ -22,9 +24,9 @@ import java.util.stream.Stream;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
- * Reads the submissions exported from a learning management system (LMS). Everything that a student
- * uploaded forms one submission, and the last of several attempts counts. An error in one
- * submission does not affect the others.
+ * Reads the submissions exported from a learning management system (LMS). The files of a student's
+ * attempt form one submission, and the latest usable attempt counts. An error in one submission
+ * does not affect the others.
  */
 final class SubmissionReader {
 
@@ -227,9 +229,5 @@ final class SubmissionReader {
       String why = SubmissionNames.quoted(String.valueOf(e));
       return refused(id, name.name(), source, "the submission cannot be read: " + why);
     }
-  }
-
-  private static Submission refused(String id, String name, Path source, String why) {
-    return new Submission(id, name, source, new TreeMap<>(), List.of(why), List.of());
   }
 }

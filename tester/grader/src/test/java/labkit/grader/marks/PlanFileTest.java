@@ -88,8 +88,8 @@ class PlanFileTest {
     Plan plan = read(PLAN);
     String allowed = "\"allowed\": {\"ada\": [\"java.io.File\"]}, ";
     Plan other = read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7"));
-    assertThat(other.allowancesFor("ada")).containsExactly("java.io.File");
-    assertThat(other.allowancesFor("bob")).isEmpty();
+    assertThat(other.allowedCode("ada")).containsExactly("java.io.File");
+    assertThat(other.allowedCode("bob")).isEmpty();
     assertThat(other.hash()).as("exceptions leave other grades valid").isEqualTo(plan.hash());
 
     Path copy = folder.resolve("copy.json");

@@ -37,7 +37,7 @@ class LmsExportTest {
   @Test
   void readsEveryUploadStyle() throws IOException {
     SampleUploads.write(folder, FILES);
-    List<Submission> all = Submission.readAll(CURRENT, folder);
+    List<Submission> all = SampleUploads.readAll(folder);
     assertThat(all)
         .allSatisfy(each -> assertThat(each.refusals()).as(each.name()).isEmpty())
         .allSatisfy(
@@ -70,7 +70,7 @@ class LmsExportTest {
               - :submitters:
                 - :name: Ann Lee
             """));
-    assertThat(Submission.readAll(CURRENT, folder))
+    assertThat(SampleUploads.readAll(folder))
         .singleElement()
         .satisfies(group -> assertThat(group.name()).isEqualTo("Ann Lee, Zoë Roe"))
         .satisfies(group ->
@@ -101,7 +101,7 @@ class LmsExportTest {
             "Roe John_3_assignsubmission_file_lab3.zip",
             "Roe John_3_assignsubmission_file_report.pdf");
     for (Path source : List.of(TestArchives.put(folder, "CS-Lab 3-17.zip", entries), folder)) {
-      assertThat(Submission.readAll(CURRENT, source))
+      assertThat(SampleUploads.readAll(source))
           .noneMatch(Submission::isRefused)
           .extracting(each -> each.id() + ": " + each.name())
           .containsExactly("Doe_Jane_1: Doe Jane", "Roe_John_3: Roe John", "student_2: 李伟");
@@ -158,7 +158,7 @@ class LmsExportTest {
   @CsvSource({"ada, ada", "bob.zip, bob"})
   void aSubmissionIsAClassOfOne(String name, String id) throws IOException {
     put("ada/raft/Raft.java", "ada/rsm/Rsm.java", "bob.zip");
-    assertThat(Submission.readAll(CURRENT, folder.resolve(name)))
+    assertThat(SampleUploads.readAll(folder.resolve(name)))
         .noneMatch(Submission::isRefused)
         .extracting(Submission::id)
         .containsExactly(id);
@@ -288,11 +288,10 @@ class LmsExportTest {
   }
 
   private static List<String> ids(Path source) throws IOException {
-    return Submission.readAll(CURRENT, source).stream().map(Submission::id).toList();
+    return SampleUploads.readAll(source).stream().map(Submission::id).toList();
   }
 
   private <T> Map<String, T> byId(Function<Submission, T> part) throws IOException {
-    return Submission.readAll(CURRENT, folder).stream()
-        .collect(Collectors.toMap(Submission::id, part));
+    return SampleUploads.readAll(folder).stream().collect(Collectors.toMap(Submission::id, part));
   }
 }

@@ -1,13 +1,17 @@
 package labkit.grader.submissions;
 
+import static labkit.ProjectLayout.CURRENT;
+
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import labkit.Lab;
 
 /**
  * Writes the same solution in sixteen ways that instructors receive one: from LMSs, as git clones
@@ -55,6 +59,11 @@ public final class SampleUploads {
   private SampleUploads(Path folder, Map<String, byte[]> files) {
     this.folder = folder;
     this.files = files;
+  }
+
+  /** Reads a class's uploads for all labs, as if nobody had been graded before. */
+  public static List<Submission> readAll(Path source) throws IOException {
+    return Submission.readAll(CURRENT, source, _ -> false, Lab.all(CURRENT));
   }
 
   /** Writes the uploads, given the solution's files by relative path. */

@@ -47,7 +47,7 @@ class SubmissionReaderTest {
       put(name, files(RAFT));
     }
     put("cyd.tar", files("./" + RAFT));
-    List<Submission> all = Submission.readAll(CURRENT, folder);
+    List<Submission> all = SampleUploads.readAll(folder);
     assertThat(all).extracting(Submission::id).containsExactly("ada", "bob", "cyd", "dan", "eve");
     assertThat(all).allSatisfy(one -> assertThat(one.files()).containsOnlyKeys(RAFT));
     assertThat(all.stream().map(Submission::hash).distinct()).hasSize(1);
@@ -135,7 +135,7 @@ class SubmissionReaderTest {
   @Test
   void opensAnArchiveInsideAFolder() throws IOException {
     put("Ada Lovelace_17_file/lab.zip", files(RAFT));
-    List<Submission> all = Submission.readAll(CURRENT, folder);
+    List<Submission> all = SampleUploads.readAll(folder);
     assertThat(all).hasSize(1);
     assertThat(all.getFirst().id()).matches("Ada_Lovelace_17_file-[0-9a-f]{8}");
     assertThat(all.getFirst().files()).containsOnlyKeys(RAFT);
@@ -147,7 +147,7 @@ class SubmissionReaderTest {
     for (String name : List.of(names.split(" "))) {
       put(name, files(RAFT));
     }
-    assertThat(Submission.readAll(CURRENT, folder))
+    assertThat(SampleUploads.readAll(folder))
         .extracting(Submission::id)
         .hasSize(10)
         .allMatch(id -> id.matches("[A-Za-z0-9_]*-[0-9a-f]{8}"))
@@ -239,7 +239,7 @@ class SubmissionReaderTest {
     Path bob = put("bob", files(RAFT));
     Files.createSymbolicLink(ada.resolve("raft/Other.java"), bob.resolve(RAFT));
     Files.createSymbolicLink(bob.resolve("kvraft"), ada.resolve("raft"));
-    assertThat(Submission.readAll(CURRENT, folder))
+    assertThat(SampleUploads.readAll(folder))
         .hasSize(2)
         .allSatisfy(one ->
             assertThat(one.refusals())
@@ -313,7 +313,7 @@ class SubmissionReaderTest {
   void refusesAnEmptySubmissionAndContinues() throws IOException {
     Files.createDirectory(folder.resolve("ada"));
     put("bob", files(RAFT));
-    assertThat(Submission.readAll(CURRENT, folder))
+    assertThat(SampleUploads.readAll(folder))
         .map(Submission::isRefused)
         .containsExactly(true, false);
   }
@@ -342,7 +342,7 @@ class SubmissionReaderTest {
 
   @Test
   void throwsForAMissingFolder() {
-    assertThatThrownBy(() -> Submission.readAll(CURRENT, folder.resolve("none")))
+    assertThatThrownBy(() -> SampleUploads.readAll(folder.resolve("none")))
         .isInstanceOf(NotDirectoryException.class);
   }
 

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.ProjectLayout;
 import labkit.grader.GradeCommand;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.submissions.SampleUploads;
 import labkit.grader.submissions.Submission;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -108,7 +108,7 @@ class MixedClassTest {
         ClassResults.read(folder.resolve(out)).results().stream()
             .collect(Collectors.toMap(SubmissionResult::id, Function.identity()));
     Map<String, SubmissionResult> byFolder = new TreeMap<>();
-    for (Submission entry : Submission.readAll(ProjectLayout.CURRENT, submissions)) {
+    for (Submission entry : SampleUploads.readAll(submissions)) {
       byFolder.put(entry.origin().getFileName().toString(), byId.get(entry.id()));
     }
     return byFolder;
