@@ -114,12 +114,12 @@ public record Lab(
   }
 
   /** A copy whose test class is the one that runs scripts; empty if the lab has no such class. */
-  public Optional<Lab> forScripts() {
+  public Optional<Lab> withScriptTestClass() {
     return withTestClass(SCRIPT_TEST);
   }
 
   /** A copy whose test class is the one for {@code make FOLDER=...}; empty if there is none. */
-  public Optional<Lab> forFolder() {
+  public Optional<Lab> withFolderTestClass() {
     return withTestClass(FOLDER_TEST);
   }
 

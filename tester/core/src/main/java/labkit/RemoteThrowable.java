@@ -70,7 +70,7 @@ public record RemoteThrowable(
    *
    * @return the same object if it behaves, and otherwise a copy
    */
-  public static Throwable sanitize(Throwable thrown) {
+  public static Throwable safeToPrint(Throwable thrown) {
     return isWellBehaved(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
   }
 

@@ -76,7 +76,7 @@ class RemoteThrowableTest {
   @ParameterizedTest
   @FieldSource("MISBEHAVING")
   void replacesMisbehavingThrowable(Throwable odd) {
-    Throwable safe = RemoteThrowable.sanitize(odd);
+    Throwable safe = RemoteThrowable.safeToPrint(odd);
 
     assertThat(safe).isNotSameAs(odd);
     assertThat(safe.toString()).isNotEmpty().hasSizeLessThan(30_000);
@@ -89,7 +89,7 @@ class RemoteThrowableTest {
   @Test
   void keepsOrdinaryThrowable() {
     Throwable usual = new IllegalStateException("oops", new AssertionError());
-    assertThat(RemoteThrowable.sanitize(usual)).isSameAs(usual);
+    assertThat(RemoteThrowable.safeToPrint(usual)).isSameAs(usual);
   }
 
   @Test
@@ -102,7 +102,7 @@ class RemoteThrowableTest {
           }
         };
 
-    Throwable safe = RemoteThrowable.sanitize(odd);
+    Throwable safe = RemoteThrowable.safeToPrint(odd);
 
     assertThat(safe).isInstanceOf(AssertionError.class).hasMessage("expected 1");
     assertThat(safe.getStackTrace())

@@ -61,7 +61,9 @@ class HandoutTest {
     HandoutCopy handout = HandoutCopy.shared();
     List<Path> unchanged = new ArrayList<>();
     contracts().stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
-    KitFiles.tests(CURRENT).stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
+    KitFiles.labTestSources(CURRENT).stream()
+        .filter(HandoutTest::isInDefaultLabs)
+        .forEach(unchanged::add);
     for (Path file : unchanged) {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(file);
     }
@@ -347,7 +349,7 @@ class HandoutTest {
       kit.addAll(FileTree.files(root));
     }
     kit.addAll(contracts());
-    kit.addAll(KitFiles.tests(CURRENT));
+    kit.addAll(KitFiles.labTestSources(CURRENT));
     return new ReferenceLines(kit);
   }
 

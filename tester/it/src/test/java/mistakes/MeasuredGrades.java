@@ -115,7 +115,7 @@ record MeasuredGrades(
     Plan measuredPlan =
         new Plan(
             plan.name(),
-            plan.raft(),
+            plan.raftSetting(),
             Isolation.NONE,
             plan.audit(),
             plan.limits(),

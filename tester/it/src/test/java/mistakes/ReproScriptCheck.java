@@ -10,7 +10,7 @@ import labkit.cluster.ProcessMode;
 import labkit.events.TraceLevel;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
@@ -92,7 +92,7 @@ record ReproScriptCheck(
       Optional<Path> classes, PatchedSolution mutant, ScriptFile script) {
     String labPackage = mutant.detector().lab().testPackage();
     try (SimulationWorker process =
-        SimulationWorker.forScripts(classes, labPackage, ChoiceList.NONE)) {
+        SimulationWorker.forScripts(classes, labPackage, InjectionList.NONE)) {
       TaskResult result = process.run(script, 1);
       return result.isFailure() ? Optional.of(result.requireFailure()) : Optional.empty();
     }

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.grader.marks.TestList;
 import labkit.runner.ShellCommand;
-import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.TaskResult;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.CaseUtils;
@@ -136,7 +136,7 @@ class ScriptsTest {
     Path classes = Catalog.mutant(target.mutant).compile();
     ScriptFile script = ScriptFile.of(SCRIPTS.resolve(target.script + ".play"));
     try (SimulationWorker process =
-        SimulationWorker.forScripts(Optional.of(classes), lab, ChoiceList.NONE)) {
+        SimulationWorker.forScripts(Optional.of(classes), lab, InjectionList.NONE)) {
       assertThat(process.run(script, 1).isFailure()).isTrue();
     }
   }

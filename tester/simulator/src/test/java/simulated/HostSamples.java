@@ -34,7 +34,7 @@ public final class HostSamples {
 
   /** The text of every finding and its details. */
   static List<String> findingLines() {
-    return Simulation.findings().stream()
+    return Simulation.warnings().stream()
         .flatMap(finding -> Stream.concat(Stream.of(finding.summary()), finding.details().stream()))
         .map(ThreadSentence::text)
         .toList();
@@ -165,7 +165,7 @@ public final class HostSamples {
       }
     });
     Thread.sleep(Duration.ofSeconds(5));
-    return Simulation.findings();
+    return Simulation.warnings();
   }
 
   /** An applier sends while holding its lock, and the service then asks for that lock. */
@@ -257,7 +257,7 @@ public final class HostSamples {
     start(Simulation.newHost("four", 4), () -> lockBoth(lock, other, bothHold)).setName("first");
     start(Simulation.newHost("two", 2), () -> lockBoth(other, lock, bothHold)).setName("second");
     Thread.sleep(Duration.ofSeconds(5));
-    return Simulation.findings();
+    return Simulation.warnings();
   }
 
   private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold)

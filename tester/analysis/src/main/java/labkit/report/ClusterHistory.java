@@ -100,7 +100,7 @@ final class ClusterHistory {
   }
 
   private void recordState(int server, long atMicros) {
-    ServerState now = servers.of(server);
+    ServerState now = servers.stateOf(server);
     State state =
         new State(
             eventIndex,

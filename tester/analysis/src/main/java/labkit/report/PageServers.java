@@ -134,7 +134,7 @@ final class PageServers {
 
   private void updateLane(int server, RecordedEvent entry) {
     long atMicros = entry.micros();
-    ServerState state = servers.of(server);
+    ServerState state = servers.stateOf(server);
     PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
       ServerRole running = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
@@ -173,7 +173,7 @@ final class PageServers {
     for (int i = marks.size() - 1; i >= 0; i--) {
       Mark start = marks.get(i);
       if (start.server() == restored.server() && start.kind() == MarkKind.START) {
-        String found = describeRestored(restored, servers.of(restored.server()));
+        String found = describeRestored(restored, servers.stateOf(restored.server()));
         marks.set(i, start.withText(found + start.text().substring(STARTED.length())));
         return;
       }
@@ -194,10 +194,10 @@ final class PageServers {
       case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
       case Event.Saved saved -> {
         MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
-        addMark(entry, saved.server(), kind, describeSave(saved, servers.of(saved.server())));
+        addMark(entry, saved.server(), kind, describeSave(saved, servers.stateOf(saved.server())));
       }
       case Event.Applied it when conflict.isPresent() && conflict.get().involves(entry) -> {
-        String text = formatter.describe(it) + roleSuffix(servers.of(it.server()));
+        String text = formatter.describe(it) + roleSuffix(servers.stateOf(it.server()));
         addMark(entry, it.server(), MarkKind.ERROR, text);
       }
       case Event.Applied it -> addMark(entry, it.server(), MarkKind.APPLY);
@@ -205,7 +205,7 @@ final class PageServers {
         if (conflict.isPresent() && conflict.get().secondApply().isEmpty()) {
           String before = first == second ? "its earlier one" : "S" + first + "'s";
           String text = "applied a command at index " + index + " that differs from " + before;
-          addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.of(second)));
+          addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.stateOf(second)));
         }
       }
       case Event.SnapshotApplied it -> addMark(entry, it.server(), MarkKind.SNAPSHOT);

@@ -82,7 +82,7 @@ final class ReproScriptWriter {
   private List<String> translateRun() {
     List<RecordedEvent> entries = timeline.untilFailure();
     for (RecordedEvent entry : entries) {
-      Optional<ServerState> before = entry.event().laneServer().map(states::of);
+      Optional<ServerState> before = entry.event().laneServer().map(states::stateOf);
       states.update(entry);
       before.ifPresent(previous -> addElectionIfWon(entry, previous));
       translate(entry);
@@ -112,7 +112,7 @@ final class ReproScriptWriter {
 
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
     int server = entry.event().laneServer().orElseThrow(); // an event's lane is its server's ID
-    ServerState now = states.of(server);
+    ServerState now = states.stateOf(server);
     if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
     }

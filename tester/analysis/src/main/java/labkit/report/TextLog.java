@@ -78,8 +78,8 @@ final class TextLog {
   /** Whether this is a getState() result with nothing new. A run has thousands of these. */
   private boolean isRedundant(Event event) {
     return event instanceof Event.StateObserved(int server, int term, boolean isLeader)
-        && servers.of(server).term() == term
-        && servers.of(server).isLeader() == isLeader;
+        && servers.stateOf(server).term() == term
+        && servers.stateOf(server).isLeader() == isLeader;
   }
 
   /**
@@ -91,19 +91,19 @@ final class TextLog {
   Optional<String> advanceAndDescribeChange(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
     Optional<Integer> server = entry.event().laneServer(); // a server's lane is its ID
-    Optional<ServerState> before = server.map(servers::of);
+    Optional<ServerState> before = server.map(servers::stateOf);
     servers.update(entry);
-    return before.flatMap(old -> describeChange.apply(servers.of(server.orElseThrow()), old));
+    return before.flatMap(old -> describeChange.apply(servers.stateOf(server.orElseThrow()), old));
   }
 
   /** Describes an event in light of its server's current state. */
   String describe(RecordedEvent entry) {
-    return formatter.describeInContext(entry, entry.event().laneServer().map(servers::of));
+    return formatter.describeInContext(entry, entry.event().laneServer().map(servers::stateOf));
   }
 
   /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String description) {
-    Optional<ServerState> state = entry.event().laneServer().map(servers::of);
+    Optional<ServerState> state = entry.event().laneServer().map(servers::stateOf);
     return String.join(
         " ",
         LogLine.time(entry.nanos()),

@@ -45,7 +45,7 @@ public final class Restart {
       ServerState before = statesAtCrash.get(server);
       Restart current = latestByServer.get(server);
       if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {
-        statesAtCrash.put(server, servers.of(server));
+        statesAtCrash.put(server, servers.stateOf(server));
         latestByServer.remove(server);
       } else if (entry.event() instanceof Event.Started && before != null) {
         Restart restart = new Restart(before);

@@ -56,7 +56,7 @@ public final class ServerStates {
     return ids().stream().filter(id -> !removedGroups.contains(ServerId.groupOf(id))).toList();
   }
 
-  public ServerState of(int server) {
+  public ServerState stateOf(int server) {
     return builderOf(server).state();
   }
 

@@ -72,7 +72,7 @@ public final class ServerTable {
     List<String> lines = new ArrayList<>(List.of("server  role"));
     boolean isAnyFaulty = false;
     for (int server : shown) {
-      ServerState state = servers.of(server);
+      ServerState state = servers.stateOf(server);
       isAnyFaulty |= state.isDown() || state.isCutOff();
       String line = "%-6s  %-9s  %s".formatted("S" + server, state.role().label(), remark(state));
       lines.add(line.stripTrailing());
@@ -113,13 +113,13 @@ public final class ServerTable {
                 Collectors.groupingBy(ServerId::groupOf, LinkedHashMap::new, Collectors.toList()));
     List<Row> rows = new ArrayList<>();
     groups.forEach((group, members) -> {
-      List<ServerState> states = members.stream().map(servers::of).toList();
+      List<ServerState> states = members.stream().map(servers::stateOf).toList();
       if (shown.size() > MANY_SERVERS && members.size() > 1 && areAlike(states)) {
         int leader =
-            members.stream().filter(id -> servers.of(id).isLeader()).findFirst().orElseThrow();
-        rows.add(new Row("group " + group, "S" + leader + " leads", servers.of(leader)));
+            members.stream().filter(id -> servers.stateOf(id).isLeader()).findFirst().orElseThrow();
+        rows.add(new Row("group " + group, "S" + leader + " leads", servers.stateOf(leader)));
       } else {
-        members.forEach(server -> rows.add(Row.of(server, servers.of(server))));
+        members.forEach(server -> rows.add(Row.of(server, servers.stateOf(server))));
       }
     });
     return rows;

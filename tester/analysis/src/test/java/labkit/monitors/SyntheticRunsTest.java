@@ -118,7 +118,7 @@ class SyntheticRunsTest {
   private static String logOfS0(ServerStates states) {
     List<String> runs =
         states.log(0).stream().map(it -> it.first() + "-" + it.last() + " t" + it.term()).toList();
-    return (states.of(0).snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs);
+    return (states.stateOf(0).snapshotIndex() < 0 ? "… " : "") + String.join(", ", runs);
   }
 
   private static ServerStates states(Timeline timeline) {

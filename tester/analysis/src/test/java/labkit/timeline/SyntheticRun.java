@@ -65,7 +65,7 @@ public final class SyntheticRun {
     Timeline timeline = timeline();
     ServerStates servers = new ServerStates(timeline);
     timeline.entries().forEach(servers::update);
-    return servers.of(server);
+    return servers.stateOf(server);
   }
 
   @CanIgnoreReturnValue

@@ -234,7 +234,7 @@ public final class KitFiles {
   }
 
   /** The source files of the labs' tests. */
-  public static List<Path> tests(ProjectLayout project) {
+  public static List<Path> labTestSources(ProjectLayout project) {
     return SourceFolder.read(project.testSources()).files().stream()
         .filter(KitFiles::isLabTest)
         .map(project.testSources()::resolve)

@@ -36,7 +36,7 @@ public final class LabTestCheck {
   }
 
   /** The labs that a compiled solution implements, except those that only extend another lab. */
-  public static List<Lab> labsOf(ProjectLayout project, Path classes) throws IOException {
+  public static List<Lab> implementedLabs(ProjectLayout project, Path classes) throws IOException {
     List<Lab> all = Lab.all(project);
     List<Lab> labs = new ArrayList<>();
     for (Lab lab : all) {
@@ -74,7 +74,7 @@ public final class LabTestCheck {
       throws SolutionRejectedException, IOException {
     List<Path> classPath = new ArrayList<>(request.libraries());
     classPath.add(classes);
-    List<Lab> labs = labsOf(request.project(), classes);
+    List<Lab> labs = implementedLabs(request.project(), classes);
     List<String> tests = labs.stream().map(Lab::testClass).toList();
     Map<String, String> problems = problems(tests, request.project().testSources(), classPath);
     if (!problems.isEmpty()) {

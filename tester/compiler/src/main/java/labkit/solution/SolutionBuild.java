@@ -135,7 +135,7 @@ public final class SolutionBuild {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
-    sources.addAll(KitFiles.tests(request.project()));
+    sources.addAll(KitFiles.labTestSources(request.project()));
     for (Path file : sources) {
       hash.addFile(file.toString(), Files.readAllBytes(file));
     }

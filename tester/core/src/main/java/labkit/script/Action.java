@@ -22,7 +22,7 @@ public sealed interface Action {
    * that the solution still makes progress. Graded scripts use this, because a correct solution may
    * never get into the script's scenario.
    */
-  record SkipIfUnreachable() implements Setting, OfNetwork {}
+  record SkipIfScenarioNotReached() implements Setting, OfNetwork {}
 
   /** Actions on time and the network. */
   sealed interface OfNetwork extends Action {}
@@ -40,7 +40,7 @@ public sealed interface Action {
    *
    * @param method the RPC's name in the paper or in the solution, such as {@code AppendEntries}
    */
-  record Disturb(String method, Party from, int to, Disturbance how) implements OfNetwork {}
+  record InjectRpcFault(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
   /** Every {@link HoldReply} and {@link HoldCopy} has intercepted its message. */
   record ExpectHeld() implements OfNetwork {}

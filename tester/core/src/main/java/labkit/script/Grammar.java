@@ -15,7 +15,7 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
  * @param lab the lab's name in error messages; empty for {@link #ALL_LABS}
  * @param all the syntax of each kind of line
  */
-public record Grammar(String lab, List<Syntax> all) {
+public record Grammar(String lab, List<Syntax> syntaxes) {
 
   public static final Grammar ALL_LABS = new Grammar("", Syntax.ALL);
 
@@ -23,7 +23,7 @@ public record Grammar(String lab, List<Syntax> all) {
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
   public Grammar {
-    all = List.copyOf(all);
+    syntaxes = List.copyOf(syntaxes);
   }
 
   /** Creates a lab's grammar from the actions that its script test supports. */
@@ -41,7 +41,7 @@ public record Grammar(String lab, List<Syntax> all) {
   Grammar linesWithVerbRenamed(String verb, String newVerb) {
     return new Grammar(
         lab,
-        all.stream()
+        syntaxes.stream()
             .filter(syntax -> syntax.verb().equals(verb))
             .map(syntax ->
                 new Syntax(
@@ -54,7 +54,7 @@ public record Grammar(String lab, List<Syntax> all) {
   /** The number of servers if the script does not set it. */
   int defaultServers() {
     boolean isConfigurable =
-        all.stream().anyMatch(syntax -> syntax.exampleAction() instanceof Action.Servers);
+        syntaxes.stream().anyMatch(syntax -> syntax.exampleAction() instanceof Action.Servers);
     return isConfigurable ? DEFAULT_SERVERS : 1;
   }
 
@@ -64,7 +64,7 @@ public record Grammar(String lab, List<Syntax> all) {
         throw new ScriptException("remove the quotation marks; an argument must be a single word");
       }
     }
-    for (Syntax syntax : all) {
+    for (Syntax syntax : syntaxes) {
       if (syntax.matches(words)) {
         return syntax.parse(words, serverCount, groupCount);
       }
@@ -77,7 +77,7 @@ public record Grammar(String lab, List<Syntax> all) {
     }
     String verb = words.getFirst();
     List<String> examples =
-        all.stream().filter(it -> it.verb().equals(verb)).map(Syntax::example).toList();
+        syntaxes.stream().filter(it -> it.verb().equals(verb)).map(Syntax::example).toList();
     if (!examples.isEmpty()) {
       throw new ScriptException(
           "cannot parse '%s'; expected something like '%s'"
@@ -88,13 +88,13 @@ public record Grammar(String lab, List<Syntax> all) {
 
   private String suggestion(String verb) {
     ToIntFunction<String> distance = known -> DISTANCE.apply(verb.toLowerCase(Locale.ROOT), known);
-    return Stream.concat(all.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
+    return Stream.concat(syntaxes.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
         // Suggest only a verb that is at most two edits away.
         .filter(known -> distance.applyAsInt(known) <= 2)
         .min(Comparator.comparingInt(distance))
         .map("did you mean '%s'?"::formatted)
         .orElseGet(() ->
             "a line must start with one of: "
-                + all.stream().map(Syntax::verb).distinct().collect(Collectors.joining(", ")));
+                + syntaxes.stream().map(Syntax::verb).distinct().collect(Collectors.joining(", ")));
   }
 }

@@ -190,7 +190,7 @@ public record ScriptFile(String name, String text) {
   /** Whether it is a valid script with the line {@code skip if unreachable}. */
   public boolean skipsIfUnreachable() {
     try {
-      return Script.parse(this).setting(Action.SkipIfUnreachable.class).isPresent();
+      return Script.parse(this).setting(Action.SkipIfScenarioNotReached.class).isPresent();
     } catch (ScriptException _) {
       return false;
     }

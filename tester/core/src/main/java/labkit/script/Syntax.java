@@ -10,7 +10,6 @@ import labkit.script.Action.DelayReply;
 import labkit.script.Action.DelayRequest;
 import labkit.script.Action.DeliverHeld;
 import labkit.script.Action.Disconnect;
-import labkit.script.Action.Disturb;
 import labkit.script.Action.Elect;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAnswer;
@@ -28,6 +27,7 @@ import labkit.script.Action.Groups;
 import labkit.script.Action.Heal;
 import labkit.script.Action.HoldCopy;
 import labkit.script.Action.HoldReply;
+import labkit.script.Action.InjectRpcFault;
 import labkit.script.Action.Join;
 import labkit.script.Action.Latency;
 import labkit.script.Action.Leave;
@@ -44,7 +44,7 @@ import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
 import labkit.script.Action.Servers;
 import labkit.script.Action.SetNetwork;
-import labkit.script.Action.SkipIfUnreachable;
+import labkit.script.Action.SkipIfScenarioNotReached;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Submitted;
 import labkit.script.Action.TakeSnapshot;
@@ -82,44 +82,49 @@ public record Syntax(String form, String example, Parser parser) {
           new Syntax(
               "lose METHOD from SENDER to SERVER",
               "lose AppendEntries from S0 to S2",
-              args -> new Disturb(args.word(), args.sender(), args.server(), new LoseRequest())),
+              args ->
+                  new InjectRpcFault(args.word(), args.sender(), args.server(), new LoseRequest())),
           new Syntax(
               "lose reply to METHOD from SENDER to SERVER",
               "lose reply to RequestVote from S0 to S2",
-              args -> new Disturb(args.word(), args.sender(), args.server(), new LoseReply())),
+              args ->
+                  new InjectRpcFault(args.word(), args.sender(), args.server(), new LoseReply())),
           new Syntax(
               "delay METHOD from SENDER to SERVER by SECONDS",
               "delay AppendEntries from S0 to S2 by 0.5",
               args ->
-                  new Disturb(
+                  new InjectRpcFault(
                       args.word(), args.sender(), args.server(), new DelayRequest(args.seconds()))),
           new Syntax(
               "delay reply to METHOD from SENDER to SERVER by SECONDS",
               "delay reply to RequestVote from S0 to S2 by 0.5",
               args ->
-                  new Disturb(
+                  new InjectRpcFault(
                       args.word(), args.sender(), args.server(), new DelayReply(args.seconds()))),
           new Syntax(
               "repeat METHOD from SENDER to SERVER after SECONDS",
               "repeat AppendEntries from S0 to S2 after 0.5",
               args ->
-                  new Disturb(
+                  new InjectRpcFault(
                       args.word(), args.sender(), args.server(), new Repeat(args.seconds()))),
           new Syntax(
               "hold reply to METHOD from SENDER to SERVER",
               "hold reply to RequestVote from S0 to S2",
-              args -> new Disturb(args.word(), args.sender(), args.server(), new HoldReply())),
+              args ->
+                  new InjectRpcFault(args.word(), args.sender(), args.server(), new HoldReply())),
           new Syntax(
               "hold copy of METHOD from SENDER to SERVER",
               "hold copy of AppendEntries from S0 to S2",
-              args -> new Disturb(args.word(), args.sender(), args.server(), new HoldCopy())),
+              args ->
+                  new InjectRpcFault(args.word(), args.sender(), args.server(), new HoldCopy())),
           new Syntax("expect held messages", "expect held messages", _ -> new ExpectHeld()),
           new Syntax("deliver held messages", "deliver held messages", _ -> new DeliverHeld()),
           new Syntax(
               "expect SENDER has called SERVER",
               "expect C0 has called S0",
               args -> new ExpectCalled(args.sender(), args.server())),
-          new Syntax("skip if unreachable", "skip if unreachable", _ -> new SkipIfUnreachable()),
+          new Syntax(
+              "skip if unreachable", "skip if unreachable", _ -> new SkipIfScenarioNotReached()),
           new Syntax(
               "partition SIDE...",
               "partition S0 S1 | S2 S3 S4",

@@ -68,7 +68,7 @@ final class CheckCommand extends GraderCommand.Subcommand {
     Set<RaftImplementation> rafts =
         plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
-    List<String> precompiled = plan.map(Plan::given).orElse(List.of());
+    List<String> precompiled = plan.map(Plan::givenPackages).orElse(List.of());
     KitClasses kit = KitClasses.open(project());
     Map<String, Submission> all = read(plan.isPresent() ? planLabs : Lab.all(project()));
     all.replaceAll((_, submission) -> kit.addGivenPackages(submission, precompiled));

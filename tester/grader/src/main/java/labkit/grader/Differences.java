@@ -74,8 +74,8 @@ final class Differences {
 
   private static Map<String, String> mainFacts(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("files", result.submission());
-    facts.put("kit", result.kit());
+    facts.put("files", result.submissionHash());
+    facts.put("kit", result.kitHash());
     facts.put("plan", result.plan().label());
     facts.put("key", result.keyHash());
     facts.put("isolation", result.isolation().toString());

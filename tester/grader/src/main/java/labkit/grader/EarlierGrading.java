@@ -47,13 +47,14 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
       return requested;
     }
     Metadata stored = resultsFolder.readMetadata();
-    if (!stored.kit().equals(current.kit()) || !stored.keyHash().equals(current.keyHash())) {
+    if (!stored.kitHash().equals(current.kitHash())
+        || !stored.keyHash().equals(current.keyHash())) {
       throw new UsageException(
           "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
               .formatted(
                   resultsFolder.path(),
                   describeOthers(),
-                  stored.kit().equals(current.kit()) ? "key" : "kit"));
+                  stored.kitHash().equals(current.kitHash()) ? "key" : "kit"));
     }
     Plan plan = resultsFolder.readPlan(testList);
     if (!plan.hash().equals(requested.hash())) {

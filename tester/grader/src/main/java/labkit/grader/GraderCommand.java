@@ -217,7 +217,7 @@ public final class GraderCommand {
     out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
     // The results keep the version of the kit that made the runs, which may not be this one.
     Scorer scorer =
-        new Scorer(plan, testList, metadata.kit(), metadata.keyHash(), metadata.kitVersion());
+        new Scorer(plan, testList, metadata.kitHash(), metadata.keyHash(), metadata.kitVersion());
     return new ResultCalculator(scorer, out).recomputeAll();
   }
 

@@ -73,7 +73,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
           replays.add(new Replay(test.name(), failure.run(), SeedSource.REVEALED, command));
         }
       }
-      new ReplaysFile(result.submission(), replays).write(all.folder(result));
+      new ReplaysFile(result.submissionHash(), replays).write(all.folder(result));
     }
     resultsFolder.writeReports(testList); // adds the commands to the feedback pages
     return all.results().size();

@@ -108,7 +108,7 @@ final class PublicSeedSearch {
     List<TestResult> tests = List.of();
     try {
       ReplaysFile stored = ReplaysFile.read(folder, result);
-      replays.addAll(stored.lines());
+      replays.addAll(stored.replays());
       boolean isCompiled = !settings.classPaths(result.id()).isEmpty();
       if (isCompiled) {
         tests =
@@ -134,7 +134,7 @@ final class PublicSeedSearch {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
     replays.addAll(found);
     replays.sort(Comparator.comparingInt(replay -> order.indexOf(replay.test())));
-    new ReplaysFile(result.submission(), replays).write(folder);
+    new ReplaysFile(result.submissionHash(), replays).write(folder);
     testsLeft--;
     if (testsLeft == 0) {
       progress.countFinished();
@@ -167,7 +167,7 @@ final class PublicSeedSearch {
       throws MachineException {
     Lab lab = settings.lab(test.name());
     String classPath = classPath(lab);
-    GradingIdentity identity = settings.scorer().identity(result.submission());
+    GradingIdentity identity = settings.scorer().gradingIdentity(result.submissionHash());
     Map<String, FailureGroup> unreproduced = new HashMap<>();
     List<Replay> found = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {

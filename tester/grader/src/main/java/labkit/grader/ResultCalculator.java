@@ -62,7 +62,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private Audits audits() {
-    return new Audits(scorer.plan().raft());
+    return new Audits(scorer.plan().raftSetting());
   }
 
   private boolean hasAudits() {
@@ -71,14 +71,16 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
     RunJournal runs =
-        intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal();
+        intake.isRunnable() ? journal(intake.id(), intake.submissionHash()) : new RunJournal();
     return scorer.score(intake, runs);
   }
 
   /** Reads the runs that count: those with the same files, run settings, kit and seed key. */
   private RunJournal journal(String id, String filesHash) throws IOException {
     return RunJournal.read(
-        resultsFolder.submissionFolder(id), scorer.identity(filesHash), scorer.plan().isolation());
+        resultsFolder.submissionFolder(id),
+        scorer.gradingIdentity(filesHash),
+        scorer.plan().isolation());
   }
 
   /** The tests that the audit has yet to rerun for this submission. */
@@ -122,7 +124,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
       result.write(resultsFolder.submissionFolder(id));
       return List.of();
     }
-    List<String> problems = new ArrayList<>(journal(id, result.submission()).corruptLines());
+    List<String> problems = new ArrayList<>(journal(id, result.submissionHash()).corruptLines());
     Optional<SubmissionResult> grade =
         storedGrade(id).filter(before -> hasSameInputs(before, result));
     if (grade.isPresent() && !problems.isEmpty()) {
@@ -144,8 +146,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
   }
 
   private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {
-    return one.submission().equals(other.submission())
-        && one.kit().equals(other.kit())
+    return one.submissionHash().equals(other.submissionHash())
+        && one.kitHash().equals(other.kitHash())
         && one.keyHash().equals(other.keyHash());
   }
 

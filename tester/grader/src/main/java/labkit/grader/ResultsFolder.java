@@ -49,7 +49,8 @@ record ResultsFolder(Path path) {
    *
    * @param kitVersion null if that kit did not record its version
    */
-  record Metadata(@SerializedName("kit") String kit, String keyHash, @Nullable String kitVersion) {
+  record Metadata(
+      @SerializedName("kit") String kitHash, String keyHash, @Nullable String kitVersion) {
 
     Metadata(String kit, String keyHash) {
       this(kit, keyHash, KitVersion.number());

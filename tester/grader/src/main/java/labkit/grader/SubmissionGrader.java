@@ -68,7 +68,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     this.progress = progress;
     this.submission = submission;
     folder = settings.resultsFolder().submissionFolder(submission.id());
-    inputHashes = settings.scorer().identity(submission.hash());
+    inputHashes = settings.scorer().gradingIdentity(submission.hash());
   }
 
   /** A test's seeds, numbered from 1, on the student's or the kit's Raft. Threads may share it. */
@@ -121,9 +121,10 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     List<String> previouslyAllowed =
         AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of());
     return IntakeFile.read(folder)
-        .filter(stored -> stored.submission().equals(submission.hash()))
+        .filter(stored -> stored.submissionHash().equals(submission.hash()))
         .filter(stored ->
-            stored.kit().equals(settings.kit().hash()) && previouslyAllowed.equals(allowedCode()))
+            stored.kitHash().equals(settings.kit().hash())
+                && previouslyAllowed.equals(allowedCode()))
         // A rejection may no longer hold under the current plan or list of allowed classes.
         .filter(IntakeFile::isRunnable);
   }
@@ -202,13 +203,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
       RunKey key = new RunKey(test, batch.raft(), seedNumber.getAsInt());
-      long seed = settings.seedKey().seed(settings.plan().name(), test, key.k());
+      long seed = settings.seedKey().seed(settings.plan().name(), test, key.seedNumber());
       long startNanos = System.nanoTime();
       CompletedRun run = runner.run(classPath, inputHashes, settings.lab(test), key, seed);
       Objects.requireNonNull(journalWriter).add(run);
       synchronized (this) {
         journal.add(run);
-        claims(batch).seedNumbers.remove(key.k());
+        claims(batch).seedNumbers.remove(key.seedNumber());
         failedRunNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
       progress.countRun();

@@ -70,7 +70,7 @@ final class SubmissionRunner implements AutoCloseable {
         new RunRequest(
             classPath,
             lab.testClass(),
-            SandboxedWorker.newTask(key.k(), lab, key.test(), seed, "SIM=1"),
+            SandboxedWorker.newTask(key.seedNumber(), lab, key.test(), seed, "SIM=1"),
             new RunResultConverter(identity, isolation, lab, key));
     CompletedRun run = mainWorker.run(request);
     if (run.outcome() == Outcome.CRASHED) {
@@ -81,7 +81,9 @@ final class SubmissionRunner implements AutoCloseable {
               "not deterministic: the test process died on the first attempt (%s), but the rerun ended differently"
                   .formatted(run.reason()));
     }
-    return key.k() % DETERMINISM_CHECK_INTERVAL == 0 ? checkDeterminism(run, request) : run;
+    return key.seedNumber() % DETERMINISM_CHECK_INTERVAL == 0
+        ? checkDeterminism(run, request)
+        : run;
   }
 
   private CompletedRun checkDeterminism(CompletedRun run, RunRequest request)

@@ -54,7 +54,7 @@ final class SubmissionsOption {
     ResultsFolder out = settings.resultsFolder();
     Map<String, Submission> all =
         Submission.readAll(kit.project(), folder, out::hasSubmission, settings.labs()).stream()
-            .map(submission -> kit.addGivenPackages(submission, settings.plan().given()))
+            .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
   }

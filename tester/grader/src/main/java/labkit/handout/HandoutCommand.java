@@ -228,7 +228,8 @@ public final class HandoutCommand {
     writeText(project.labList(), filteredLabList());
     writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
     Stream<String> tests =
-        KitFiles.tests(project).stream().map(file -> project.testSources().relativize(file) + "\n");
+        KitFiles.labTestSources(project).stream()
+            .map(file -> project.testSources().relativize(file) + "\n");
     writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
     Path flags = project.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));

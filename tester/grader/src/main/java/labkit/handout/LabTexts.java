@@ -65,7 +65,7 @@ record LabTexts(
     labs.stream()
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));
-    if (labs.stream().anyMatch(lab -> lab.forScripts().isPresent())) {
+    if (labs.stream().anyMatch(lab -> lab.withScriptTestClass().isPresent())) {
       commands.add(command("play", "the playground: drive a cluster of your own servers by hand"));
     }
     return commands;

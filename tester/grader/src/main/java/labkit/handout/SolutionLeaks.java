@@ -44,7 +44,7 @@ final class SolutionLeaks {
     }
     javaFiles(project.skeletons())
         .forEach(file -> publicSources.add(text(project.skeletons().resolve(file))));
-    KitFiles.tests(project).forEach(file -> publicSources.add(text(file)));
+    KitFiles.labTestSources(project).forEach(file -> publicSources.add(text(file)));
     Set<Path> labsWithNonRpcContracts =
         contracts.stream()
             .filter(file -> !isInRpcPackage(file))
@@ -85,7 +85,7 @@ final class SolutionLeaks {
    */
   Set<Path> privateTests() throws IOException {
     List<Path> tests =
-        KitFiles.tests(project).stream().map(project.testSources()::relativize).toList();
+        KitFiles.labTestSources(project).stream().map(project.testSources()::relativize).toList();
     Set<Path> packagesWithList =
         tests.stream()
             .filter(KitFiles::isListedTest)
@@ -95,8 +95,8 @@ final class SolutionLeaks {
     // Each lab's own test classes are always public, so treat their names as mentions.
     for (Lab lab : Lab.all(project)) {
       publicSources.add(lab.testClass());
-      lab.forScripts().ifPresent(scripts -> publicSources.add(scripts.testClass()));
-      lab.forFolder().ifPresent(folder -> publicSources.add(folder.testClass()));
+      lab.withScriptTestClass().ifPresent(scripts -> publicSources.add(scripts.testClass()));
+      lab.withFolderTestClass().ifPresent(folder -> publicSources.add(folder.testClass()));
     }
     Map<Path, String> unlisted = new HashMap<>();
     for (Path file : tests) {

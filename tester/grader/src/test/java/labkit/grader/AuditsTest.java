@@ -32,7 +32,7 @@ class AuditsTest {
   private final SubmissionResult result = SampleClass.results().getFirst();
 
   private AuditFile audit =
-      new AuditFile(result.submission(), result.kit(), result.isolation(), List.of());
+      new AuditFile(result.submissionHash(), result.kitHash(), result.isolation(), List.of());
 
   @Test
   void staysIncompleteUntilTheSubsumingTestIsAudited() {

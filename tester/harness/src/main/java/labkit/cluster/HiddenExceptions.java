@@ -68,7 +68,7 @@ final class HiddenExceptions {
   private final Set<String> interruptedRpcs = new LinkedHashSet<>();
 
   void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
-    Throwable cause = unwrapped(RemoteThrowable.sanitize(thrown));
+    Throwable cause = unwrapped(RemoteThrowable.safeToPrint(thrown));
     String location = CodePosition.throwSite(cause);
     if (!owner.isGone() && !isExpected(cause) && !location.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();

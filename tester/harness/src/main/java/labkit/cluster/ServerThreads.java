@@ -39,7 +39,7 @@ final class ServerThreads {
     }
 
     Set<String> locations() {
-      return threads.stream().map(AllThreads::placeOf).collect(Collectors.toSet());
+      return threads.stream().map(AllThreads::userCodeLocationOf).collect(Collectors.toSet());
     }
 
     /** Summarizes the threads, and mentions how many other servers look the same. */

@@ -71,7 +71,9 @@ final class TestDriver {
   /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
   Optional<String> blameDeadlockIfAny() {
     Optional<String> found =
-        isVirtual ? Simulation.stallCause().map(why -> why.summary().text()) : Optional.empty();
+        isVirtual
+            ? Simulation.noProgressCause().map(why -> why.summary().text())
+            : Optional.empty();
     found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
     return found;
   }
@@ -79,7 +81,7 @@ final class TestDriver {
   /** The simulator's warnings about deadlocks, busy loops and races, whatever the verdict is. */
   List<Event.Warned> warnings() {
     return isVirtual
-        ? Stream.concat(Simulation.findings().stream(), DataRaces.warnings().stream()).toList()
+        ? Stream.concat(Simulation.warnings().stream(), DataRaces.warnings().stream()).toList()
         : List.of();
   }
 
@@ -126,7 +128,7 @@ final class TestDriver {
     if (failure != null) {
       beginFailureOutput();
     }
-    warnOf("", Simulation.findings());
+    warnOf("", Simulation.warnings());
     if (failure == null) {
       failure = stopSimulated(bodyThread);
     } else if (!(failure instanceof DataRaces)) {
@@ -143,7 +145,7 @@ final class TestDriver {
 
   /** Stops the servers after a pass, which may reveal more bugs. Returns any data races found. */
   private @Nullable Throwable stopSimulated(Thread bodyThread) throws InterruptedException {
-    Simulation.stopClock(); // cleanup does not count toward the test's duration
+    Simulation.markEndOfTest(); // cleanup does not count toward the test's duration
     boolean wasDeadlocked = !deadlockWarnings().isEmpty();
     test.stop(bodyThread);
     if (!wasDeadlocked) {
@@ -192,7 +194,7 @@ final class TestDriver {
   }
 
   private static List<Event.Warned> deadlockWarnings() {
-    return Simulation.findings().stream()
+    return Simulation.warnings().stream()
         .filter(finding -> finding.kind() == Event.Warning.DEADLOCK)
         .toList();
   }

@@ -88,7 +88,7 @@ final class TestVerdict {
     if (!decided.compareAndSet(false, true)) {
       return Optional.empty();
     }
-    Throwable explained = withExplanation(RemoteThrowable.sanitize(failure));
+    Throwable explained = withExplanation(RemoteThrowable.safeToPrint(failure));
     recordFinalEvents(explained);
     return Optional.of(explained);
   }

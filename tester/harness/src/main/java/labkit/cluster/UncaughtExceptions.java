@@ -40,7 +40,8 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {
-          String exception = CodePosition.describeThrown(thread, RemoteThrowable.sanitize(error));
+          String exception =
+              CodePosition.describeThrown(thread, RemoteThrowable.safeToPrint(error));
           run.events().add(new Event.Threw(instance.server(), exception));
         }
       }

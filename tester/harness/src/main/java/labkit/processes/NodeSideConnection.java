@@ -145,7 +145,7 @@ final class NodeSideConnection extends Connection implements Node {
     return AllThreads.summary(
         AllThreads.stream()
             .filter(Predicate.not(Thread.currentThread()::equals))
-            .filter(thread -> !AllThreads.placeOf(thread).isEmpty())
+            .filter(thread -> !AllThreads.userCodeLocationOf(thread).isEmpty())
             .toList());
   }
 

@@ -44,86 +44,86 @@ class ChoicesTest {
   }
 
   private static Outcome runTest(
-      String test, long seed, Set<Fault> faults, AllowedChoices allowed) {
+      String test, long seed, Set<Fault> faults, AllowedInjections allowed) {
     RunSettings settings = new RunSettings(seed, Set.of(), TraceLevel.NONE);
     SimulationOptions options =
-        new SimulationOptions(faults).with(allowed, ChoiceRecordingLevel.IDS);
+        new SimulationOptions(faults).with(allowed, InjectionRecordingLevel.IDS);
     return Simulation.run(seed, options, () -> SimulatedTest.run(TEST_CLASS, test, settings));
   }
 
-  private static Outcome run(long seed, AllowedChoices allowed) {
+  private static Outcome run(long seed, AllowedInjections allowed) {
     Outcome outcome = runTest("TestUnreliableAgree3C", seed, Set.of(), allowed);
     assertThat(outcome.failure()).isNull();
     return outcome;
   }
 
-  private static AllowedChoices only(List<AdverseChoice> choices) {
-    return new AllowedChoices.Only(
-        choices.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
+  private static AllowedInjections only(List<Injection> choices) {
+    return new AllowedInjections.Only(
+        choices.stream().map(Injection::id).collect(Collectors.toSet()));
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void aRunWithoutChoicesIsDeterministic(long seed) {
-    Outcome calm = run(seed, AllowedChoices.NONE);
-    assertThat(calm.choices()).isEmpty();
-    assertThat(run(seed, AllowedChoices.NONE).hash()).isEqualTo(calm.hash());
-    assertThat(run(seed, AllowedChoices.ALL).hash()).isNotEqualTo(calm.hash());
+    Outcome calm = run(seed, AllowedInjections.NONE);
+    assertThat(calm.injections()).isEmpty();
+    assertThat(run(seed, AllowedInjections.NONE).hash()).isEqualTo(calm.hash());
+    assertThat(run(seed, AllowedInjections.ALL).hash()).isNotEqualTo(calm.hash());
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void allowingTheRecordedChoicesReproducesTheRun(long seed) {
-    Outcome full = run(seed, AllowedChoices.ALL);
-    assertThat(full.choices()).hasSizeGreaterThan(500);
-    Outcome again = run(seed, only(full.choices()));
+    Outcome full = run(seed, AllowedInjections.ALL);
+    assertThat(full.injections()).hasSizeGreaterThan(500);
+    Outcome again = run(seed, only(full.injections()));
     assertThat(again.hash()).isEqualTo(full.hash());
-    assertThat(again.choices()).isEqualTo(full.choices());
+    assertThat(again.injections()).isEqualTo(full.injections());
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void choiceIdsAreUnique(long seed) {
-    assertThat(run(seed, AllowedChoices.ALL).choices())
-        .extracting(AdverseChoice::id)
+    assertThat(run(seed, AllowedInjections.ALL).injections())
+        .extracting(Injection::id)
         .doesNotHaveDuplicates();
   }
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void aPrefixAllowsOnlyTheFirstChoices(long seed) {
-    List<AdverseChoice> full = run(seed, AllowedChoices.ALL).choices();
+    List<Injection> full = run(seed, AllowedInjections.ALL).injections();
     int half = full.size() / 2;
-    List<AdverseChoice> first = run(seed, new AllowedChoices.Prefix(half)).choices();
+    List<Injection> first = run(seed, new AllowedInjections.Prefix(half)).injections();
     assertThat(first).isEqualTo(full.subList(0, half));
   }
 
   @Test
   void aKindFilterAllowsOnlyThoseKinds() {
     Set<ChoiceKind> lost = EnumSet.of(ChoiceKind.LOST_REQUEST, ChoiceKind.LOST_REPLY);
-    List<AdverseChoice> choices = run(1, new AllowedChoices.Kinds(lost)).choices();
+    List<Injection> choices = run(1, new AllowedInjections.Kinds(lost)).injections();
     assertThat(choices).hasSizeGreaterThan(20);
     assertThat(kinds(choices)).isEqualTo(lost);
   }
 
-  private static Set<ChoiceKind> kinds(List<AdverseChoice> choices) {
-    return choices.stream().map(AdverseChoice::kind).collect(Collectors.toSet());
+  private static Set<ChoiceKind> kinds(List<Injection> choices) {
+    return choices.stream().map(Injection::kind).collect(Collectors.toSet());
   }
 
   // If values were drawn in sequence, removing one choice would shift all later ones.
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
   void removingChoicesKeepsTheValuesOfTheRest(long seed) {
-    List<AdverseChoice> full = run(seed, AllowedChoices.ALL).choices();
-    List<AdverseChoice> subset = new ArrayList<>();
+    List<Injection> full = run(seed, AllowedInjections.ALL).injections();
+    List<Injection> subset = new ArrayList<>();
     for (int i = 0; i < full.size(); i++) {
       if (i % 3 > 0) {
         subset.add(full.get(i));
       }
     }
-    Map<Long, AdverseChoice> before =
-        full.stream().collect(Collectors.toMap(AdverseChoice::id, Function.identity()));
-    List<AdverseChoice> remaining = run(seed, only(subset)).choices();
+    Map<Long, Injection> before =
+        full.stream().collect(Collectors.toMap(Injection::id, Function.identity()));
+    List<Injection> remaining = run(seed, only(subset)).injections();
     assertThat(remaining).hasSizeGreaterThan(full.size() / 10);
     assertThat(remaining)
         .filteredOn(choice -> DURATION_KINDS.contains(choice.kind()))
@@ -137,18 +137,19 @@ class ChoicesTest {
     Set<ChoiceKind> made = EnumSet.noneOf(ChoiceKind.class);
     for (long seed = 0; seed < POLICIES; seed++) {
       Set<Fault> all = EnumSet.allOf(Fault.class);
-      made.addAll(kinds(runTest("TestUnreliableChurn3C", seed, all, AllowedChoices.ALL).choices()));
       made.addAll(
-          kinds(runTest("TestFigure8Unreliable3C", seed, all, AllowedChoices.ALL).choices()));
-      made.addAll(kinds(runSample(seed, AllowedChoices.ALL, ChoiceSamples::work).choices()));
+          kinds(runTest("TestUnreliableChurn3C", seed, all, AllowedInjections.ALL).injections()));
+      made.addAll(
+          kinds(runTest("TestFigure8Unreliable3C", seed, all, AllowedInjections.ALL).injections()));
+      made.addAll(kinds(runSample(seed, AllowedInjections.ALL, ChoiceSamples::work).injections()));
     }
     Set<ChoiceKind> notMade = EnumSet.complementOf(EnumSet.copyOf(made));
     assertThat(notMade).as("only torture tests inject crashes").containsExactly(ChoiceKind.CRASH);
   }
 
-  private static Outcome runSample(long seed, AllowedChoices allowed, Simulation.Body body) {
+  private static Outcome runSample(long seed, AllowedInjections allowed, Simulation.Body body) {
     SimulationOptions options =
-        SimulationOptions.DEFAULT.with(allowed, ChoiceRecordingLevel.DETAILS);
+        SimulationOptions.DEFAULT.with(allowed, InjectionRecordingLevel.DETAILS);
     Outcome outcome = Simulation.run(seed, options, body);
     assertThat(outcome.failure()).isNull();
     return outcome;
@@ -156,12 +157,12 @@ class ChoicesTest {
 
   @Test
   void describesEachChoiceByTimeThreadAndLocation() {
-    List<AdverseChoice> choices = new ArrayList<>();
+    List<Injection> choices = new ArrayList<>();
     for (long seed = 0; seed < POLICIES; seed++) {
-      choices.addAll(runSample(seed, AllowedChoices.ALL, ChoiceSamples::work).choices());
+      choices.addAll(runSample(seed, AllowedInjections.ALL, ChoiceSamples::work).injections());
     }
     assertThat(choices)
-        .extracting(AdverseChoice::toString)
+        .extracting(Injection::toString)
         .allMatch(line -> line.matches("\\d\\.\\d{6} s: (worker-\\d|main).*"))
         .anyMatch(line -> line.matches(".* at ChoiceSamples.java:\\d+, yield"))
         .anyMatch(line -> line.matches(".* at ChoiceSamples.java:\\d+, absence of \\d+\\.\\d+ ms"))
@@ -173,9 +174,9 @@ class ChoicesTest {
   @ValueSource(longs = {0, 1, 2, 3})
   void eachThreadHasItsOwnRandomSequence(long seed) {
     List<List<String>> drawn = Collections.synchronizedList(new ArrayList<>());
-    Outcome full = runSample(seed, AllowedChoices.ALL, () -> drawn.add(ChoiceSamples.numbers()));
-    runSample(seed, AllowedChoices.NONE, () -> drawn.add(ChoiceSamples.numbers()));
-    assertThat(full.choices()).isNotEmpty();
+    Outcome full = runSample(seed, AllowedInjections.ALL, () -> drawn.add(ChoiceSamples.numbers()));
+    runSample(seed, AllowedInjections.NONE, () -> drawn.add(ChoiceSamples.numbers()));
+    assertThat(full.injections()).isNotEmpty();
     assertThat(drawn.get(0)).hasSize(50).doesNotHaveDuplicates();
     assertThat(drawn.get(1)).isEqualTo(drawn.get(0));
   }

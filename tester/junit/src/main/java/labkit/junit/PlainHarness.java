@@ -61,7 +61,7 @@ final class PlainHarness implements Harness {
   }
 
   private static Throwable timeout(Thread test, Duration limit) {
-    String cause = Simulation.stallCause().map(why -> "; " + why.summary().text()).orElse("");
+    String cause = Simulation.noProgressCause().map(why -> "; " + why.summary().text()).orElse("");
     String title = "the test did not finish in " + limit.toSeconds() + " s of virtual time";
     List<String> lines = new ArrayList<>(List.of(title + " (limitSeconds)" + cause));
     Simulation.threads()

@@ -9,8 +9,8 @@ import java.util.Set;
 import labkit.RemoteThrowable;
 import labkit.Standalone;
 import labkit.runner.workers.FailureMinimizer;
-import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.AllowedInjections;
+import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 import labkit.simulator.Simulation.Outcome;
@@ -89,7 +89,7 @@ final class SeedSweep {
   private static Optional<Throwable> failureOf(Outcome outcome) {
     return Optional.ofNullable(outcome.failure())
         .filter(thrown -> !(thrown instanceof TestAbortedException))
-        .map(RemoteThrowable::sanitize); // copies a throwable whose own methods misbehave
+        .map(RemoteThrowable::safeToPrint); // copies a throwable whose own methods misbehave
   }
 
   private void tally(Outcome outcome) {
@@ -144,7 +144,7 @@ final class SeedSweep {
 
   /** Reruns a seed with fewer injected faults and delays, to find those that the failure needs. */
   private FailureMinimizer.Result rerunForMinimizer(
-      long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration cutoff) {
+      long seed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration cutoff) {
     // The minimizer may set a cutoff below the test's limit. Reaching it counts as a pass.
     boolean hasCutoff = cutoff.compareTo(limit) < 0;
     Body body = prepare(seed, hasCutoff ? cutoff : limit, /* isDetailed= */ false);
@@ -155,7 +155,7 @@ final class SeedSweep {
             .map(harness::groupingKey),
         run.virtualTime(),
         run.switches(),
-        run.choices());
+        run.injections());
   }
 
   private Verdict failed(List<String> lines, Throwable failure, boolean isJvmReusable) {

@@ -181,21 +181,21 @@ public final class LabCommand {
   /** The lab, with the test class that handles the variable FOLDER or SCRIPT if either is set. */
   private Lab withRequestedTestClass(Lab lab) {
     if (variables.get(LabRun.FOLDER_VARIABLE).isPresent()) {
-      return lab.forFolder()
+      return lab.withFolderTestClass()
           .orElseThrow(() -> new UsageException(lab.name() + " does not support FOLDER"));
     }
     return variables.get("SCRIPT").isEmpty() ? lab : forScripts(lab);
   }
 
   private Stream<Lab> labsWithScripts() {
-    return labs.stream().filter(lab -> !lab.isTorture() && lab.forScripts().isPresent());
+    return labs.stream().filter(lab -> !lab.isTorture() && lab.withScriptTestClass().isPresent());
   }
 
   /** A copy of the lab whose test class runs scripts; a usage error if there is no such class. */
   private Lab forScripts(Lab lab) {
     String others = labsWithScripts().map(Lab::name).collect(Collectors.joining(", "));
     String hint = others.isEmpty() ? "" : "; try one of these labs: " + others;
-    return lab.forScripts()
+    return lab.withScriptTestClass()
         .orElseThrow(() -> new UsageException(lab.name() + " does not support scripts" + hint));
   }
 

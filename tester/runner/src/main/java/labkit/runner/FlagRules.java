@@ -11,7 +11,7 @@ import java.util.regex.PatternSyntaxException;
 import labkit.Lab;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
-import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.simulator.Fault;
 import picocli.CommandLine;
@@ -71,12 +71,12 @@ record FlagRules(Flags flags) {
     };
   }
 
-  /** Validates the value of -only: the faults and delays to inject (see {@link ChoiceList}). */
+  /** Validates the value of -only: the faults and delays to inject (see {@link InjectionList}). */
   static final class InjectionsConverter implements ITypeConverter<String> {
 
     @Override
     public String convert(String text) throws Exception {
-      converter(ChoiceList::parse).convert(text);
+      converter(InjectionList::parse).convert(text);
       return text;
     }
   }

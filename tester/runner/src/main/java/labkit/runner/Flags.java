@@ -16,7 +16,7 @@ import labkit.cluster.RunSettings;
 import labkit.events.TraceLevel;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.FailureArtifacts.TimelinePolicy;
-import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
@@ -261,7 +261,7 @@ public final class Flags {
     if (!isSeedGiven && seeds == null && runFilter.seeds().isEmpty()) {
       seed = 1;
       if (simulation.allowedInjections.isEmpty()) { // empty would allow all faults and delays
-        simulation.allowedInjections = ChoiceList.NONE;
+        simulation.allowedInjections = InjectionList.NONE;
       }
     }
   }

@@ -84,7 +84,7 @@ public final class ScriptPlayer implements AutoCloseable {
 
   /** The forms of script line that this lab supports. */
   public List<Syntax> syntax() {
-    return grammar.all();
+    return grammar.syntaxes();
   }
 
   private Grammar loadGrammar() throws IOException {

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
-import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
@@ -34,7 +34,9 @@ final class SimulationFlags {
   @Option(names = "-faults", paramLabel = "NAME,...", split = ",")
   List<Fault> faults = List.of();
 
-  /** Restricts the faults and delays that are injected; see {@link ChoiceList} for the syntax. */
+  /**
+   * Restricts the faults and delays that are injected; see {@link InjectionList} for the syntax.
+   */
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",

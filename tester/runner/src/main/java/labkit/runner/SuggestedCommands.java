@@ -53,7 +53,7 @@ final class SuggestedCommands {
     try {
       return Lab.all(flags.launch.project()).stream()
           .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
-          .filter(lab -> lab.forScripts().isPresent())
+          .filter(lab -> lab.withScriptTestClass().isPresent())
           .findFirst()
           .map(lab -> new ScriptCommand(flags.launch.program(), races + makeVariables, lab.name()))
           .orElse(null);

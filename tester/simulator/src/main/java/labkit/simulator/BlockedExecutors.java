@@ -69,6 +69,6 @@ final class BlockedExecutors {
     String text = " is blocked at %s, while %s queued on its executor".formatted(location, queued);
     // "In demand" means that tasks are queued while all of the executor's threads are blocked.
     return Stream.of(
-        FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
+        WarningCollector.warning(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
   }
 }

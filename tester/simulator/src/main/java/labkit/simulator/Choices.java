@@ -26,14 +26,15 @@ public final class Choices {
   private static final long HOST_SALT = 3;
 
   private final long seed;
-  private final AllowedChoices allowed;
-  private final ChoiceRecordingLevel recordingLevel;
+  private final AllowedInjections allowed;
+  private final InjectionRecordingLevel recordingLevel;
   private final Timers timers;
   private final Map<String, Integer> hostCounts = new HashMap<>();
-  private final List<AdverseChoice> recorded = new ArrayList<>();
+  private final List<Injection> recorded = new ArrayList<>();
   private long injectionsDrawn;
 
-  Choices(long seed, AllowedChoices allowed, ChoiceRecordingLevel recordingLevel, Timers timers) {
+  Choices(
+      long seed, AllowedInjections allowed, InjectionRecordingLevel recordingLevel, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
     this.allowed = allowed;
     this.recordingLevel = recordingLevel;
@@ -52,13 +53,13 @@ public final class Choices {
   }
 
   /** Returns whether the caller may inject the fault or delay that it drew; if so, records it. */
-  boolean tryAdverse(Chooser chooser, long id, ChoiceKind kind, long value) {
+  boolean tryInject(Chooser chooser, long id, ChoiceKind kind, long value) {
     long drawIndex = injectionsDrawn++;
     boolean isAllowed = allowed.allows(drawIndex, id, kind);
-    if (isAllowed && recordingLevel != ChoiceRecordingLevel.NONE) {
-      boolean hasDetails = recordingLevel == ChoiceRecordingLevel.DETAILS;
+    if (isAllowed && recordingLevel != InjectionRecordingLevel.NONE) {
+      boolean hasDetails = recordingLevel == InjectionRecordingLevel.DETAILS;
       recorded.add(
-          new AdverseChoice(
+          new Injection(
               drawIndex,
               id,
               kind,
@@ -73,12 +74,12 @@ public final class Choices {
 
   /**
    * Draws a value from a generator that is seeded for this choice alone. Returns the default
-   * instead if {@link AllowedChoices} rules the choice out.
+   * instead if {@link AllowedInjections} rules the choice out.
    */
   int choose(Chooser chooser, ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     long id = chooser.nextChoiceId(kind);
     int drawn = draw.applyAsInt(new Random(hashFor(id)));
-    return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
+    return drawn != defaultValue && tryInject(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
   /** Draws a duration uniformly from a range. The default is the midpoint. */
@@ -86,7 +87,7 @@ public final class Choices {
     long id = chooser.nextChoiceId(kind);
     long defaultValue = min + (max - min) / 2;
     long drawn = min + (long) (HashRandom.toUnitInterval(hashFor(id)) * (max - min + 1));
-    return drawn != defaultValue && tryAdverse(chooser, id, kind, drawn) ? drawn : defaultValue;
+    return drawn != defaultValue && tryInject(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
   /** The next random number for solution or test code. */
@@ -105,7 +106,7 @@ public final class Choices {
   }
 
   /** The injections so far, in order; none if recording is off. */
-  List<AdverseChoice> recorded() {
+  List<Injection> recorded() {
     return List.copyOf(recorded);
   }
 }

@@ -37,7 +37,7 @@ final class KitCalls {
    */
   void onEnter(KitMethod method, Object argument) {
     switch (method) {
-      case CALL -> scheduler.findings.onRpc(thread);
+      case CALL -> scheduler.warnings.onRpc(thread);
       case AWAIT_REPLY -> {
         lastAwaitedRpc = argument;
         isInNetwork = true;
@@ -59,7 +59,7 @@ final class KitCalls {
       }
       case SEND -> {
         lastSendChannel = argument;
-        scheduler.findings.onChannelSend(thread);
+        scheduler.warnings.onChannelSend(thread);
       }
       case RECEIVE -> lastReceiveChannel = argument;
       case SAVE, APPEND -> waitForDisk((byte[]) argument);

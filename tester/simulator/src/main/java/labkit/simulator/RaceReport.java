@@ -12,11 +12,11 @@ import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.simulator.hooks.Access;
 import labkit.simulator.hooks.AccessSite;
-import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.DataRace;
 import labkit.simulator.hooks.DataRace.Side;
 import labkit.simulator.hooks.DataRace.Stack;
 import labkit.simulator.hooks.ObjectNames;
+import labkit.simulator.hooks.ThreadDescriptor;
 
 /**
  * A data race, explained for a student.
@@ -153,7 +153,7 @@ public record RaceReport(
   }
 
   private static ThreadSentence describeAccess(Side side) {
-    Actor thread = thread(side);
+    ThreadDescriptor thread = thread(side);
     return ThreadSentence.of(
         "data race: ",
         new ServerThread(
@@ -168,8 +168,8 @@ public record RaceReport(
                 describeLocks(side)));
   }
 
-  private static Actor thread(Side side) {
-    return side.access().context().actor();
+  private static ThreadDescriptor thread(Side side) {
+    return side.access().context().thread();
   }
 
   private static AccessSite site(Side side) {

@@ -110,7 +110,7 @@ final class RunQueue {
   private double drawPriority(SimulatedThread thread) {
     long id = thread.nextChoiceId(ChoiceKind.PRIORITY);
     double drawn = HashRandom.toUnitInterval(choices.hashFor(id));
-    return choices.tryAdverse(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : DEFAULT_RANK;
+    return choices.tryInject(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : DEFAULT_RANK;
   }
 
   void add(SimulatedThread thread) {
@@ -128,7 +128,7 @@ final class RunQueue {
 
   private void jumpOrAppend(SimulatedThread thread, long id, int position) {
     boolean overtakes =
-        position < threads.size() && choices.tryAdverse(thread, id, ChoiceKind.ORDER, position);
+        position < threads.size() && choices.tryInject(thread, id, ChoiceKind.ORDER, position);
     threads.add(overtakes ? position : threads.size(), thread);
   }
 
@@ -171,7 +171,7 @@ final class RunQueue {
     }
     thread.rank = HashRandom.toUnitInterval(choices.hashFor(id));
     int position = rankPosition(thread);
-    if (position < threads.size() && !choices.tryAdverse(thread, id, ChoiceKind.ORDER, position)) {
+    if (position < threads.size() && !choices.tryInject(thread, id, ChoiceKind.ORDER, position)) {
       thread.rank = threads.getLast().rank;
       position = threads.size();
     }
@@ -211,7 +211,7 @@ final class RunQueue {
     drawTimeSlice(thread);
     if (HashRandom.toUnitInterval(HashRandom.mix(hash, 1)) < stallProbability) {
       long nanos = parameters.stallNanos(HashRandom.toUnitInterval(HashRandom.mix(hash, 2)));
-      return choices.tryAdverse(thread, id, ChoiceKind.ABSENCE, nanos) ? nanos : NOT_PREEMPTED;
+      return choices.tryInject(thread, id, ChoiceKind.ABSENCE, nanos) ? nanos : NOT_PREEMPTED;
     }
     return switch (parameters.policy()) {
       case UNIFORM, WEIGHTS -> preemptIfOthersWait(thread, id);
@@ -234,7 +234,7 @@ final class RunQueue {
 
   private long preemptIfOthersWait(SimulatedThread thread, long id) {
     boolean othersWait = !threads.isEmpty() || timers.hasDueTimer();
-    if (!othersWait || !choices.tryAdverse(thread, id, ChoiceKind.YIELD, 0)) {
+    if (!othersWait || !choices.tryInject(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.wasPreempted = true;
@@ -247,7 +247,7 @@ final class RunQueue {
     boolean isPreempted =
         timers.hasDueTimer() || (!threads.isEmpty() && threads.getFirst().rank < rank);
     if (!(isDemoted || isPreempted)
-        || !choices.tryAdverse(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
+        || !choices.tryInject(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;
@@ -260,7 +260,7 @@ final class RunQueue {
     boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)
             || (timers.hasDueTimer() && rank > DEFAULT_RANK);
-    if (!isPreempted || !choices.tryAdverse(thread, id, ChoiceKind.YIELD, 0)) {
+    if (!isPreempted || !choices.tryInject(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
     thread.rank = rank;

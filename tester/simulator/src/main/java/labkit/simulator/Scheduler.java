@@ -24,7 +24,7 @@ final class Scheduler {
   final Choices choices;
   final RunLog log;
   final SimulatedThreads threads = new SimulatedThreads();
-  final FindingCollector findings = new FindingCollector(this);
+  final WarningCollector warnings = new WarningCollector(this);
   final Timers timers = new Timers(this);
   final RunQueue queue;
 
@@ -64,7 +64,7 @@ final class Scheduler {
       if (!queue.isEmpty()) {
         resumeNext();
       } else if (timers.jumpToNextTimer()) {
-        findings.checkForDeadlock();
+        warnings.checkForDeadlock();
       } else {
         return false;
       }
@@ -79,14 +79,14 @@ final class Scheduler {
               ? PollingDetector.BUSY_LOOP_STEP_NANOS
               : PollingDetector.STEP_NANOS);
       timers.runDue();
-      findings.checkForDeadlock();
+      warnings.checkForDeadlock();
     }
     SimulatedThread thread = queue.removeNext();
     if (thread.host != null && thread.host.deferIfSuspended(thread)) {
       return;
     }
     if (thread.polling.isInBusyLoop()) {
-      findings.recordBusyLoop(thread);
+      warnings.recordBusyLoop(thread);
     }
     timers.advance(OperationCosts.SWITCH_NANOS);
     log.logResume(thread.number(), thread, timers.nowNanos());
@@ -124,7 +124,7 @@ final class Scheduler {
   }
 
   /** Excludes everything after the end of the test from {@link #elapsedNanos}. */
-  void stopClock() {
+  void markEndOfTest() {
     testDurationNanos = timers.sinceStartNanos();
   }
 

@@ -75,7 +75,7 @@ public final class SimulatedHost extends Chooser {
     return percent / 100.0;
   }
 
-  /** Draws a value, or returns the default if {@link AllowedChoices} rules it out. */
+  /** Draws a value, or returns the default if {@link AllowedInjections} rules it out. */
   private int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     return scheduler.choices.choose(this, kind, defaultValue, draw);
   }

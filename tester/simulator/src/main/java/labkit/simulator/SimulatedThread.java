@@ -9,11 +9,11 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
-import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.HeldLocks;
 import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
+import labkit.simulator.hooks.ThreadDescriptor;
 import labkit.simulator.hooks.ThreadState;
 import org.jspecify.annotations.Nullable;
 
@@ -21,7 +21,8 @@ import org.jspecify.annotations.Nullable;
  * The simulator's state for one virtual thread. It is also that thread's JDK scheduler: whenever
  * the thread becomes runnable, the JDK submits its continuation here.
  */
-final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, WaitGraph.Node {
+final class SimulatedThread extends RunQueue.Entry
+    implements Executor, ThreadDescriptor, WaitGraph.Node {
 
   private static final int NO_PAUSE_REQUESTED = -1;
 
@@ -235,13 +236,13 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   }
 
   /** The thread's innermost source location in user code. */
-  String place() {
+  String userCodeLocation() {
     return UserCode.innermostLine(stackTrace()).orElse("its entry point");
   }
 
   @Override
   public String locationSuffix() {
-    return " at " + place();
+    return " at " + userCodeLocation();
   }
 
   @Override
@@ -253,7 +254,7 @@ final class SimulatedThread extends RunQueue.Entry implements Executor, Actor, W
   String sourceLocation() {
     return scheduler.runningOrNull() == this
         ? UserCode.innermostLine(stackTrace()).orElse("") // empty if only kit code is running
-        : place();
+        : userCodeLocation();
   }
 
   /** Takes a stack trace without affecting the simulation. */

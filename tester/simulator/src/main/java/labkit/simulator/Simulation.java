@@ -57,7 +57,7 @@ public final class Simulation {
       long hash,
       Optional<String> difference,
       ScheduleParameters parameters,
-      List<AdverseChoice> choices,
+      List<Injection> injections,
       List<DataRace> races,
       Set<String> unsupportedCalls) {}
 
@@ -202,7 +202,7 @@ public final class Simulation {
         scheduler.parameters,
         scheduler.choices.recorded(),
         RaceDetector.races(),
-        scheduler.findings.refusals());
+        scheduler.warnings.unsupportedCalls());
   }
 
   private static void runCapturingFailure(AtomicReference<@Nullable Throwable> failure, Body body) {
@@ -291,7 +291,7 @@ public final class Simulation {
   /**
    * Draws a fault or delay for the calling thread from the seed; see {@link Choices}.
    *
-   * @param defaultValue the result if {@link AllowedChoices} rules this fault or delay out
+   * @param defaultValue the result if {@link AllowedInjections} rules this fault or delay out
    * @param draw computes the seeded value from a generator dedicated to this choice
    */
   public static int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
@@ -309,18 +309,18 @@ public final class Simulation {
   }
 
   /** The deadlocks, busy loops and locks held across an RPC found so far. */
-  public static List<Event.Warned> findings() {
-    return scheduler().findings.all();
+  public static List<Event.Warned> warnings() {
+    return scheduler().warnings.all();
   }
 
   /** The first few unsupported calls that the code under test has made. */
   public static Set<String> unsupportedCalls() {
-    return scheduler().findings.refusals();
+    return scheduler().warnings.unsupportedCalls();
   }
 
   /** Explains why threads are making no progress; empty if no cause is found. */
-  public static Optional<Event.Warned> stallCause() {
-    return scheduler().findings.stallCause();
+  public static Optional<Event.Warned> noProgressCause() {
+    return scheduler().warnings.noProgressCause();
   }
 
   /** The data races found so far; none if race detection is off. */
@@ -329,13 +329,13 @@ public final class Simulation {
   }
 
   /** Excludes the rest of the run, such as cleanup, from the test's duration. */
-  public static void stopClock() {
-    scheduler().stopClock();
+  public static void markEndOfTest() {
+    scheduler().markEndOfTest();
   }
 
   /** Blocked threads that hold up others, because they hold a lock or occupy an executor. */
   public static List<Event.Warned> blockers() {
-    return scheduler().findings.blockers();
+    return scheduler().warnings.blockers();
   }
 
   static Scheduler scheduler() {

@@ -250,7 +250,7 @@ final class SimulationHookHandler extends HookHandler {
   public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
     if (me != null && me.kitCalls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
-      threads.find(thread).ifPresent(woken -> scheduler.findings.onUnpark(me, woken));
+      threads.find(thread).ifPresent(woken -> scheduler.warnings.onUnpark(me, woken));
     }
   }
 
@@ -311,6 +311,6 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void refuse(String operation) {
-    throw scheduler.findings.recordRefusal(new NotSimulatedException(operation));
+    throw scheduler.warnings.recordUnsupportedCall(new NotSimulatedException(operation));
   }
 }

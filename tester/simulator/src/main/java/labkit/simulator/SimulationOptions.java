@@ -15,8 +15,8 @@ import labkit.simulator.ScheduleParameters.FaultProfile;
 public record SimulationOptions(
     Set<Fault> faults,
     FaultProfile faultProfile,
-    AllowedChoices allowed,
-    ChoiceRecordingLevel recordingLevel,
+    AllowedInjections allowed,
+    InjectionRecordingLevel recordingLevel,
     Preemption preemption) {
 
   public enum Preemption {
@@ -37,8 +37,8 @@ public record SimulationOptions(
     this(
         faults,
         FaultProfile.COURSE,
-        AllowedChoices.ALL,
-        ChoiceRecordingLevel.NONE,
+        AllowedInjections.ALL,
+        InjectionRecordingLevel.NONE,
         Preemption.STANDARD);
   }
 
@@ -46,7 +46,7 @@ public record SimulationOptions(
     return new SimulationOptions(faults, newProfile, allowed, recordingLevel, preemption);
   }
 
-  public SimulationOptions with(AllowedChoices newAllowed, ChoiceRecordingLevel newLevel) {
+  public SimulationOptions with(AllowedInjections newAllowed, InjectionRecordingLevel newLevel) {
     return new SimulationOptions(faults, faultProfile, newAllowed, newLevel, preemption);
   }
 

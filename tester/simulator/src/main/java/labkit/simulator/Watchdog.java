@@ -124,7 +124,7 @@ public final class Watchdog {
                         ? "been running for %d s".formatted(timeout.toSeconds())
                         : "been blocked%s for %d s"
                             .formatted(blockedIn(stack), blockedTime.toSeconds()),
-                    hanging.place()));
+                    hanging.userCodeLocation()));
     hang.setStackTrace(stack);
     return hang;
   }

@@ -12,9 +12,9 @@ import labkit.simulator.hooks.Access;
 import labkit.simulator.hooks.Access.Kind;
 import labkit.simulator.hooks.AccessContext;
 import labkit.simulator.hooks.AccessSite;
-import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.DataRace;
-import labkit.simulator.hooks.TestActor;
+import labkit.simulator.hooks.FakeThread;
+import labkit.simulator.hooks.ThreadDescriptor;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +28,7 @@ class RaceReportTest {
   /** An access in the given class, called from Ticker.java:53. */
   private static DataRace.Side access(
       Kind kind, int server, String type, int line, String... locks) {
-    Actor thread = new TestActor(7 + server, OptionalInt.of(server));
+    ThreadDescriptor thread = new FakeThread(7 + server, OptionalInt.of(server));
     AccessSite site = new AccessSite("Log.entries", type + ".java", line, "raft/" + type, "does");
     List<StackTraceElement> frames =
         List.of(

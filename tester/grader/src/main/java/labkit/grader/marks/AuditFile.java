@@ -15,8 +15,8 @@ import java.util.stream.Stream;
  * @param isolation how strictly the student's code was sandboxed from the machine
  */
 public record AuditFile(
-    @SerializedName("submission") String submission,
-    @SerializedName("kit") String kit,
+    @SerializedName("submission") String submissionHash,
+    @SerializedName("kit") String kitHash,
     Isolation isolation,
     List<Finding> findings) {
 
@@ -41,10 +41,10 @@ public record AuditFile(
   public static AuditFile read(Path folder, SubmissionResult result, Isolation minIsolation)
       throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)
-        .filter(stored -> stored.submission.equals(result.submission()))
-        .filter(
-            stored -> stored.kit.equals(result.kit()) && stored.isolation.isAtLeast(minIsolation))
-        .orElse(new AuditFile(result.submission(), result.kit(), minIsolation, List.of()));
+        .filter(stored -> stored.submissionHash.equals(result.submissionHash()))
+        .filter(stored ->
+            stored.kitHash.equals(result.kitHash()) && stored.isolation.isAtLeast(minIsolation))
+        .orElse(new AuditFile(result.submissionHash(), result.kitHash(), minIsolation, List.of()));
   }
 
   public Optional<Finding> findingFor(String test) {
@@ -53,7 +53,10 @@ public record AuditFile(
 
   public AuditFile withFinding(Finding finding) {
     return new AuditFile(
-        submission, kit, isolation, Stream.concat(findings.stream(), Stream.of(finding)).toList());
+        submissionHash,
+        kitHash,
+        isolation,
+        Stream.concat(findings.stream(), Stream.of(finding)).toList());
   }
 
   public void write(Path folder) throws IOException {

@@ -52,7 +52,7 @@ public record CompletedRun(
    * Identifies one of a submission's runs by its test, its Raft (the student's or the kit's) and
    * its seed's number, counting from 1.
    */
-  public record RunKey(String test, RaftImplementation raft, @SerializedName("k") int k) {}
+  public record RunKey(String test, RaftImplementation raft, @SerializedName("k") int seedNumber) {}
 
   public enum Outcome {
     PASSED,

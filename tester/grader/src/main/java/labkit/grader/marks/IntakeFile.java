@@ -20,8 +20,8 @@ import labkit.grader.marks.SubmissionResult.Status;
 public record IntakeFile(
     String id,
     String source,
-    @SerializedName("submission") String submission,
-    @SerializedName("kit") String kit,
+    @SerializedName("submission") String submissionHash,
+    @SerializedName("kit") String kitHash,
     Status status,
     List<String> why) {
 

@@ -29,14 +29,14 @@ import org.jspecify.annotations.Nullable;
  */
 public record Plan(
     String name,
-    @SerializedName("raft") RaftSetting raft,
+    @SerializedName("raft") RaftSetting raftSetting,
     Isolation isolation,
     AuditMode audit,
     RunLimits limits,
     StopRules stops,
     List<LabPart> parts,
     Map<String, List<String>> allowed,
-    @SerializedName("given") List<String> given) {
+    @SerializedName("given") List<String> givenPackages) {
 
   private static final Gson GSON = new Gson();
   private static final String RAFT_PACKAGE = "raft";
@@ -44,7 +44,7 @@ public record Plan(
   public Plan {
     parts = List.copyOf(parts);
     allowed = Collections.unmodifiableMap(new TreeMap<>(allowed)); // a stable order in the file
-    given = List.copyOf(given);
+    givenPackages = List.copyOf(givenPackages);
   }
 
   /** A plan with no per-student waivers and no precompiled packages. */
@@ -215,7 +215,7 @@ public record Plan(
     if (allowed.isEmpty()) {
       json.remove("allowed");
     }
-    if (given.isEmpty()) {
+    if (givenPackages.isEmpty()) {
       json.remove("given");
     }
     return json;
@@ -250,7 +250,7 @@ public record Plan(
 
   /** The Raft implementations that a lab's tests run on. Lab 3 always uses the submission's own. */
   public List<RaftImplementation> rafts(Lab lab) {
-    return buildsOnRaft(lab) ? raft.choices : List.of(RaftImplementation.OWN);
+    return buildsOnRaft(lab) ? raftSetting.choices : List.of(RaftImplementation.OWN);
   }
 
   public Set<RaftImplementation> rafts(TestList testList) {
@@ -283,17 +283,19 @@ public record Plan(
 
   Plan mapParts(UnaryOperator<LabPart> change) {
     List<LabPart> changed = parts.stream().map(change).toList();
-    return new Plan(name, raft, isolation, audit, limits, stops, changed, allowed, given);
+    return new Plan(
+        name, raftSetting, isolation, audit, limits, stops, changed, allowed, givenPackages);
   }
 
   /** A copy with the other plan's waivers, each of which affects only one student's grade. */
   public Plan withAllowancesOf(Plan other) {
-    return new Plan(name, raft, isolation, audit, limits, stops, parts, other.allowed, given);
+    return new Plan(
+        name, raftSetting, isolation, audit, limits, stops, parts, other.allowed, givenPackages);
   }
 
   public Plan withGivenPackages(Collection<String> packages) {
     return new Plan(
-        name, raft, isolation, audit, limits, stops, parts, allowed, List.copyOf(packages));
+        name, raftSetting, isolation, audit, limits, stops, parts, allowed, List.copyOf(packages));
   }
 
   /** A copy with this many seeds for each of MIT's tests, and fewer for those the kit adds. */

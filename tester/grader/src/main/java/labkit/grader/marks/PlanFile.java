@@ -154,7 +154,7 @@ public final class PlanFile {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
-    for (String name : plan.given()) {
+    for (String name : plan.givenPackages()) {
       boolean isLabPackage = testList.packages().contains(name);
       require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }

@@ -14,14 +14,15 @@ import labkit.grader.marks.TestResult.FailureGroup;
  * each failure that the grader has tried to reproduce.
  */
 public record ReplaysFile(
-    @SerializedName("submission") String submission, @SerializedName("lines") List<Replay> lines) {
+    @SerializedName("submission") String submissionHash,
+    @SerializedName("lines") List<Replay> replays) {
 
   public static final String NAME = "replays.json";
 
   public static final ReplaysFile NONE = new ReplaysFile("", List.of());
 
   public ReplaysFile {
-    lines = List.copyOf(lines);
+    replays = List.copyOf(replays);
   }
 
   /**
@@ -29,7 +30,8 @@ public record ReplaysFile(
    *
    * @param run which of the test's seeds failed during grading, counting from 1
    */
-  public record Replay(String test, int run, SeedSource seed, @SerializedName("line") String line) {
+  public record Replay(
+      String test, int run, SeedSource seed, @SerializedName("line") String command) {
 
     private boolean isFor(String testName, FailureGroup failure) {
       return run == failure.run() && test.equals(testName);
@@ -47,14 +49,14 @@ public record ReplaysFile(
   }
 
   public Optional<Replay> replayFor(String test, FailureGroup failure) {
-    return lines.stream()
-        .filter(replay -> replay.isFor(test, failure) && !replay.line().isEmpty())
+    return replays.stream()
+        .filter(replay -> replay.isFor(test, failure) && !replay.command().isEmpty())
         .findFirst();
   }
 
   /** Whether the grader has already looked for a command that reproduces this failure. */
   public boolean wasSearched(String test, FailureGroup failure) {
-    return lines.stream().anyMatch(replay -> replay.isFor(test, failure));
+    return replays.stream().anyMatch(replay -> replay.isFor(test, failure));
   }
 
   public void write(Path folder) throws IOException {
@@ -68,6 +70,6 @@ public record ReplaysFile(
       return NONE;
     }
     ReplaysFile stored = JsonFile.read(file, ReplaysFile.class);
-    return stored.submission().equals(result.submission()) ? stored : NONE;
+    return stored.submissionHash().equals(result.submissionHash()) ? stored : NONE;
   }
 }

@@ -48,7 +48,7 @@ public record Scorer(
   }
 
   /** The identity that a run must have to count for the submission with this hash. */
-  public GradingIdentity identity(String submissionHash) {
+  public GradingIdentity gradingIdentity(String submissionHash) {
     return new GradingIdentity(submissionHash, plan.runSettingsHash(), kitHash, keyHash);
   }
 
@@ -99,7 +99,7 @@ public record Scorer(
     double points = rounded(parts.stream().mapToDouble(PartResult::points).sum());
     return new SubmissionResult(
         intake.id(),
-        intake.submission(),
+        intake.submissionHash(),
         kitHash,
         kitVersion,
         new PlanId(plan.name(), plan.hash()),
@@ -213,14 +213,18 @@ public record Scorer(
         .map(runs -> {
           CompletedRun first = runs.getFirst();
           return new SkippedRuns(
-              first.key().test(), part.name(), first.reason(), runs.size(), first.key().k());
+              first.key().test(),
+              part.name(),
+              first.reason(),
+              runs.size(),
+              first.key().seedNumber());
         })
         .toList();
   }
 
   private static FailureGroup toFailureGroup(List<CompletedRun> runs) {
     CompletedRun first = runs.getFirst();
-    int seedNumber = first.key().k();
+    int seedNumber = first.key().seedNumber();
     return new FailureGroup(
         first.kind(), first.reason(), first.firstWrong(), runs.size(), seedNumber, first.hash());
   }

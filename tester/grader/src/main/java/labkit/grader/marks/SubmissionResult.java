@@ -27,8 +27,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record SubmissionResult(
     String id,
-    @SerializedName("submission") String submission,
-    @SerializedName("kit") String kit,
+    @SerializedName("submission") String submissionHash,
+    @SerializedName("kit") String kitHash,
     @Nullable String kitVersion,
     PlanId plan,
     String keyHash,
@@ -121,8 +121,8 @@ public record SubmissionResult(
       @Nullable Boolean newOutdated) {
     return new SubmissionResult(
         id,
-        submission,
-        kit,
+        submissionHash,
+        kitHash,
         kitVersion,
         plan,
         keyHash,

@@ -62,7 +62,7 @@ final class CsvTables {
     String why = String.join(" ", result.why());
     Collections.addAll(row, result.audit().verdict(), result.isolation().name(), why);
     Collections.addAll(
-        row, result.submission(), result.kit(), result.plan().label(), result.keyHash());
+        row, result.submissionHash(), result.kitHash(), result.plan().label(), result.keyHash());
     return row;
   }
 

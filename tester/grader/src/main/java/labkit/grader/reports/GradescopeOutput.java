@@ -70,8 +70,8 @@ final class GradescopeOutput {
   /** Gradescope stores this with the score, so that a grade can be traced later. */
   private static Map<String, String> extraData(SubmissionResult result) {
     Map<String, String> data = new LinkedHashMap<>();
-    data.put("submission", result.submission());
-    data.put("kit", result.kit());
+    data.put("submission", result.submissionHash());
+    data.put("kit", result.kitHash());
     data.put("plan", result.plan().label());
     data.put("key", result.keyHash());
     data.put("isolation", result.isolation().name());

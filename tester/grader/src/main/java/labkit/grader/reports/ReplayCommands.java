@@ -44,7 +44,7 @@ final class ReplayCommands {
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
-        String command = replays.replayFor(test.name(), failure).map(Replay::line).orElse("");
+        String command = replays.replayFor(test.name(), failure).map(Replay::command).orElse("");
         failures.add(
             new Occurrence(
                 result, test, failure, PlainText.sanitizeLine(command, MAX_COMMAND_LENGTH)));

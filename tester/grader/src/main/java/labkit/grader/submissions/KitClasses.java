@@ -81,7 +81,7 @@ public final class KitClasses {
     reference.writeTo(newFolder.resolve("src"));
     Path referenceClasses = Files.createDirectories(newFolder.resolve("solution"));
     compile(FileTree.files(newFolder.resolve("src")), List.of(), referenceClasses);
-    List<Path> tests = KitFiles.tests(project);
+    List<Path> tests = KitFiles.labTestSources(project);
     compile(tests, List.of(referenceClasses), Files.createDirectories(newFolder.resolve("tests")));
     for (Path test : tests) {
       Path relative = project.testSources().relativize(test);

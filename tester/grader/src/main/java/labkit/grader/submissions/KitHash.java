@@ -31,7 +31,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
   static KitHash of(ProjectLayout project) throws IOException {
-    List<Path> files = new ArrayList<>(KitFiles.tests(project).stream().sorted().toList());
+    List<Path> files = new ArrayList<>(KitFiles.labTestSources(project).stream().sorted().toList());
     files.add(KitJar.HOME.buildFile("sim.args"));
     files.add(KitJar.HOME.buildFile("jvm.args"));
     List<Path> libraries =

@@ -78,7 +78,7 @@ record LabCompiler(
   List<String> compileTests(Path testRoot, Path classes) throws IOException {
     List<Lab> submitted =
         labs.isEmpty()
-            ? LabTestCheck.labsOf(project, classes)
+            ? LabTestCheck.implementedLabs(project, classes)
             : labs.stream()
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();

@@ -57,7 +57,7 @@ class PlanFileTest {
   void readsEveryField() throws Exception {
     Plan plan = read(PLAN);
 
-    assertThat(plan.raft()).isEqualTo(RaftSetting.BOTH);
+    assertThat(plan.raftSetting()).isEqualTo(RaftSetting.BOTH);
     assertThat(plan.audit()).isEqualTo(AuditMode.NONE);
     assertThat(plan.limits()).isEqualTo(new RunLimits(5, 512, 9));
     assertThat(plan.stops()).isEqualTo(new StopRules(4, 2));

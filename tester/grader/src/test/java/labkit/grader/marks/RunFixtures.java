@@ -33,7 +33,7 @@ public final class RunFixtures {
   }
 
   static CompletedRun onRaft(RaftImplementation raft, CompletedRun run) {
-    RunKey key = new RunKey(run.key().test(), raft, run.key().k());
+    RunKey key = new RunKey(run.key().test(), raft, run.key().seedNumber());
     return run(run.identity(), key, run.outcome(), run.kind(), run.reason(), run.hash());
   }
 

@@ -46,13 +46,13 @@ public final class Samples {
   public static Plan allowing(Plan plan, Map<String, List<String>> allowed) {
     return new Plan(
         plan.name(),
-        plan.raft(),
+        plan.raftSetting(),
         plan.isolation(),
         plan.audit(),
         plan.limits(),
         plan.stops(),
         plan.parts(),
         allowed,
-        plan.given());
+        plan.givenPackages());
   }
 }

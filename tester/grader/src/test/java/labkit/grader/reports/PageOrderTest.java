@@ -46,7 +46,7 @@ class PageOrderTest {
             failed(BACKUP, 5, "stale vote"));
     result.write(out.resolve("ada"));
     Replay replay = new Replay(BACKUP, 1, ReplaysFile.SeedSource.PUBLIC, "make SEED=7 raft1");
-    new ReplaysFile(result.submission(), List.of(replay)).write(out.resolve("ada"));
+    new ReplaysFile(result.submissionHash(), List.of(replay)).write(out.resolve("ada"));
 
     assertThat(visibleText(feedback(result)))
         .containsSubsequence(

@@ -49,7 +49,7 @@ public final class AllThreads {
   }
 
   /** The innermost line of user code, such as {@code " at Raft.java:120"}; empty if none. */
-  public static String placeOf(Thread thread) {
+  public static String userCodeLocationOf(Thread thread) {
     return UserCode.innermostLine(thread.getStackTrace()).map(" at "::concat).orElse("");
   }
 
@@ -57,7 +57,9 @@ public final class AllThreads {
   public static String summary(Collection<Thread> threads) {
     TreeMap<String, List<Thread>> byLocation =
         threads.stream()
-            .collect(Collectors.groupingBy(AllThreads::placeOf, TreeMap::new, Collectors.toList()));
+            .collect(
+                Collectors.groupingBy(
+                    AllThreads::userCodeLocationOf, TreeMap::new, Collectors.toList()));
     return byLocation.entrySet().stream()
             .limit(MAX_LOCATIONS)
             .map(place -> names(place.getValue()) + place.getKey())

@@ -31,7 +31,7 @@ public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node 
 
   @Override
   public String locationSuffix() {
-    return AllThreads.placeOf(thread);
+    return AllThreads.userCodeLocationOf(thread);
   }
 
   @Override

@@ -16,18 +16,18 @@ import labkit.script.Action;
 import labkit.script.Action.DelayReply;
 import labkit.script.Action.DelayRequest;
 import labkit.script.Action.DeliverHeld;
-import labkit.script.Action.Disturb;
 import labkit.script.Action.ExpectCalled;
 import labkit.script.Action.ExpectHeld;
 import labkit.script.Action.HoldCopy;
 import labkit.script.Action.HoldReply;
+import labkit.script.Action.InjectRpcFault;
 import labkit.script.Action.Latency;
 import labkit.script.Action.LoseReply;
 import labkit.script.Action.LoseRequest;
 import labkit.script.Action.Party;
 import labkit.script.Action.Repeat;
 import labkit.script.Action.SetNetwork;
-import labkit.script.Action.SkipIfUnreachable;
+import labkit.script.Action.SkipIfScenarioNotReached;
 import labkit.script.Action.Wait;
 import labkit.simulator.Simulation;
 import labkit.timeline.RaftMessage;
@@ -48,7 +48,7 @@ public final class NetworkActions {
   private final HeldMessages held;
 
   /** Faults that have not matched a request yet. Guarded by this. */
-  private final List<Disturb> pendingFaults = new ArrayList<>();
+  private final List<InjectRpcFault> pendingFaults = new ArrayList<>();
 
   private volatile @Nullable Candidate candidate;
 
@@ -99,7 +99,7 @@ public final class NetworkActions {
         roundTrip = time.multipliedBy(2);
       }
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);
-      case Disturb disturb -> {
+      case InjectRpcFault disturb -> {
         // Unrecognized RPCs are classified by whether their sender is the leader.
         messageKinds.refreshRole(disturb.from());
         addPendingFault(disturb);
@@ -116,24 +116,24 @@ public final class NetworkActions {
             : Optional.of("it has sent no such request");
       }
       // A setting: ScriptPlay skips the test if the solution never reaches the scripted scenario.
-      case SkipIfUnreachable() -> {}
+      case SkipIfScenarioNotReached() -> {}
     }
     return Optional.empty();
   }
 
-  private synchronized void addPendingFault(Disturb disturb) {
+  private synchronized void addPendingFault(InjectRpcFault disturb) {
     pendingFaults.add(disturb);
   }
 
-  private synchronized Optional<Disturb> firstPendingHold() {
+  private synchronized Optional<InjectRpcFault> firstPendingHold() {
     return pendingFaults.stream().filter(NetworkActions::isHold).findFirst();
   }
 
-  private static boolean isHold(Disturb fault) {
+  private static boolean isHold(InjectRpcFault fault) {
     return fault.how() instanceof HoldReply || fault.how() instanceof HoldCopy;
   }
 
-  private static String describeNotSent(Disturb fault) {
+  private static String describeNotSent(InjectRpcFault fault) {
     return "%s%d has sent no %s to S%d"
         .formatted(
             fault.from().isClient() ? "C" : "S", fault.from().number(), fault.method(), fault.to());
@@ -155,7 +155,7 @@ public final class NetworkActions {
 
   /** Whether this action is a fault that has not matched a request yet. */
   synchronized boolean isPending(Action action) {
-    return action instanceof Disturb && pendingFaults.contains(action);
+    return action instanceof InjectRpcFault && pendingFaults.contains(action);
   }
 
   /** Starts counting a server's vote requests. Retries for its current term do not count. */
@@ -203,9 +203,9 @@ public final class NetworkActions {
     return roundTrip;
   }
 
-  private synchronized Optional<Disturb> takeMatchingFault(Request request) {
-    for (Iterator<Disturb> faults = pendingFaults.iterator(); faults.hasNext(); ) {
-      Disturb fault = faults.next();
+  private synchronized Optional<InjectRpcFault> takeMatchingFault(Request request) {
+    for (Iterator<InjectRpcFault> faults = pendingFaults.iterator(); faults.hasNext(); ) {
+      InjectRpcFault fault = faults.next();
       if (matches(fault, request)) {
         faults.remove();
         return Optional.of(fault);
@@ -219,7 +219,7 @@ public final class NetworkActions {
   }
 
   /** Whether the fault applies. A hold that names RequestVote lets pre-votes pass. */
-  private boolean matches(Disturb fault, Request request) {
+  private boolean matches(InjectRpcFault fault, Request request) {
     return senderOf(request).equals(fault.from())
         && request.to() == fault.to()
         && (isHold(fault)
@@ -227,7 +227,7 @@ public final class NetworkActions {
             : messageKinds.matches(fault.method(), request));
   }
 
-  private void applyFault(Request request, Disturb fault) {
+  private void applyFault(Request request, InjectRpcFault fault) {
     switch (fault.how()) {
       case LoseRequest() -> injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
       case LoseReply() -> injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REPLY));

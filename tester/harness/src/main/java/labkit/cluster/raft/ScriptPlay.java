@@ -7,13 +7,13 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
 import labkit.script.Action;
-import labkit.script.Action.Disturb;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAnswer;
 import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.ExpectWaiting;
-import labkit.script.Action.SkipIfUnreachable;
+import labkit.script.Action.InjectRpcFault;
+import labkit.script.Action.SkipIfScenarioNotReached;
 import labkit.script.Action.Submitted;
 import labkit.script.Script;
 import labkit.script.Script.Line;
@@ -151,7 +151,7 @@ public final class ScriptPlay {
    */
   private void failOrSkip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
-    boolean maySkip = script.setting(SkipIfUnreachable.class).isPresent();
+    boolean maySkip = script.setting(SkipIfScenarioNotReached.class).isPresent();
     if (maySkip && line.role() != Role.EXPECT) {
       skip(line, problem, network, performer);
     } else if (maySkip
@@ -171,8 +171,8 @@ public final class ScriptPlay {
     return network.messageKinds.hasCustomClientMethods()
         && script.lines().stream()
             .takeWhile(earlier -> earlier.number() < line.number())
-            .anyMatch(
-                earlier -> earlier.action() instanceof Disturb fault && fault.from().isClient());
+            .anyMatch(earlier ->
+                earlier.action() instanceof InjectRpcFault fault && fault.from().isClient());
   }
 
   /**

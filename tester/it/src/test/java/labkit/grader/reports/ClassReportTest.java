@@ -141,7 +141,7 @@ class ClassReportTest {
   private String storeReplay(String test, String lab) throws IOException {
     String arguments = " SIM=1 SEED=7 RUN=\"-run '^%s$'\" %s".formatted(test, lab);
     Replay replay = new Replay(test, 17, ReplaysFile.SeedSource.PUBLIC, "make" + arguments);
-    String files = SubmissionResult.read(out.resolve("hal")).submission();
+    String files = SubmissionResult.read(out.resolve("hal")).submissionHash();
     new ReplaysFile(files, List.of(replay)).write(out.resolve("hal"));
     return arguments;
   }

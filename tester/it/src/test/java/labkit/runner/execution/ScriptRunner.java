@@ -11,8 +11,8 @@ import labkit.events.RecordedRun;
 import labkit.events.TraceLevel;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
-import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.AllowedInjections;
+import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.SimulationOptions;
 
 /**
@@ -56,7 +56,7 @@ public final class ScriptRunner {
     executor =
         new SimulatedTestExecutor(
             testClass,
-            SimulationOptions.DEFAULT.with(AllowedChoices.NONE, ChoiceRecordingLevel.NONE),
+            SimulationOptions.DEFAULT.with(AllowedInjections.NONE, InjectionRecordingLevel.NONE),
             SimulatedTestExecutor.Runs.ONCE);
   }
 

@@ -24,7 +24,7 @@ class TestOrderTest {
                 "TestScriptLateVote3C")
             .map(name -> new TestMethod("raft", name, null))
             .toList();
-    assertThat(TestFinder.quickFirst(testClass, sourceOrder))
+    assertThat(TestFinder.withQuickTestsFirst(testClass, sourceOrder))
         .extracting(TestMethod::name)
         .containsExactly(
             "TestInitialElection3A",
@@ -39,7 +39,7 @@ class TestOrderTest {
   void clerkContractTestsComeFirstAndTheRestKeepTheirOrder() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("kvraft.KvRaftTest");
     List<TestMethod> sourceOrder = TestFinder.forRealTime(testClass);
-    List<TestMethod> runOrder = TestFinder.quickFirst(testClass, sourceOrder);
+    List<TestMethod> runOrder = TestFinder.withQuickTestsFirst(testClass, sourceOrder);
 
     assertThat(runOrder)
         .extracting(TestMethod::name)

@@ -35,7 +35,7 @@ public final class FailureText {
    * location, and any other exception is {@code panic:} with its stack and causes.
    */
   public static Failure of(Throwable thrown) {
-    Throwable safe = RemoteThrowable.sanitize(thrown);
+    Throwable safe = RemoteThrowable.safeToPrint(thrown);
     return switch (safe) {
       case DeadlockError check -> ofCheck(Kind.STANDSTILL, check);
       case CheckFailedError check -> ofCheck(Kind.FATAL, check);

@@ -134,7 +134,7 @@ public final class TestFinder {
    * {@code quick} move to the front. They take a fraction of a second, and their failures would
    * otherwise show up minutes later.
    */
-  public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
+  public static List<TestMethod> withQuickTestsFirst(Class<?> testClass, List<TestMethod> tests) {
     Predicate<TestMethod> isQuick =
         test -> findByName(test.name(), testClass).filter(LoadedTest::isQuick).isPresent();
     List<TestMethod> others = tests.stream().filter(isQuick.negate()).toList();

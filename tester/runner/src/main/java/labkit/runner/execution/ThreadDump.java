@@ -57,7 +57,9 @@ public final class ThreadDump {
   /** The simulated threads that are in user code. The JDK does not know about these threads. */
   private static List<String> simulatedThreadLines() {
     List<Thread> threads =
-        Simulation.threads().filter(thread -> !AllThreads.placeOf(thread).isEmpty()).toList();
+        Simulation.threads()
+            .filter(thread -> !AllThreads.userCodeLocationOf(thread).isEmpty())
+            .toList();
     return threads.isEmpty() ? List.of() : List.of(AllThreads.summary(threads));
   }
 

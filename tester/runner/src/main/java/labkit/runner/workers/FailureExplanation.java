@@ -3,7 +3,7 @@ package labkit.runner.workers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.UnaryOperator;
-import labkit.simulator.AdverseChoice;
+import labkit.simulator.Injection;
 
 /**
  * The result of minimizing a failure: the search for the fewest injected faults and delays that
@@ -13,12 +13,12 @@ import labkit.simulator.AdverseChoice;
  * @param choices the faults and delays that the failure needs; empty if none, or too many to list
  * @param comparisons lines that compare failure rates across seeds
  * @param seed the seed of the run to show: the original, or a simpler run that also fails
- * @param only the only faults to inject in that run, as a {@link ChoiceList}; empty for all
+ * @param only the only faults to inject in that run, as a {@link InjectionList}; empty for all
  */
 record FailureExplanation(
     Kind kind,
     String verdict,
-    List<AdverseChoice> choices,
+    List<Injection> injections,
     List<String> comparisons,
     long seed,
     String only) {
@@ -28,7 +28,7 @@ record FailureExplanation(
     /** The failure happens with no fault or delay injected. */
     NOTHING_INJECTED,
     /** A few faults or delays trigger the failure, and they are listed. */
-    FEW_CHOICES,
+    FEW_INJECTIONS,
     /** The failure needs too many faults or delays to list. */
     PRECISE_TIMING,
     /** The search ran out of budget. */
@@ -46,7 +46,8 @@ record FailureExplanation(
   /** The lines to print. {@code describeRpc} turns an RPC's name into a description. */
   List<String> lines(UnaryOperator<String> describeRpc) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
-    choices.forEach(injection -> lines.add("  " + ChoiceText.describe(injection, describeRpc)));
+    injections.forEach(
+        injection -> lines.add("  " + InjectionText.describe(injection, describeRpc)));
     comparisons.forEach(line -> lines.add("  " + line));
     return lines;
   }

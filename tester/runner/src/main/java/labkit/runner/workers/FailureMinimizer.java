@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import labkit.runner.workers.FailureExplanation.Kind;
-import labkit.simulator.AdverseChoice;
-import labkit.simulator.AllowedChoices;
+import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.Injection;
+import labkit.simulator.InjectionRecordingLevel;
 
 /**
  * Finds the few injected faults and delays that a simulated failure needs. It first injects
@@ -44,7 +44,8 @@ public final class FailureMinimizer {
   public interface TestRerun {
 
     /** The run is cut off when its virtual time reaches the limit. */
-    Result run(long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit);
+    Result run(
+        long seed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit);
   }
 
   /**
@@ -55,7 +56,7 @@ public final class FailureMinimizer {
    * @param injected the faults and delays that were injected
    */
   public record Result(
-      Optional<String> failureKey, Duration time, long switches, List<AdverseChoice> injected) {
+      Optional<String> failureKey, Duration time, long switches, List<Injection> injected) {
 
     Set<ChoiceKind> kinds() {
       Set<ChoiceKind> kinds = EnumSet.noneOf(ChoiceKind.class);
@@ -104,7 +105,7 @@ public final class FailureMinimizer {
   }
 
   static FailureExplanation minimize(TestRerun test, long seed, Budget budget) {
-    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecordingLevel.IDS, NO_LIMIT);
+    Result original = test.run(seed, AllowedInjections.ALL, InjectionRecordingLevel.IDS, NO_LIMIT);
     return original.failureKey().isEmpty()
         ? FailureExplanation.of(
             Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
@@ -112,7 +113,7 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explain() {
-    if (reproduce(seed, AllowedChoices.NONE).isPresent()) {
+    if (reproduce(seed, AllowedInjections.NONE).isPresent()) {
       return explainNothingInjected(seed);
     }
     Optional<StartingPoint> start = trySingleKinds(seed);
@@ -126,7 +127,7 @@ public final class FailureMinimizer {
     if (budget.equals(Budget.QUICK) && !canAfford(minRunsNeeded(from.result))) {
       return FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "");
     }
-    List<AdverseChoice> smallest = reduce(from);
+    List<Injection> smallest = reduce(from);
     boolean isUnfinished = isBudgetSpent() && smallest.size() > MAX_LISTED;
     return isUnfinished && budget.equals(Budget.QUICK)
         ? FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "")
@@ -144,7 +145,7 @@ public final class FailureMinimizer {
   private Optional<StartingPoint> trySingleKinds(long runSeed) {
     return original.kinds().stream()
         .takeWhile(_ -> !isBudgetSpent())
-        .flatMap(kind -> reproduce(runSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
+        .flatMap(kind -> reproduce(runSeed, new AllowedInjections.Kinds(Set.of(kind))).stream())
         .min(Comparator.comparingInt(result -> result.injected().size()))
         .map(result -> new StartingPoint(runSeed, result));
   }
@@ -154,7 +155,7 @@ public final class FailureMinimizer {
     for (long next = seed + 1; next <= seed + MAX_NEARBY_SEEDS && !isBudgetSpent(); next++) {
       long runSeed = next;
       Optional<StartingPoint> found =
-          reproduce(runSeed, AllowedChoices.NONE)
+          reproduce(runSeed, AllowedInjections.NONE)
               .map(result -> new StartingPoint(runSeed, result))
               .or(() -> trySingleKinds(runSeed));
       if (found.isPresent()) {
@@ -165,15 +166,15 @@ public final class FailureMinimizer {
   }
 
   /** After each rerun that still fails, keeps only what it actually injected. */
-  private List<AdverseChoice> reduce(StartingPoint from) {
-    ListReduction<AdverseChoice> injections =
+  private List<Injection> reduce(StartingPoint from) {
+    ListReduction<Injection> injections =
         new ListReduction<>(
             from.result.injected(),
             subset -> reproduce(from.seed, allowOnly(subset)).map(Result::injected),
             this::isBudgetSpent);
-    injections.removeGroups(AdverseChoice::kind);
+    injections.removeGroups(Injection::kind);
     injections.removeSuffix();
-    injections.removeGroups(AdverseChoice::kind);
+    injections.removeGroups(Injection::kind);
     injections.removeChunks();
     return injections.smallest();
   }
@@ -184,7 +185,7 @@ public final class FailureMinimizer {
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareOtherSeeds(runSeed) : List.of();
     return new FailureExplanation(
-        Kind.NOTHING_INJECTED, verdict, List.of(), comparisons, runSeed, ChoiceList.NONE);
+        Kind.NOTHING_INJECTED, verdict, List.of(), comparisons, runSeed, InjectionList.NONE);
   }
 
   /** Counts the seeds that fail with nothing injected. They differ in the solution's randomness. */
@@ -192,7 +193,8 @@ public final class FailureMinimizer {
     long failing =
         LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
             .takeWhile(_ -> !isBudgetSpent())
-            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecordingLevel.IDS, NO_LIMIT))
+            .mapToObj(
+                next -> run(next, AllowedInjections.NONE, InjectionRecordingLevel.IDS, NO_LIMIT))
             .filter(result -> result.failureKey().isPresent())
             .count();
     if (isBudgetSpent()) {
@@ -206,15 +208,15 @@ public final class FailureMinimizer {
         "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
-  private FailureExplanation explainInjections(long runSeed, List<AdverseChoice> smallest) {
+  private FailureExplanation explainInjections(long runSeed, List<Injection> smallest) {
     Optional<Result> described =
-        reproduce(runSeed, allowOnly(smallest), ChoiceRecordingLevel.DETAILS);
+        reproduce(runSeed, allowOnly(smallest), InjectionRecordingLevel.DETAILS);
     if (described.isEmpty()) {
       String verdict =
           "not deterministic: the same faults and delays caused a failure once, but not on a rerun";
       return FailureExplanation.of(Kind.NONDETERMINISTIC, verdict, seed, "");
     }
-    List<AdverseChoice> injections = described.get().injected();
+    List<Injection> injections = described.get().injected();
     List<String> comparisons =
         budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
     String count =
@@ -228,7 +230,12 @@ public final class FailureMinimizer {
     String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
     String verdict = "the failure needs only " + count + suffix;
     return new FailureExplanation(
-        Kind.FEW_CHOICES, verdict, injections, comparisons, runSeed, ChoiceList.format(injections));
+        Kind.FEW_INJECTIONS,
+        verdict,
+        injections,
+        comparisons,
+        runSeed,
+        InjectionList.format(injections));
   }
 
   /**
@@ -240,22 +247,22 @@ public final class FailureMinimizer {
     if (kinds.isEmpty() || kinds.size() > MAX_KINDS) {
       return lines;
     }
-    long all = countFailingSeeds(firstSeed, AllowedChoices.ALL);
+    long all = countFailingSeeds(firstSeed, AllowedInjections.ALL);
     for (ChoiceKind kind : kinds) {
-      long withOnly = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
+      long withOnly = countFailingSeeds(firstSeed, new AllowedInjections.Kinds(Set.of(kind)));
       Set<ChoiceKind> others = EnumSet.complementOf(EnumSet.of(kind));
-      long without = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(others));
+      long without = countFailingSeeds(firstSeed, new AllowedInjections.Kinds(others));
       if (isBudgetSpent()) {
         return lines;
       }
       lines.add(
           "%d of %d seeds fail (%d with only %s injected, %d with everything else)"
-              .formatted(all, COMPARED_SEEDS, withOnly, ChoiceText.of(kind).plural(), without));
+              .formatted(all, COMPARED_SEEDS, withOnly, InjectionText.of(kind).plural(), without));
     }
     return lines;
   }
 
-  private long countFailingSeeds(long firstSeed, AllowedChoices allowed) {
+  private long countFailingSeeds(long firstSeed, AllowedInjections allowed) {
     return LongStream.range(firstSeed, firstSeed + COMPARED_SEEDS)
         .takeWhile(_ -> !isBudgetSpent())
         .filter(next -> reproduce(next, allowed).isPresent())
@@ -265,12 +272,12 @@ public final class FailureMinimizer {
   // ---- Runs within the budget
 
   /** Reruns with only these injections allowed; empty unless it fails like the original. */
-  private Optional<Result> reproduce(long runSeed, AllowedChoices allowed) {
-    return reproduce(runSeed, allowed, ChoiceRecordingLevel.IDS);
+  private Optional<Result> reproduce(long runSeed, AllowedInjections allowed) {
+    return reproduce(runSeed, allowed, InjectionRecordingLevel.IDS);
   }
 
   private Optional<Result> reproduce(
-      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recording) {
+      long runSeed, AllowedInjections allowed, InjectionRecordingLevel recording) {
     long nanos =
         Math.max(MIN_TIME_LIMIT.toNanos(), (long) (original.time().toNanos() * TIME_LIMIT_FACTOR));
     return Optional.of(run(runSeed, allowed, recording, Duration.ofNanos(nanos)))
@@ -278,7 +285,7 @@ public final class FailureMinimizer {
   }
 
   private Result run(
-      long runSeed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit) {
+      long runSeed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit) {
     Result result = test.run(runSeed, allowed, recording, limit);
     runs++;
     switches += result.switches();
@@ -295,8 +302,8 @@ public final class FailureMinimizer {
         && switches + moreRuns * original.switches() <= budget.switches();
   }
 
-  private static AllowedChoices allowOnly(List<AdverseChoice> injections) {
-    return new AllowedChoices.Only(
-        injections.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
+  private static AllowedInjections allowOnly(List<Injection> injections) {
+    return new AllowedInjections.Only(
+        injections.stream().map(Injection::id).collect(Collectors.toSet()));
   }
 }

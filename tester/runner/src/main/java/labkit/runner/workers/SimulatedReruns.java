@@ -35,9 +35,9 @@ import labkit.runner.workers.TaskResult.MinimizedFailure;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.script.ScriptFile;
-import labkit.simulator.AdverseChoice;
-import labkit.simulator.AllowedChoices;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.AllowedInjections;
+import labkit.simulator.Injection;
+import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.SimilarRun;
@@ -191,7 +191,9 @@ record SimulatedReruns(
       return;
     }
     if (similarRun.isPresent()) {
-      LatestRun.log().orElseThrow().setTriggeringFaultTime(explanation.choices().getLast().nanos());
+      LatestRun.log()
+          .orElseThrow()
+          .setTriggeringFaultTime(explanation.injections().getLast().nanos());
     }
     report.fail(LatestRun.describeFailure(thrown.get()));
     report.setMinimized(describeMinimization(explanation), similarRun);
@@ -210,7 +212,7 @@ record SimulatedReruns(
         new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
         onlyFaults.isEmpty()
             ? options()
-            : options().with(ChoiceList.parse(onlyFaults), ChoiceRecordingLevel.NONE));
+            : options().with(InjectionList.parse(onlyFaults), InjectionRecordingLevel.NONE));
   }
 
   /**
@@ -218,12 +220,12 @@ record SimulatedReruns(
    * identical up to that point.
    */
   private Optional<SimilarRun> similarRun(FailureExplanation explanation) {
-    if (explanation.choices().isEmpty()) {
+    if (explanation.injections().isEmpty()) {
       return Optional.empty();
     }
-    List<AdverseChoice> allButLast =
-        explanation.choices().subList(0, explanation.choices().size() - 1);
-    String only = allButLast.isEmpty() ? ChoiceList.NONE : ChoiceList.format(allButLast);
+    List<Injection> allButLast =
+        explanation.injections().subList(0, explanation.injections().size() - 1);
+    String only = allButLast.isEmpty() ? InjectionList.NONE : InjectionList.format(allButLast);
     return rerunInFull(explanation.seed(), only).isPresent()
         ? Optional.empty()
         : RecordedRun.latest()
@@ -246,7 +248,7 @@ record SimulatedReruns(
   }
 
   private FailureMinimizer.Result rerun(
-      long seed, AllowedChoices allowed, ChoiceRecordingLevel recording, Duration limit) {
+      long seed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit) {
     Duration cappedLimit = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
     TraceLevel traces =
         setup.monitorMode() == MonitorMode.STRICT ? TraceLevel.MONITORS_ONLY : TraceLevel.NONE;
@@ -262,7 +264,7 @@ record SimulatedReruns(
         failureExtractor
             .apply(run)
             .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
-    return new FailureMinimizer.Result(key, run.virtualTime(), switches, run.choices());
+    return new FailureMinimizer.Result(key, run.virtualTime(), switches, run.injections());
   }
 
   /** A run's cost in thread switches, or its CPU time converted to switches if that is more. */

@@ -148,7 +148,7 @@ public final class WorkerMain implements ExitDetector.Listener {
           .toList();
     }
     boolean isRealTime = setup.simulation() == null;
-    return TestFinder.quickFirst(
+    return TestFinder.withQuickTestsFirst(
         testClass,
         isRealTime ? TestFinder.forRealTime(testClass) : TestFinder.forSimulation(testClass));
   }

@@ -13,8 +13,8 @@ import labkit.events.TraceLevel;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.script.ScriptFile;
-import labkit.simulator.ChoiceRecordingLevel;
 import labkit.simulator.Fault;
+import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.EventFormatter.MessageDetail;
 import org.jspecify.annotations.Nullable;
@@ -101,7 +101,7 @@ public record WorkerSetup(
 
     SimulationOptions options() {
       return new SimulationOptions(faults)
-          .with(ChoiceList.parse(only), ChoiceRecordingLevel.NONE)
+          .with(InjectionList.parse(only), InjectionRecordingLevel.NONE)
           .with(
               raceDetection == RaceDetection.OFF
                   ? SimulationOptions.Preemption.STANDARD
@@ -167,7 +167,7 @@ public record WorkerSetup(
             MessageDetail.SHORT),
         ProcessMode.NONE,
         SimulationSetup.defaults(hangTimeout)
-            .with(RaceDetection.OFF, ChoiceList.NONE, Minimization.NONE),
+            .with(RaceDetection.OFF, InjectionList.NONE, Minimization.NONE),
         List.of());
   }
 

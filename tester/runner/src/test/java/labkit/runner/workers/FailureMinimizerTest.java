@@ -16,9 +16,9 @@ import labkit.runner.workers.FailureExplanation.Kind;
 import labkit.runner.workers.FailureMinimizer.Budget;
 import labkit.runner.workers.FailureMinimizer.Result;
 import labkit.runner.workers.FailureMinimizer.TestRerun;
-import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.Injection;
+import labkit.simulator.InjectionRecordingLevel;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -44,10 +44,10 @@ class FailureMinimizerTest {
   @ValueSource(ints = {0, 1, 2500, 4999})
   void aSingleChoiceIsFound(int choice) {
     FailureExplanation why =
-        explain(new FakeFailingTest(5000, adverse -> adverse.contains(choice)));
+        explain(new FakeFailingTest(5000, injected -> injected.contains(choice)));
 
     assertThat(ids(why)).containsExactly(FakeFailingTest.id(choice));
-    assertThat(why.kind()).isEqualTo(Kind.FEW_CHOICES);
+    assertThat(why.kind()).isEqualTo(Kind.FEW_INJECTIONS);
   }
 
   @Test
@@ -55,7 +55,7 @@ class FailureMinimizerTest {
     Set<Integer> needed = Set.of(17, 1503, 3000, 4444);
 
     FailureExplanation why =
-        explain(new FakeFailingTest(5000, adverse -> adverse.containsAll(needed)));
+        explain(new FakeFailingTest(5000, injected -> injected.containsAll(needed)));
 
     assertThat(ids(why))
         .containsExactly(
@@ -70,7 +70,7 @@ class FailureMinimizerTest {
   void keepsOnlyOneOfTwoCauses() {
     FakeFailingTest test =
         new FakeFailingTest(
-            900, adverse -> adverse.containsAll(Set.of(5, 8)) || adverse.contains(700));
+            900, injected -> injected.containsAll(Set.of(5, 8)) || injected.contains(700));
 
     assertThat(ids(explain(test))).hasSizeBetween(1, 2);
   }
@@ -78,7 +78,7 @@ class FailureMinimizerTest {
   @Test
   void keepsPrerequisiteOfNeededChoice() {
     FakeFailingTest test =
-        new FakeFailingTest(300, adverse -> adverse.contains(101)).withDependentChoice(101);
+        new FakeFailingTest(300, injected -> injected.contains(101)).withDependentChoice(101);
 
     assertThat(ids(explain(test)))
         .containsExactly(FakeFailingTest.id(100), FakeFailingTest.id(101));
@@ -87,14 +87,14 @@ class FailureMinimizerTest {
   @Test
   void reportedChoicesReproduceTheFailure() {
     Set<Integer> needed = Set.of(40, 41, 42);
-    FakeFailingTest test = new FakeFailingTest(100, adverse -> adverse.containsAll(needed));
+    FakeFailingTest test = new FakeFailingTest(100, injected -> injected.containsAll(needed));
     FailureExplanation why = explain(test);
 
     Result replayed =
         test.run(
             why.seed(),
-            ChoiceList.parse(why.only()),
-            ChoiceRecordingLevel.IDS,
+            InjectionList.parse(why.only()),
+            InjectionRecordingLevel.IDS,
             Duration.ofSeconds(2));
 
     assertThat(replayed.failureKey()).contains("it failed");
@@ -106,11 +106,11 @@ class FailureMinimizerTest {
     Set<Integer> needed = Set.copyOf(IntStream.range(100, 140).boxed().toList());
 
     FailureExplanation why =
-        explain(new FakeFailingTest(2000, adverse -> adverse.containsAll(needed)));
+        explain(new FakeFailingTest(2000, injected -> injected.containsAll(needed)));
 
     assertThat(why.kind()).isEqualTo(Kind.PRECISE_TIMING);
     assertThat(why.verdict()).contains("40 of 2,000");
-    assertThat(why.choices()).isEmpty();
+    assertThat(why.injections()).isEmpty();
     assertThat(why.only()).isEmpty();
   }
 
@@ -118,8 +118,8 @@ class FailureMinimizerTest {
   void prefersNearbySeedWithSimplerFailure() {
     Set<Integer> needed = Set.copyOf(IntStream.range(100, 140).boxed().toList());
     FakeFailingTest test =
-        new FakeFailingTest(2000, adverse -> adverse.containsAll(needed))
-            .withSeed(SEED + 4, adverse -> adverse.contains(30));
+        new FakeFailingTest(2000, injected -> injected.containsAll(needed))
+            .withSeed(SEED + 4, injected -> injected.contains(30));
 
     FailureExplanation why = explain(test);
 
@@ -136,7 +136,7 @@ class FailureMinimizerTest {
   /** A rerun that fails in a different way counts as passing. */
   @Test
   void ignoresDifferentFailure() {
-    FakeFailingTest inner = new FakeFailingTest(200, adverse -> adverse.contains(66));
+    FakeFailingTest inner = new FakeFailingTest(200, injected -> injected.contains(66));
     TestRerun test =
         (seed, allowed, notes, limit) -> {
           Result result = inner.run(seed, allowed, notes, limit);
@@ -154,7 +154,7 @@ class FailureMinimizerTest {
 
   @Test
   void comparesKindsOfChoicesAcrossSeeds() {
-    FailureExplanation why = explain(new FakeFailingTest(90, adverse -> adverse.contains(31)));
+    FailureExplanation why = explain(new FakeFailingTest(90, injected -> injected.contains(31)));
 
     // Of 20 seeds, all fail; all fail with only that kind of choice, and none without it.
     assertThat(numbersIn(why.comparisons())).containsExactly("20", "20", "20", "0");
@@ -163,7 +163,7 @@ class FailureMinimizerTest {
   @Tag("long")
   @Test
   void aSearchEndsWithItsBudget() {
-    FakeFailingTest test = new FakeFailingTest(100_000, adverse -> adverse.size() > 60_000);
+    FakeFailingTest test = new FakeFailingTest(100_000, injected -> injected.size() > 60_000);
 
     FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
@@ -174,7 +174,7 @@ class FailureMinimizerTest {
   @Test
   void givesUpEarlyOnLongRuns() {
     FakeFailingTest test =
-        new FakeFailingTest(500, adverse -> adverse.size() > 300).withSwitches(1_000_000);
+        new FakeFailingTest(500, injected -> injected.size() > 300).withSwitches(1_000_000);
 
     FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
@@ -187,7 +187,7 @@ class FailureMinimizerTest {
   @Test
   void skipsSearchThatCannotFinishWithinBudget() {
     FakeFailingTest test =
-        new FakeFailingTest(5000, adverse -> adverse.contains(2500) && adverse.contains(2501))
+        new FakeFailingTest(5000, injected -> injected.contains(2500) && injected.contains(2501))
             .withSwitches(43_000);
 
     FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
@@ -205,17 +205,17 @@ class FailureMinimizerTest {
   @Tag("golden")
   @Test
   void explanationsMatchGoldenFile() {
-    FakeFailingTest timing = new FakeFailingTest(90, adverse -> adverse.size() > 80);
+    FakeFailingTest timing = new FakeFailingTest(90, injected -> injected.size() > 80);
     FakeFailingTest slow =
-        new FakeFailingTest(90, adverse -> adverse.size() > 80).withSwitches(1_000_000);
+        new FakeFailingTest(90, injected -> injected.size() > 80).withSwitches(1_000_000);
     FakeFailingTest simplerNearby =
-        new FakeFailingTest(90, adverse -> adverse.size() > 80)
-            .withSeed(SEED + 4, adverse -> adverse.contains(30));
+        new FakeFailingTest(90, injected -> injected.size() > 80)
+            .withSeed(SEED + 4, injected -> injected.contains(30));
     String text =
         Stream.of(
                 explain(failingInAllSeeds()),
                 explain(failingInTwoSeeds()),
-                explain(new FakeFailingTest(90, adverse -> adverse.contains(31))),
+                explain(new FakeFailingTest(90, injected -> injected.contains(31))),
                 explain(simplerNearby),
                 explain(timing),
                 FailureMinimizer.minimize(slow, SEED, Budget.QUICK),
@@ -231,11 +231,13 @@ class FailureMinimizerTest {
   void faultDescriptionsMatchGoldenFile() {
     StringBuilder text = new StringBuilder();
     for (ChoiceKind kind : ChoiceKind.values()) {
-      AdverseChoice choice = new AdverseChoice(1, 1, kind, 110, 1_500_000_000, "S1", "", "");
+      Injection choice = new Injection(1, 1, kind, 110, 1_500_000_000, "S1", "", "");
       text.append(
           "%s: %s\n  %s\n"
               .formatted(
-                  kind, ChoiceText.of(kind).plural(), ChoiceText.describe(choice, name -> name)));
+                  kind,
+                  InjectionText.of(kind).plural(),
+                  InjectionText.describe(choice, name -> name)));
     }
 
     GoldenFile.assertMatches("faults-and-delays", text.toString());
@@ -264,6 +266,6 @@ class FailureMinimizerTest {
   }
 
   private static List<Long> ids(FailureExplanation why) {
-    return why.choices().stream().map(AdverseChoice::id).toList();
+    return why.injections().stream().map(Injection::id).toList();
   }
 }

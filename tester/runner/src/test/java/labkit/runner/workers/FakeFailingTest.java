@@ -11,10 +11,10 @@ import java.util.Set;
 import java.util.function.Predicate;
 import labkit.runner.workers.FailureMinimizer.Result;
 import labkit.runner.workers.FailureMinimizer.TestRerun;
-import labkit.simulator.AdverseChoice;
-import labkit.simulator.AllowedChoices;
+import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
-import labkit.simulator.ChoiceRecordingLevel;
+import labkit.simulator.Injection;
+import labkit.simulator.InjectionRecordingLevel;
 
 /** A stand-in for a failing test, with numbered choices and a known condition for failing. */
 final class FakeFailingTest implements TestRerun {
@@ -64,19 +64,18 @@ final class FakeFailingTest implements TestRerun {
 
   @Override
   public Result run(
-      long seed, AllowedChoices allowed, ChoiceRecordingLevel recorder, Duration limit) {
+      long seed, AllowedInjections allowed, InjectionRecordingLevel recorder, Duration limit) {
     runs++;
-    Set<Integer> adverse = new HashSet<>();
-    List<AdverseChoice> taken = new ArrayList<>();
+    Set<Integer> injected = new HashSet<>();
+    List<Injection> taken = new ArrayList<>();
     for (int choice = 0; choice < choices; choice++) {
-      boolean comesUp = !dependentChoices.contains(choice) || adverse.contains(choice - 1);
+      boolean comesUp = !dependentChoices.contains(choice) || injected.contains(choice - 1);
       if (comesUp && allowed.allows(choice, id(choice), kind(choice))) {
-        adverse.add(choice);
-        taken.add(
-            new AdverseChoice(choice, id(choice), kind(choice), 1, choice, "T" + choice, "", ""));
+        injected.add(choice);
+        taken.add(new Injection(choice, id(choice), kind(choice), 1, choice, "T" + choice, "", ""));
       }
     }
-    boolean failed = withOtherSeeds.getOrDefault(seed, fails).test(adverse);
+    boolean failed = withOtherSeeds.getOrDefault(seed, fails).test(injected);
     return new Result(
         failed ? Optional.of("it failed") : Optional.empty(),
         Duration.ofSeconds(1),

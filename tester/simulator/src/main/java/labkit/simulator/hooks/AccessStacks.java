@@ -16,7 +16,7 @@ final class AccessStacks {
   private record Key(AccessSite site, int thread) {
 
     static Key of(Access access) {
-      return new Key(access.site(), access.context().actor().number());
+      return new Key(access.site(), access.context().thread().number());
     }
   }
 
@@ -37,10 +37,10 @@ final class AccessStacks {
       return;
     }
     List<Capture> atSite =
-        captured.get(new Key(AccessSite.byId(site), thread.heldLocks.actor.number()));
+        captured.get(new Key(AccessSite.byId(site), thread.heldLocks.owner.number()));
     if (atSite != null) {
       atSite.removeIf(previous -> previous.variable == variable);
-      atSite.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.actor)));
+      atSite.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.owner)));
     }
   }
 

@@ -24,8 +24,8 @@ public record DataRace(String variable, String containerType, int index, Side fi
   /** The stack trace of an access, and its virtual time since the start of the run. */
   public record Stack(long nanos, List<StackTraceElement> frames) {
 
-    static Stack now(Actor actor) {
-      return new Stack(actor.nanosSinceStart(), List.of(new Throwable().getStackTrace()));
+    static Stack now(ThreadDescriptor thread) {
+      return new Stack(thread.nanosSinceStart(), List.of(new Throwable().getStackTrace()));
     }
   }
 

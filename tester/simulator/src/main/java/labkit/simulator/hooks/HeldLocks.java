@@ -11,15 +11,15 @@ public final class HeldLocks {
 
   private static final Object[] NO_LOCKS = {};
 
-  final Actor actor; // the thread
+  final ThreadDescriptor owner; // the thread
 
   /** In acquisition order, most recent last. */
   private final List<Object> locks = new ArrayList<>(2);
 
   private @Nullable AccessContext cachedContext;
 
-  public HeldLocks(Actor actor) {
-    this.actor = actor;
+  public HeldLocks(ThreadDescriptor owner) {
+    this.owner = owner;
   }
 
   public void add(Object lock) {
@@ -60,7 +60,7 @@ public final class HeldLocks {
   /** A snapshot of the thread and its locks, for race reports. */
   AccessContext context() {
     if (cachedContext == null) {
-      cachedContext = new AccessContext(actor, locks.isEmpty() ? NO_LOCKS : locks.toArray());
+      cachedContext = new AccessContext(owner, locks.isEmpty() ? NO_LOCKS : locks.toArray());
     }
     return cachedContext;
   }

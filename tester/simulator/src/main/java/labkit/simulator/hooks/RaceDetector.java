@@ -38,7 +38,7 @@ public final class RaceDetector {
           Access.class,
           AccessContext.class,
           AccessSite.class,
-          Actor.class,
+          ThreadDescriptor.class,
           ArrayHooks.class,
           CollectionHooks.class,
           DataRace.class,
@@ -160,7 +160,7 @@ public final class RaceDetector {
    * <p>Synchronizing with the new thread then appears to synchronize with the dead one too. That
    * can hide a race with a very old access, but never invents one.
    */
-  @Nullable ThreadState takeReusableSlot() {
+  @Nullable ThreadState pollReusableDeadThread() {
     return deadThreads.size() > SLOT_REUSE_DELAY ? deadThreads.removeFirst() : null;
   }
 
@@ -240,7 +240,7 @@ public final class RaceDetector {
                 container == null ? "" : container.getClass().getSimpleName(),
                 index,
                 side(first, stacks.stackOf(variable, first)),
-                side(second, DataRace.Stack.now(second.context().actor()))));
+                side(second, DataRace.Stack.now(second.context().thread()))));
       }
     } finally {
       running = thread;

@@ -54,7 +54,7 @@ public final class ThreadState {
     this.detector = detector;
     runBits = (long) detector.runNumber << RUN_SHIFT; // the run's high bits overflow harmlessly
     this.heldLocks = heldLocks;
-    ThreadState predecessor = detector.takeReusableSlot();
+    ThreadState predecessor = detector.pollReusableDeadThread();
     slot = predecessor == null ? detector.slotCount++ : predecessor.slot;
     time = predecessor == null ? 1 : predecessor.time + 1;
     inheritedClock = predecessor == null ? VectorClock.EMPTY : predecessor.clock;

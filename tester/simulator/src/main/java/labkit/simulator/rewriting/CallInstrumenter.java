@@ -25,13 +25,14 @@ final class CallInstrumenter {
   private static final String NO_FIELD = "";
 
   private static final Set<String> LIST_MUTATORS =
-      CollectionMethods.words("sort reverse shuffle swap addAll fill rotate replaceAll");
+      CollectionMethods.setOfWords("sort reverse shuffle swap addAll fill rotate replaceAll");
   private static final Set<String> COLLECTION_READERS =
-      CollectionMethods.words("min max frequency binarySearch disjoint indexOfSubList enumeration");
+      CollectionMethods.setOfWords(
+          "min max frequency binarySearch disjoint indexOfSubList enumeration");
   private static final Set<String> ARRAY_WRITERS =
-      CollectionMethods.words("fill sort setAll parallelSort parallelPrefix parallelSetAll");
+      CollectionMethods.setOfWords("fill sort setAll parallelSort parallelPrefix parallelSetAll");
   private static final Set<String> ARRAY_READERS =
-      CollectionMethods.words(
+      CollectionMethods.setOfWords(
           "copyOf copyOfRange equals hashCode toString stream binarySearch compare mismatch");
 
   private static final Set<String> COPY_CONSTRUCTOR_PARAMETERS =

@@ -85,7 +85,7 @@ final class ClassFiles {
    * A class file parser that resolves superclasses without loading them, since loading is unsafe in
    * the middle of another class's load.
    */
-  static ClassFile withHierarchyOf(ClassLoader loader) {
+  static ClassFile parserFor(ClassLoader loader) {
     ClassHierarchyResolver resolver =
         ClassHierarchyResolver.ofResourceParsing(loader)
             .orElse(ClassHierarchyResolver.defaultResolver());
@@ -100,7 +100,7 @@ final class ClassFiles {
    * standalone mode ({@code @SimulatedTest}). A custom loader's classes need no reset, because the
    * loader itself is created during a run.
    */
-  boolean areResetLazily() {
+  boolean resetsStaticsOnFirstUse() {
     return Standalone.isOn() && loader.equals(ClassLoader.getSystemClassLoader());
   }
 

@@ -51,7 +51,7 @@ public final class ClassRewriter implements ClassTransform {
   /** Rewrites a class, dropping optional hooks if a method would exceed the JVM's size limit. */
   public static byte[] rewrite(
       byte[] bytes, ClassLoader loader, RaceInstrumentation instrumentation) {
-    ClassFile classFile = ClassFiles.withHierarchyOf(loader);
+    ClassFile classFile = ClassFiles.parserFor(loader);
     ClassModel model = classFile.parse(bytes);
     IllegalArgumentException tooLarge = null;
     for (HookLevel hookLevel : HookLevel.values()) {
@@ -165,7 +165,7 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   private void rewriteBody(CodeBuilder code, CodeModel original, MethodModel method) {
-    if (type.classes().areResetLazily()) {
+    if (type.classes().resetsStaticsOnFirstUse()) {
       initializerGuards(method).guardEntry(code);
     }
     for (KitMethod kitMethod : KitMethod.values()) {
@@ -228,7 +228,8 @@ public final class ClassRewriter implements ClassTransform {
     CodeTransform base =
         CodeTransform.ofStateful(() -> new InstructionRewriter(type, methodReferences));
     return raceInstrumenter.withHooks(
-        type.classes().areResetLazily() ? initializerGuards(method).andThen(base) : base, method);
+        type.classes().resetsStaticsOnFirstUse() ? initializerGuards(method).andThen(base) : base,
+        method);
   }
 
   private InitializerGuards initializerGuards(MethodModel method) {

@@ -25,14 +25,14 @@ final class CollectionMethods {
   }
 
   private static final Set<String> STRUCTURE_READERS =
-      words(
+      setOfWords(
           "size isEmpty hasNext iterator listIterator descendingIterator values keySet entrySet"
               + " subList containsKey firstKey lastKey headMap tailMap subMap headSet tailSet"
               + " subSet descendingMap descendingSet descendingKeySet navigableKeySet reversed"
               + " length floorKey ceilingKey higherKey lowerKey first last");
 
   private static final Set<String> MUTATORS =
-      words(
+      setOfWords(
           "addAll putAll removeAll removeIf retainAll clear sort replaceAll compute"
               + " computeIfAbsent computeIfPresent merge push pop addFirst addLast removeFirst"
               + " removeLast flip ensureCapacity trimToSize append insert delete deleteCharAt"
@@ -40,26 +40,26 @@ final class CollectionMethods {
 
   /** Methods that count as writes only if they change the size. */
   private static final Set<String> CONDITIONAL_MUTATORS =
-      words(
+      setOfWords(
           "add remove putIfAbsent poll pollFirst pollLast offer offerFirst offerLast"
               + " pollFirstEntry pollLastEntry removeFirstOccurrence removeLastOccurrence");
 
   /** Read-only methods of concurrent maps. Any other method is treated as a write. */
   private static final Set<String> MAP_READERS =
-      words(
+      setOfWords(
           "get getOrDefault containsKey containsValue contains size isEmpty mappingCount keySet"
               + " values entrySet iterator hasNext next getValue getKey forEach stream firstKey"
               + " lastKey firstEntry lastEntry floorKey ceilingKey headMap tailMap subMap");
 
   private static final Set<String> VIEW_METHODS =
-      words(
+      setOfWords(
           "iterator listIterator values keySet entrySet subList headMap tailMap subMap headSet"
               + " tailSet subSet descendingMap descendingSet descendingKeySet navigableKeySet"
               + " descendingIterator reversed spliterator stream elements keys");
 
   /** Stream methods that do not read the elements yet. */
   private static final Set<String> INTERMEDIATE_OPERATIONS =
-      words(
+      setOfWords(
           "filter map mapToInt mapToLong mapToDouble mapToObj flatMap flatMapToInt flatMapToLong"
               + " flatMapToDouble mapMulti mapMultiToInt mapMultiToLong mapMultiToDouble distinct"
               + " sorted peek limit skip takeWhile dropWhile boxed asLongStream asDoubleStream"
@@ -67,20 +67,20 @@ final class CollectionMethods {
 
   /** Apart from these and the Optionals, a class directly in java.util counts as a collection. */
   private static final Set<String> NON_COLLECTIONS =
-      words(
+      setOfWords(
           "Objects Timer TimerTask UUID Random SplittableRandom Scanner Locale Date Calendar"
               + " Formatter StringJoiner Comparator Base64 StringTokenizer Map$Entry"
               + " AbstractMap$SimpleEntry AbstractMap$SimpleImmutableEntry Base64$Encoder"
               + " Base64$Decoder Arrays Collections Currency Properties HexFormat");
 
   private static final Set<String> MAYBE_CONCURRENT_TYPES =
-      words(
+      setOfWords(
           "Map SortedMap NavigableMap SequencedMap AbstractMap Collection Set SortedSet"
               + " NavigableSet AbstractSet Iterator Map$Entry");
 
   private CollectionMethods() {}
 
-  static Set<String> words(String text) {
+  static Set<String> setOfWords(String text) {
     return Set.of(text.split(" "));
   }
 

@@ -14,7 +14,7 @@ public record FailedInitializer(String className, Throwable thrown) {
   static FailedInitializer of(String className, LinkageError error) {
     Throwable cause = error instanceof ExceptionInInitializerError ? error.getCause() : null;
     return new FailedInitializer(
-        className, RemoteThrowable.sanitize(cause == null ? error : cause));
+        className, RemoteThrowable.safeToPrint(cause == null ? error : cause));
   }
 
   /** Whether the class comes from one of the solution's jars. */

@@ -173,7 +173,7 @@ final class HookedCalls {
 
   private static Optional<Hook> replacement(
       ClassFiles classes, ClassDesc owner, String name, MethodTypeDesc type, boolean isStatic) {
-    if (isStatic && owner.equals(ConstantDescs.CD_Class) && classes.areResetLazily()) {
+    if (isStatic && owner.equals(ConstantDescs.CD_Class) && classes.resetsStaticsOnFirstUse()) {
       return HookEmitter.find(name, type); // Class.forName must rerun the static initializer
     }
     if (isStatic) {

@@ -34,7 +34,7 @@ public final class JdkRewriter {
 
   /** Individual classes that use a clock, a thread, randomness, a monitor or a socket. */
   private static final Set<String> OTHER_CLASSES =
-      CollectionMethods.words(
+      CollectionMethods.setOfWords(
           "java/io/PrintStream java/io/PrintWriter java/lang/Thread"
               + " java/lang/Thread$ThreadIdentifiers java/lang/VirtualThread java/lang/ref/Cleaner"
               + " java/security/SecureRandom java/util/Calendar java/util/Date"
@@ -45,7 +45,7 @@ public final class JdkRewriter {
 
   /** Classes that call hashCode() on their arguments or elements. */
   private static final Set<String> HASHING_CLASSES =
-      CollectionMethods.words(
+      CollectionMethods.setOfWords(
           "java/lang/Enum java/lang/Object java/util/AbstractList"
               + " java/util/AbstractMap$SimpleEntry java/util/AbstractMap$SimpleImmutableEntry"
               + " java/util/AbstractSet java/util/ArrayList java/util/Arrays java/util/EnumMap"
@@ -90,7 +90,7 @@ public final class JdkRewriter {
   }
 
   public static byte[] rewrite(byte[] bytes) {
-    ClassFile classFile = ClassFiles.withHierarchyOf(ClassLoader.getSystemClassLoader());
+    ClassFile classFile = ClassFiles.parserFor(ClassLoader.getSystemClassLoader());
     ClassModel model = classFile.parse(bytes);
     String owner = model.thisClass().asInternalName();
     return classFile.transformClass(

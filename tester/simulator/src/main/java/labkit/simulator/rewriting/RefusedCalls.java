@@ -100,7 +100,7 @@ final class RefusedCalls {
    * If one of them opens a socket, {@link MethodEntryPatch} still refuses that.
    */
   private static final Set<String> PERMITTED_STANDALONE =
-      CollectionMethods.words(
+      CollectionMethods.setOfWords(
           "java/lang/ProcessHandle java/lang/ref/Cleaner java/lang/ref/PhantomReference"
               + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference"
               + " java/lang/ref/WeakReference java/net/NetworkInterface java/net/URL"

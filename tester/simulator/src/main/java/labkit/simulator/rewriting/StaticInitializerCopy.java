@@ -53,7 +53,7 @@ final class StaticInitializerCopy {
     this.type = type;
     model = type.model();
     lazyResetId =
-        type.classes().areResetLazily()
+        type.classes().resetsStaticsOnFirstUse()
             ? OptionalInt.of(InitializerHooks.idOf(type.name()))
             : OptionalInt.empty();
     self = model.thisClass().asSymbol();

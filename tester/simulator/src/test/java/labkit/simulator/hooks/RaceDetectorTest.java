@@ -56,7 +56,8 @@ class RaceDetectorTest {
   }
 
   private static ThreadState newThread(@Nullable ThreadState parent, int number) {
-    return requireNonNull(RaceDetector.onThreadStart(parent, new HeldLocks(new TestActor(number))));
+    return requireNonNull(
+        RaceDetector.onThreadStart(parent, new HeldLocks(new FakeThread(number))));
   }
 
   private int start(int parent) {
@@ -220,8 +221,8 @@ class RaceDetectorTest {
     DataRace race = RaceDetector.races().getFirst();
     assertThat(race.first().access().kind()).isEqualTo(Access.Kind.WRITE);
     assertThat(race.second().access().kind()).isEqualTo(Access.Kind.READ);
-    assertThat(race.first().access().context().actor().number()).isZero();
-    assertThat(race.second().access().context().actor().number()).isOne();
+    assertThat(race.first().access().context().thread().number()).isZero();
+    assertThat(race.second().access().context().thread().number()).isOne();
     assertThat(race.key().field()).isEqualTo("v7");
   }
 
@@ -234,7 +235,8 @@ class RaceDetectorTest {
     acquire(3, 0);
     access(3, 1, true); // ordered after the first reader only
     assertThat(racyVariables()).containsExactly(1);
-    assertThat(RaceDetector.races().getFirst().first().access().context().actor().number()).isOne();
+    assertThat(RaceDetector.races().getFirst().first().access().context().thread().number())
+        .isOne();
   }
 
   @Test

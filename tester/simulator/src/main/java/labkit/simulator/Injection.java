@@ -7,7 +7,7 @@ import java.util.Locale;
  * default; see {@link Choices}. Scheduling a thread out of turn counts as a delay.
  *
  * @param drawIndex its position among the run's injections, including those that {@link
- *     AllowedChoices} turned off
+ *     AllowedInjections} turned off
  * @param id a hash of the thread or simulated machine, the kind and a per-kind counter; independent
  *     of the seed
  * @param value the chosen value, in the unit of its kind
@@ -16,7 +16,7 @@ import java.util.Locale;
  * @param place the thread's source location, or empty
  * @param rpc the RPC concerned, or empty
  */
-public record AdverseChoice(
+public record Injection(
     long drawIndex,
     long id,
     ChoiceKind kind,

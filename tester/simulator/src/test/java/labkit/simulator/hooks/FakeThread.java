@@ -3,9 +3,9 @@ package labkit.simulator.hooks;
 import java.util.OptionalInt;
 
 /** A fake thread. */
-public record TestActor(int number, OptionalInt server) implements Actor {
+public record FakeThread(int number, OptionalInt server) implements ThreadDescriptor {
 
-  TestActor(int number) {
+  FakeThread(int number) {
     this(number, OptionalInt.empty());
   }
 

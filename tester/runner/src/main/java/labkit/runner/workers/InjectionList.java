@@ -6,45 +6,45 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
-import labkit.simulator.AdverseChoice;
-import labkit.simulator.AllowedChoices;
+import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
+import labkit.simulator.Injection;
 
 /**
  * Parses and formats the {@code ONLY=} option, which limits the faults and delays that the
  * simulator injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as
  * {@code 1B2K9,3QZ}.
  */
-public final class ChoiceList {
+public final class InjectionList {
 
   /** Injects nothing. */
   public static final String NONE = "none";
 
   private static final int RADIX = Character.MAX_RADIX;
 
-  private ChoiceList() {}
+  private InjectionList() {}
 
-  public static String format(List<AdverseChoice> injections) {
+  public static String format(List<Injection> injections) {
     return injections.stream()
         .map(injection -> Long.toUnsignedString(injection.id(), RADIX).toUpperCase(Locale.ROOT))
         .collect(Collectors.joining(","));
   }
 
   /** An empty value allows everything. IDs are uppercase, and have up to 13 digits (64 bits). */
-  public static AllowedChoices parse(String value) {
+  public static AllowedInjections parse(String value) {
     String text = value.strip();
     if (text.isEmpty()) {
-      return AllowedChoices.ALL;
+      return AllowedInjections.ALL;
     }
     if (text.equals(NONE)) {
-      return AllowedChoices.NONE;
+      return AllowedInjections.NONE;
     }
     List<String> words = Arrays.stream(text.split(",", -1)).map(String::strip).toList();
     return words.stream().allMatch(word -> word.matches("[0-9A-Z]{1,13}"))
-        ? new AllowedChoices.Only(
-            words.stream().map(ChoiceList::parseId).collect(Collectors.toSet()))
-        : new AllowedChoices.Kinds(
-            words.stream().map(ChoiceList::parseKind).collect(Collectors.toSet()));
+        ? new AllowedInjections.Only(
+            words.stream().map(InjectionList::parseId).collect(Collectors.toSet()))
+        : new AllowedInjections.Kinds(
+            words.stream().map(InjectionList::parseKind).collect(Collectors.toSet()));
   }
 
   private static long parseId(String word) {

@@ -18,7 +18,7 @@ import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
 
 /** Collects warnings about deadlocks, busy loops, locks held across RPCs and unsupported calls. */
-final class FindingCollector {
+final class WarningCollector {
 
   private static final long CHECK_INTERVAL_NANOS = 1_000_000_000;
   private static final int MAX_REPORTED_PER_KIND = 5;
@@ -36,19 +36,19 @@ final class FindingCollector {
   private Optional<Event.Warned> suspectedDeadlock = Optional.empty();
   private Optional<Event.Warned> deadlock = Optional.empty();
 
-  FindingCollector(Scheduler scheduler) {
+  WarningCollector(Scheduler scheduler) {
     this.scheduler = scheduler;
   }
 
   /** Records the exception, which the code under test may swallow, and returns it for throwing. */
-  NotSimulatedException recordRefusal(NotSimulatedException exception) {
+  NotSimulatedException recordUnsupportedCall(NotSimulatedException exception) {
     if (unsupportedCalls.size() < MAX_REPORTED_PER_KIND) {
       unsupportedCalls.add(String.valueOf(exception.getMessage()));
     }
     return exception;
   }
 
-  Set<String> refusals() {
+  Set<String> unsupportedCalls() {
     return Collections.unmodifiableSet(unsupportedCalls);
   }
 
@@ -56,7 +56,7 @@ final class FindingCollector {
     if (holdsUserLock(thread)) {
       recordLockHeldAcross(
           "an RPC at %s, which blocks other threads until the call returns"
-              .formatted(thread.place()));
+              .formatted(thread.userCodeLocation()));
     }
   }
 
@@ -65,7 +65,7 @@ final class FindingCollector {
       recordLockHeldAcross(
           ("a send to the ApplyChannel at %s, which blocks other threads until the"
                   + " service receives the message")
-              .formatted(thread.place()));
+              .formatted(thread.userCodeLocation()));
     }
   }
 
@@ -83,7 +83,7 @@ final class FindingCollector {
       recordLockHeldAcross(
           ("an RPC at %s that %s makes on the holder's behalf, which blocks other"
                   + " threads until the call returns")
-              .formatted(woken.place(), waker));
+              .formatted(woken.userCodeLocation(), waker));
     }
   }
 
@@ -92,18 +92,19 @@ final class FindingCollector {
   }
 
   private void recordLockHeldAcross(String call) {
-    locksAcrossRpcs.add(finding(Event.Warning.LOCK_ACROSS_RPC, "a lock is held across " + call));
+    locksAcrossRpcs.add(warning(Event.Warning.LOCK_ACROSS_RPC, "a lock is held across " + call));
   }
 
   void recordBusyLoop(SimulatedThread thread) {
     if (!busyLoops.containsKey(thread)) {
       busyLoops.put(
           thread,
-          finding(
+          warning(
               Event.Warning.BUSY_LOOP,
               "busy loop: ",
               thread.asServerThread(),
-              " at %s spins without sleeping or waiting on a condition".formatted(thread.place())));
+              " at %s spins without sleeping or waiting on a condition"
+                  .formatted(thread.userCodeLocation())));
     }
   }
 
@@ -140,7 +141,7 @@ final class FindingCollector {
   }
 
   /** Explains a lack of progress: a deadlock, a busy loop, or a blocked lock holder. */
-  Optional<Event.Warned> stallCause() {
+  Optional<Event.Warned> noProgressCause() {
     return currentDeadlock()
         .or(() -> busyLoops.values().stream().findFirst())
         .or(() -> locksAcrossRpcs.stream().findFirst().filter(_ -> !blockedHolders().isEmpty()))
@@ -184,7 +185,7 @@ final class FindingCollector {
         return describeBlockedReceiver(holder, wait.waiter());
       }
     }
-    return finding(
+    return warning(
         Event.Warning.LOCK_IN_DEMAND,
         holder.asServerThread(),
         "%s holds a lock that is blocking %s: %s"
@@ -203,7 +204,7 @@ final class FindingCollector {
       SimulatedThread receiver, SimulatedThread sender) {
     String call =
         UserCode.outermostRaftMethod(receiver.stackTrace()).map(" in %s()"::formatted).orElse("");
-    return finding(
+    return warning(
         Event.Warning.LOCK_IN_DEMAND,
         sender.asServerThread(),
         sender.locationSuffix() + " waits for ",
@@ -212,7 +213,7 @@ final class FindingCollector {
             .formatted(call, receiver.locationSuffix()));
   }
 
-  static Event.Warned finding(Event.Warning kind, Object... parts) {
+  static Event.Warned warning(Event.Warning kind, Object... parts) {
     return new Event.Warned(kind, ThreadSentence.of(parts), List.of());
   }
 }

@@ -7,22 +7,22 @@ import java.util.Set;
  * defaults. Minimization uses this to find the injections that a failure needs.
  */
 @SuppressWarnings("ClassInitializationDeadlock") // the records have no static initializers
-public sealed interface AllowedChoices {
+public sealed interface AllowedInjections {
 
   /** The seed's normal run. */
-  record All() implements AllowedChoices {}
+  record All() implements AllowedInjections {}
 
   /** A run in which every choice takes its default. */
-  record None() implements AllowedChoices {}
+  record None() implements AllowedInjections {}
 
-  record Kinds(Set<ChoiceKind> kinds) implements AllowedChoices {
+  record Kinds(Set<ChoiceKind> kinds) implements AllowedInjections {
 
     public Kinds {
       kinds = Set.copyOf(kinds);
     }
   }
 
-  record Only(Set<Long> ids) implements AllowedChoices {
+  record Only(Set<Long> ids) implements AllowedInjections {
 
     public Only {
       ids = Set.copyOf(ids);
@@ -30,10 +30,10 @@ public sealed interface AllowedChoices {
   }
 
   /** Only the first {@code count} injections of the run. */
-  record Prefix(long count) implements AllowedChoices {}
+  record Prefix(long count) implements AllowedInjections {}
 
-  AllowedChoices ALL = new All();
-  AllowedChoices NONE = new None();
+  AllowedInjections ALL = new All();
+  AllowedInjections NONE = new None();
 
   /** {@code drawIndex} is the number of injections drawn earlier in the run, allowed or not. */
   default boolean allows(long drawIndex, long id, ChoiceKind kind) {

@@ -1,7 +1,7 @@
 package labkit.simulator;
 
 /** How much a run records about each injected fault or delay. */
-public enum ChoiceRecordingLevel {
+public enum InjectionRecordingLevel {
   NONE,
   /** Omits thread names and source locations, which are expensive to collect. */
   IDS,

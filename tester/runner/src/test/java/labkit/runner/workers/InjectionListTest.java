@@ -5,49 +5,49 @@ import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException
 
 import java.util.List;
 import java.util.Set;
-import labkit.simulator.AdverseChoice;
-import labkit.simulator.AllowedChoices;
+import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
+import labkit.simulator.Injection;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The syntax of ONLY. */
-class ChoiceListTest {
+class InjectionListTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, -1, 35, 36, Long.MAX_VALUE, Long.MIN_VALUE})
   void roundTripsChoiceIds(long id) {
-    AdverseChoice choice = new AdverseChoice(3, id, ChoiceKind.YIELD, 1, 2, "", "", "");
+    Injection choice = new Injection(3, id, ChoiceKind.YIELD, 1, 2, "", "", "");
 
-    assertThat(ChoiceList.parse(ChoiceList.format(List.of(choice))))
-        .isEqualTo(new AllowedChoices.Only(Set.of(id)));
+    assertThat(InjectionList.parse(InjectionList.format(List.of(choice))))
+        .isEqualTo(new AllowedInjections.Only(Set.of(id)));
   }
 
   @Test
   void parsesKindNames() {
-    assertThat(ChoiceList.parse(" lost-reply, yield"))
-        .isEqualTo(new AllowedChoices.Kinds(Set.of(ChoiceKind.LOST_REPLY, ChoiceKind.YIELD)));
+    assertThat(InjectionList.parse(" lost-reply, yield"))
+        .isEqualTo(new AllowedInjections.Kinds(Set.of(ChoiceKind.LOST_REPLY, ChoiceKind.YIELD)));
   }
 
   @Test
   void parsesEmptyAsAllAndNoneAsNone() {
-    assertThat(ChoiceList.parse("")).isEqualTo(AllowedChoices.ALL);
-    assertThat(ChoiceList.parse("none")).isEqualTo(AllowedChoices.NONE);
+    assertThat(InjectionList.parse("")).isEqualTo(AllowedInjections.ALL);
+    assertThat(InjectionList.parse("none")).isEqualTo(AllowedInjections.NONE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"yeld", "none,yield", "a1", ",", "YIELD,yield"})
   void rejectsUnknownKindAndListsValidOnes(String typed) {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> ChoiceList.parse(typed))
+        .isThrownBy(() -> InjectionList.parse(typed))
         .withMessageContaining(" order priority yield ");
   }
 
   @Test
   void aNumberThatIsTooLargeIsRefused() {
     assertThatIllegalArgumentException()
-        .isThrownBy(() -> ChoiceList.parse("ZZZZZZZZZZZZZ"))
+        .isThrownBy(() -> InjectionList.parse("ZZZZZZZZZZZZZ"))
         .withMessageContaining("'ZZZZZZZZZZZZZ'");
   }
 }

@@ -3,7 +3,7 @@ package labkit.simulator.hooks;
 import java.util.OptionalInt;
 
 /** A thread, as a race report sees it. */
-public interface Actor {
+public interface ThreadDescriptor {
 
   /** The thread's name, without its server. */
   String name();

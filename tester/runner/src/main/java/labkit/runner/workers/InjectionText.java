@@ -2,8 +2,8 @@ package labkit.runner.workers;
 
 import java.util.Locale;
 import java.util.function.UnaryOperator;
-import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
+import labkit.simulator.Injection;
 
 /**
  * Describes an injected fault or delay to students.
@@ -12,12 +12,12 @@ import labkit.simulator.ChoiceKind;
  * @param template contains {ns}, {ms} or {%} for the chosen value, depending on that value's unit
  * @param plural the name for several of this kind, such as "lost replies"
  */
-record ChoiceText(boolean affectsMessage, String template, String plural) {
+record InjectionText(boolean affectsMessage, String template, String plural) {
 
   private static final double NANOS_PER_S = 1e9;
   private static final double NANOS_PER_MS = 1e6;
 
-  static ChoiceText of(ChoiceKind kind) {
+  static InjectionText of(ChoiceKind kind) {
     return switch (kind) {
       case ORDER -> ofThread("is scheduled ahead of other runnable threads", "thread reorderings");
       case PRIORITY -> ofThread("has its scheduling priority changed", "priority changes");
@@ -43,17 +43,17 @@ record ChoiceText(boolean affectsMessage, String template, String plural) {
     };
   }
 
-  private static ChoiceText ofThread(String text, String plural) {
-    return new ChoiceText(false, text, plural);
+  private static InjectionText ofThread(String text, String plural) {
+    return new InjectionText(false, text, plural);
   }
 
-  private static ChoiceText ofMessage(String text, String plural) {
-    return new ChoiceText(true, text, plural);
+  private static InjectionText ofMessage(String text, String plural) {
+    return new InjectionText(true, text, plural);
   }
 
   /** One line with the time, subject, effect and location. */
-  static String describe(AdverseChoice injection, UnaryOperator<String> describeRpc) {
-    ChoiceText text = of(injection.kind());
+  static String describe(Injection injection, UnaryOperator<String> describeRpc) {
+    InjectionText text = of(injection.kind());
     String effect =
         text.template
             .replace("{ns}", formatMillis(injection.value() / NANOS_PER_MS))
