@@ -13,7 +13,7 @@ import org.apache.commons.text.similarity.LevenshteinDistance;
  * The kinds of line that a lab's scenario scripts may contain.
  *
  * @param lab the lab's name in error messages; empty for {@link #ALL_LABS}
- * @param all the syntax of each kind of line
+ * @param syntaxes the syntax of each kind of line
  */
 public record Grammar(String lab, List<Syntax> syntaxes) {
 

@@ -35,7 +35,9 @@ public abstract sealed class Sandbox implements AutoCloseable
           "build/sim.args",
           KIT_JAR,
           "target/hooks.jar",
+          "target/lab.aot",
           "target/node.aot",
+          "target/sim.aot",
           "target/simulated.classes");
 
   private static final boolean UTF8_FILE_NAMES =

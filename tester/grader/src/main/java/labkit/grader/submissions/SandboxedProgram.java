@@ -1,7 +1,6 @@
 package labkit.grader.submissions;
 
 import java.io.Closeable;
-import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -16,6 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.runner.workers.Jvm;
 
 /**
  * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
@@ -63,20 +63,18 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
    */
   static Result runKitClass(Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes)
       throws IOException {
-    String classPath = Sandbox.KIT_JAR + File.pathSeparator + System.getProperty("java.class.path");
-    List<String> all = Stream.concat(Stream.of("-cp", classPath), arguments.stream()).toList();
     try (var program = new SandboxedProgram(sandbox, sandbox.newFolder(), DEFAULT_CPU_LIMIT)) {
-      return program.run(all, List.of(extraFolder, classes), classes);
+      return program.run(arguments, List.of(extraFolder, classes), classes);
     }
   }
 
-  /** Runs a JVM, and removes the prefix {@code strippedPath} from the paths in its output. */
+  /** Runs a main class, and removes the prefix {@code strippedPath} from paths in its output. */
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
     List<String> command = new ArrayList<>();
     // The shell merges stderr into stdout, which keeps their lines in order.
     command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "java"));
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(JVM_OPTIONS);
+    command.addAll(Jvm.command(JVM_OPTIONS, Jvm.Cache.LAB.options()));
+    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
     command.addAll(arguments);
     for (int attempt = 1; ; attempt++) {
       Result result = runOnce(command, readOnly, strippedPath);

@@ -10,7 +10,7 @@ import labkit.simulator.Injection;
  * still cause it.
  *
  * @param verdict the finding, as a sentence for the user
- * @param choices the faults and delays that the failure needs; empty if none, or too many to list
+ * @param injections the faults and delays that the failure needs; empty if none, or too many to list
  * @param comparisons lines that compare failure rates across seeds
  * @param seed the seed of the run to show: the original, or a simpler run that also fails
  * @param only the only faults to inject in that run, as a {@link InjectionList}; empty for all

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.KitJar;
 import labkit.cluster.ProcessMode.Which;
+import labkit.runner.workers.Jvm.Cache;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Simulation;
 
@@ -48,15 +49,12 @@ public final class WorkerCommand {
       // This worker keeps events for the timeline. With a smaller young generation, the collector
       // would copy them repeatedly.
       flags.add("-Xmn300m");
-    } else {
-      if (setup.processes().which() != Which.NONE) {
-        flags.add(NO_OPTIMIZING_JIT);
-      }
-      if (extraOptions.isEmpty()) {
-        flags.addAll(Jvm.Cache.RUN.options());
-      }
+    } else if (setup.processes().which() != Which.NONE) {
+      flags.add(NO_OPTIMIZING_JIT);
     }
-    flags.addAll(extraOptions);
+    // Extra options attach a debugger or record a cache, and neither works with a cache in use.
+    Cache cache = setup.simulation() == null ? Cache.RUN : Cache.SIM;
+    flags.addAll(extraOptions.isEmpty() ? cache.options() : extraOptions);
     return command(flags, classPath);
   }
 
@@ -77,6 +75,7 @@ public final class WorkerCommand {
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
     flags.addAll(FAST_WARM_UP);
+    flags.addAll(Cache.SIM.options());
     // Only a debugger needs to be told about every switch between virtual threads.
     flags.add("-XX:-DoJVMTIVirtualThreadTransitions");
     return command(flags, classPath);
@@ -84,7 +83,7 @@ public final class WorkerCommand {
 
   /** For a real-time worker whose servers run as separate processes. */
   public static List<String> forProcessMode(String classPath, String serverLaunchOption) {
-    List<String> flags = new ArrayList<>(Jvm.Cache.RUN.options());
+    List<String> flags = new ArrayList<>(Cache.RUN.options());
     flags.addAll(List.of(NO_OPTIMIZING_JIT, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption));
     return command(flags, classPath);
   }
