@@ -13,6 +13,7 @@ import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.Worker;
@@ -27,12 +28,14 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static final Worker.Listener NO_OP_LISTENER = new Worker.Listener() {};
 
   static SandboxedWorker start(
-      Sandbox sandbox, String classPath, String testClass, RunLimits limits)
+      Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
       throws IOException, Worker.NotStartedException {
     // The shell merges stderr into stdout.
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
     command.addAll(
-        WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb()));
+        WorkerCommand.withJit(
+            jit,
+            WorkerCommand.forSweep(WorkerSetup.RaceDetection.OFF, classPath, limits.heapMb())));
     Process process =
         sandbox.start(
             command,

@@ -17,6 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile.Finding;
@@ -35,6 +36,7 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.SubmissionPreparation;
+import labkit.runner.workers.Jit;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -199,6 +201,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     String test = batch.test().name();
     String classPath = classPath(batch.raft());
+    runner.setJit(jitFor(batch));
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
@@ -219,6 +222,16 @@ final class SubmissionGrader implements WorkQueue.JobSource {
               : OptionalInt.empty();
     }
     leaveBatch(batch);
+  }
+
+  /** A worker that starts for this batch is likely to run the rest of its test class, too. */
+  private synchronized Jit jitFor(SeedBatch batch) {
+    long runs =
+        Stream.concat(Stream.of(batch), waiting.stream())
+            .filter(other -> testClass(other).equals(testClass(batch)))
+            .mapToLong(other -> other.test().seeds())
+            .sum();
+    return Jit.forRuns(runs, testClass(batch));
   }
 
   private synchronized Claims claims(SeedBatch batch) {

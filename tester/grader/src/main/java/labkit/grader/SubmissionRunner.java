@@ -18,6 +18,7 @@ import labkit.grader.submissions.InvalidatesStoredRunsIfChanged;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.execution.Failure;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -58,6 +59,11 @@ final class SubmissionRunner implements AutoCloseable {
 
   private record RunRequest(
       String classPath, String testClass, Task task, RunResultConverter converter) {}
+
+  /** Sets the JIT options of the workers that start from now on, except for determinism checks. */
+  void setJit(Jit jit) {
+    mainWorker.jit = jit;
+  }
 
   /**
    * Runs one seed. Repeats the run after a crash, and occasionally to check determinism.
@@ -141,6 +147,7 @@ final class SubmissionRunner implements AutoCloseable {
   /** A reusable worker and its sandbox. */
   private final class CachedWorker {
 
+    private Jit jit = Jit.QUICK;
     private String classPath = "";
     private String testClass = "";
     private volatile @Nullable SandboxedWorker worker;
@@ -237,7 +244,8 @@ final class SubmissionRunner implements AutoCloseable {
       try {
         Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
         sandbox = opened;
-        SandboxedWorker started = SandboxedWorker.start(opened, newClassPath, newTestClass, limits);
+        SandboxedWorker started =
+            SandboxedWorker.start(opened, newClassPath, newTestClass, limits, jit);
         worker = started;
         classPath = newClassPath;
         testClass = newTestClass;

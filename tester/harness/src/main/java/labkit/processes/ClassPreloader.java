@@ -15,9 +15,15 @@ import raft.Persister;
  */
 final class ClassPreloader {
 
+  /** The system property that turns preloading off, for a machine with no idle cores. */
+  static final String OFF_PROPERTY = "nodes.lazy";
+
   private ClassPreloader() {}
 
   static void run() {
+    if (Boolean.getBoolean(OFF_PROPERTY)) {
+      return;
+    }
     // These calls have no effect except to initialize the kit's classes.
     Thread.ofVirtual().start(new Persister()::readRaftState);
     new ApplyChannel().close();

@@ -80,8 +80,11 @@ public final class NodeCommand {
         flags, orderForStartup(System.getProperty("java.class.path")), NodeMain.class);
   }
 
+  /** A node's command for the grader, which keeps every core busy. */
   public static List<String> withClassPath(String classPath) {
-    return javaCommand(cacheFlags(), orderForStartup(classPath), NodeMain.class);
+    List<String> flags = new ArrayList<>(cacheFlags());
+    flags.add("-D" + ClassPreloader.OFF_PROPERTY + "=true");
+    return javaCommand(flags, orderForStartup(classPath), NodeMain.class);
   }
 
   private static List<String> cacheFlags() {

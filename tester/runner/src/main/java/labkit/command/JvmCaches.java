@@ -32,7 +32,7 @@ import labkit.solution.SolutionRejectedException;
  * classes rewritten for simulation. They depend on the JDK, so each machine records its own after
  * the first run.
  */
-record JvmCaches(ProjectLayout project) {
+public record JvmCaches(ProjectLayout project) {
 
   private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
@@ -81,8 +81,8 @@ record JvmCaches(ProjectLayout project) {
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
    * this one. An empty {@code AOT=} turns this off.
    */
-  static void recordInBackground(Variables variables) {
-    if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
+  public static void recordInBackground(Map<String, String> variables) {
+    if (variables.getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
     }
     List<String> command = labCommand(List.of(), List.of("record-caches"));
@@ -165,14 +165,15 @@ record JvmCaches(ProjectLayout project) {
     // The "@cp" lines index constant pools, which differ in the classes that were rewritten.
     List<String> lines = Files.readAllLines(classList());
     Files.write(classList(), lines.stream().filter(line -> !line.startsWith("@cp")).toList());
-    run(Jvm.command(
-        List.of(
-            "-Xshare:dump",
-            "-XX:+UseSerialGC",
-            "-XX:SharedClassListFile=" + classList(),
-            "-XX:SharedArchiveFile=" + temporaryFile(Cache.SIM),
-            "-Xbootclasspath/a:" + KitJar.path().resolveSibling("hooks.jar").toAbsolutePath()),
-        List.of("-cp", kitClassPath())));
+    run(
+        Jvm.command(
+            List.of(
+                "-Xshare:dump",
+                "-XX:+UseSerialGC",
+                "-XX:SharedClassListFile=" + classList(),
+                "-XX:SharedArchiveFile=" + temporaryFile(Cache.SIM),
+                "-Xbootclasspath/a:" + KitJar.path().resolveSibling("hooks.jar").toAbsolutePath()),
+            List.of("-cp", kitClassPath())));
   }
 
   private boolean tryLock() throws IOException {

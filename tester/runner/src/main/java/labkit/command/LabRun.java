@@ -86,7 +86,7 @@ record LabRun(
 
           @Override
           public void beforeExit() {
-            JvmCaches.recordInBackground(variables);
+            JvmCaches.recordInBackground(variables.values());
           }
         });
   }

@@ -48,7 +48,8 @@ final class WorkerPool implements TestPool {
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.maxWorkers()) : Jit.QUICK;
+    long runsPerWorker = runs.size() / flags.maxWorkers();
+    Jit jit = flags.isSweep() ? Jit.forRuns(runsPerWorker, flags.testClass) : Jit.QUICK;
     boolean isFirstReused = jit == Jit.QUICK; // other JIT options need a new JVM
     if (!isFirstReused) {
       first.close();

@@ -41,8 +41,9 @@ class FlagsTest {
 
   @Test
   void workersWithMoreRunsInvestMoreInCompiling() {
-    assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forRuns))
+    assertThat(Stream.of(1, 199, 200, 1_000_000).map(runs -> Jit.forRuns(runs, "raft.RaftTest")))
         .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
+    assertThat(Jit.forRuns(70, "raft.TortureTest")).isEqualTo(Jit.LIGHT);
 
     assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");

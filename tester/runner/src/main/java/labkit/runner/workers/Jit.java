@@ -2,6 +2,7 @@ package labkit.runner.workers;
 
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.Lab;
 
 /**
  * How much CPU time a simulating JVM invests in just-in-time compilation. Faster code only pays off
@@ -40,6 +41,9 @@ public enum Jit {
           "-XX:+UseCountedLoopSafepoints",
           "-XX:LoopStripMiningIter=1000");
 
+  /** A torture test takes about as long as this many of the course's tests. */
+  private static final int TORTURE_RUN_COST = 3;
+
   private final long minRuns;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
@@ -50,9 +54,10 @@ public enum Jit {
     this.tuning = List.of(tuning);
   }
 
-  /** The setting with which one worker finishes this many runs soonest. */
-  public static Jit forRuns(long runs) {
-    return runs >= FULL.minRuns ? FULL : runs >= LIGHT.minRuns ? LIGHT : QUICK;
+  /** The setting with which one worker finishes this many runs of a test class soonest. */
+  public static Jit forRuns(long runs, String testClass) {
+    long cost = Lab.isTortureClass(testClass) ? runs * TORTURE_RUN_COST : runs;
+    return cost >= FULL.minRuns ? FULL : cost >= LIGHT.minRuns ? LIGHT : QUICK;
   }
 
   /** The JVM options, which must come after those in build/sim.args to override them. */
