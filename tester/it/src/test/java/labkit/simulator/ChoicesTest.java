@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import simulated.ChoiceSamples;
 
 /**
- * The simulator can enable any subset of a run's adverse choices: its injected faults and delays.
+ * The simulator can enable any subset of a run's injected faults and delays.
  * Minimization depends on this.
  */
 @Tag("simulated")
