@@ -23,8 +23,10 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.ProjectLayout;
+import labkit.events.TraceLevel;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
+import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.simulator.Fault;
@@ -96,6 +98,14 @@ class FlagsTest {
     assertThat(monitors("raft.TortureTest")).isEqualTo(MonitorMode.ATTACK);
     assertThat(monitors("raft.TortureTest", "-monitors=strict")).isEqualTo(MonitorMode.STRICT);
     assertThat(monitors("raft.TortureTest", "-monitors=explain")).isEqualTo(MonitorMode.EXPLAIN);
+  }
+
+  @Test
+  void strictMonitorsStayOnWhenOnlyResultsAreWanted() {
+    WorkerSetup setup = parse("-monitors=strict -sim").workerSetup().resultsOnly();
+
+    assertThat(setup.monitorMode()).isEqualTo(MonitorMode.STRICT);
+    assertThat(setup.traces()).isEqualTo(TraceLevel.MONITORS_ONLY);
   }
 
   private static MonitorMode monitors(String... typed) {

@@ -139,11 +139,6 @@ public record WorkerSetup(
         List.of());
   }
 
-  private WorkerSetup withScripts(List<ScriptFile> newScripts) {
-    return new WorkerSetup(
-        testClass, monitorMode, traces, topics, artifacts, processes, simulation, newScripts);
-  }
-
   /** The script with this test name; empty if the test is an ordinary method. */
   Optional<ScriptFile> script(String test) {
     return scripts.stream().filter(script -> script.testName().equals(test)).findFirst();
@@ -171,10 +166,18 @@ public record WorkerSetup(
         List.of());
   }
 
-  /** A sweep's setup for the same simulation, which resets the monitor mode to its default. */
+  /** Runs and judges the tests in the same way, but records no more than a sweep does. */
   public WorkerSetup resultsOnly() {
     SimulationSetup current = Objects.requireNonNull(simulation);
-    return forSweep(testClass, current.withoutMinimization(current.runs)).withScripts(scripts);
+    return new WorkerSetup(
+        testClass,
+        monitorMode,
+        monitorMode.sweepTraces(),
+        Set.of(),
+        FailureArtifacts.NONE,
+        ProcessMode.NONE,
+        current.withoutMinimization(current.runs),
+        scripts);
   }
 
   /** For a real-time worker that runs each server and clerk as a separate process. */
