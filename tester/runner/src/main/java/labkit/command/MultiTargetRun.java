@@ -19,7 +19,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
 
   private static final String DEFAULT_SEEDS = "1-20";
 
-  /** Runs the targets until one fails, as make does. Returns the highest exit status. */
+  /** Runs the targets until one fails, as make does. Returns the worst exit status. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
     // Labs whose package the handout provides precompiled are not the student's work.
     Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
@@ -35,7 +35,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
         case "all" -> {
           for (Lab lab : studentLabs) {
             if (status == 0) {
-              status = Math.max(status, runChild(lab.name()));
+              status = runChild(lab.name());
             }
           }
         }
@@ -43,16 +43,21 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
           String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
           for (Lab lab : studentLabs) {
             // Goes on after a failure. The empty assignments clear the user's SEED and RUN.
-            status = Math.max(status, runChild("SEEDS=" + seeds, "SEED=", "RUN=", lab.name()));
+            status = worseStatus(status, runChild("SEEDS=" + seeds, "SEED=", "RUN=", lab.name()));
           }
         }
-        default -> status = Math.max(status, runChild(target));
+        default -> status = runChild(target);
       }
       if (status != 0) {
         return status;
       }
     }
     return 0;
+  }
+
+  /** Windows exit statuses are unsigned, so that of a native crash is negative as an int. */
+  static int worseStatus(int first, int second) {
+    return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }
 
   /** False, with a note, only if the solution lacks a lab that early kits did not have. */
