@@ -21,7 +21,7 @@ public sealed interface Event {
    */
   record Called(int client, int operation, String key, String text) implements Event {
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return key.length() + text.length();
     }
   }
@@ -29,7 +29,7 @@ public sealed interface Event {
   /** An operation returns. The text is its result, formatted for display. */
   record Returned(int operation, Answer answer, String text) implements Event {
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return text.length();
     }
   }
@@ -70,7 +70,7 @@ public sealed interface Event {
     }
 
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return request.bytes().length;
     }
 
@@ -96,8 +96,8 @@ public sealed interface Event {
     }
 
     @Override
-    public int bytes() {
-      return copy.bytes();
+    public int payloadBytes() {
+      return copy.payloadBytes();
     }
 
     @Override
@@ -109,7 +109,7 @@ public sealed interface Event {
   /** The handler returns. Its reply is now in flight, and may still be lost. */
   record Answered(long rpc, int server, MessageJson reply) implements ServerEvent {
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return reply.bytes().length;
     }
 
@@ -249,7 +249,7 @@ public sealed interface Event {
     }
 
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return text.length();
     }
   }
@@ -257,7 +257,7 @@ public sealed interface Event {
   /** A periodic task on a server's executor throws, so it will not run again. */
   record PeriodicTaskFailed(int server, String exception) implements ServerEvent {
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return exception.length();
     }
   }
@@ -265,7 +265,7 @@ public sealed interface Event {
   /** An uncaught exception kills one of a server's threads. */
   record Threw(int server, String exception) implements ServerEvent {
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return exception.length();
     }
   }
@@ -278,7 +278,7 @@ public sealed interface Event {
     }
 
     @Override
-    public int bytes() {
+    public int payloadBytes() {
       return text.length();
     }
   }
@@ -444,7 +444,17 @@ public sealed interface Event {
   }
 
   /** The approximate size of the event's messages and text. */
-  default int bytes() {
+  default int payloadBytes() {
     return 0;
+  }
+
+  /**
+   * The earlier name of {@link #payloadBytes}, which custom labs may use. {@link SnapshotTaken}'s
+   * component of the same name overrides it.
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  default int bytes() {
+    return payloadBytes();
   }
 }

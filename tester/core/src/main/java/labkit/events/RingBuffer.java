@@ -26,9 +26,9 @@ final class RingBuffer {
   }
 
   synchronized void add(RecordedEvent entry) {
-    bytes += entry.event().bytes();
+    bytes += entry.event().payloadBytes();
     while (entries.size() == maxEntries || (bytes > maxBytes && !entries.isEmpty())) {
-      bytes -= entries.removeFirst().event().bytes();
+      bytes -= entries.removeFirst().event().payloadBytes();
       dropped++;
     }
     entries.addLast(entry);

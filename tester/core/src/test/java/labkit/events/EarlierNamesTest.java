@@ -17,6 +17,11 @@ class EarlierNamesTest {
   }
 
   @Test
+  void bytesIsThePayloadSize() {
+    assertThat(new Event.Annotated(0, "four").bytes()).isEqualTo(4);
+  }
+
+  @Test
   void showsSetsTheFailuresHarm() {
     log.shows(Harm.TIME);
     assertThat(log.failureDemonstrates(Harm.TIME)).isTrue();
