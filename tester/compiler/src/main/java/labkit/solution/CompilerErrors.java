@@ -43,7 +43,7 @@ public final class CompilerErrors {
   }
 
   private static String folderOf(MatchResult error) {
-    return error.group(1).replaceFirst("/?[^/]*$", "");
+    return error.group(1).replace('\\', '/').replaceFirst("/?[^/]*$", "");
   }
 
   /**

@@ -41,6 +41,12 @@ class CompilerErrorsTest {
   }
 
   @Test
+  void findsTheFolderInAWindowsPath() {
+    assertThat(CompilerErrors.summarizeForTests(REFERENCE.replace('/', '\\')))
+        .isEqualTo("kvsrv/Lock.java is missing");
+  }
+
+  @Test
   void doesNotReportATypoAsAMissingFile() {
     assertThat(summarize(REFERENCE))
         .isEqualTo("kvsrv/Sample.java:41: error: cannot find symbol: variable Lock");
