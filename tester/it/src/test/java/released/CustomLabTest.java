@@ -3,6 +3,8 @@ package released;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -12,8 +14,10 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.ProjectLayout;
+import labkit.cluster.environment.OperationRecorder;
 import labkit.runner.ShellCommand;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -21,6 +25,9 @@ import ownlab.KitCopy;
 
 /** A lab that an instructor wrote by following a released docs/own-lab.md works with this kit. */
 class CustomLabTest {
+
+  private static final Path NAMES =
+      Path.of("tester/it/src/test/resources/released/custom-lab-names.txt");
 
   @TempDir private Path folder;
 
@@ -43,6 +50,42 @@ class CustomLabTest {
             .run(null, null, null, arguments.toArray(String[]::new));
 
     assertThat(status).isZero();
+  }
+
+  static List<String> releasedNames() throws IOException {
+    return Files.readAllLines(NAMES).stream().filter(line -> !line.startsWith("#")).toList();
+  }
+
+  @ParameterizedTest
+  @MethodSource("releasedNames")
+  void keepsTheNamesThatReleasedLabTestsUse(String line) throws ClassNotFoundException {
+    List<String> words = List.of(line.split(" "));
+    Class<?> type = load(words.getFirst());
+
+    assertThat(Modifier.isPublic(type.getModifiers())).as("%s is public", type).isTrue();
+    assertThat(words.stream().skip(1)).allMatch(publicMembers(type)::contains, "still exists");
+  }
+
+  @Test
+  void operationRecorderStillHasItsEarlierTypes() throws ClassNotFoundException {
+    String earlier = "labkit.cluster.network.OperationRecorder";
+
+    assertThat(load(earlier)).isAssignableFrom(OperationRecorder.class);
+    assertThat(load(earlier + "$Running")).isAssignableFrom(OperationRecorder.Running.class);
+  }
+
+  private static Class<?> load(String name) throws ClassNotFoundException {
+    return Class.forName(name, false, CustomLabTest.class.getClassLoader());
+  }
+
+  private static List<String> publicMembers(Class<?> type) {
+    return Stream.of(
+            Stream.of(type.getFields()).map(Field::getName),
+            Stream.of(type.getConstructors()).map(each -> "new/" + each.getParameterCount()),
+            Stream.of(type.getMethods())
+                .map(each -> each.getName() + "/" + each.getParameterCount()))
+        .flatMap(names -> names)
+        .toList();
   }
 
   @Tag("long")

@@ -63,6 +63,13 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     return isSafetyViolation;
   }
 
+  /** The earlier name of {@link #isSafetyViolation}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public boolean isUnsafe() {
+    return isSafetyViolation();
+  }
+
   /** The failure of a test whose thread was interrupted. Some solutions interrupt every thread. */
   static CheckFailedError interrupted(InterruptedException e) {
     return new CheckFailedError(

@@ -225,6 +225,13 @@ public abstract class LinkedServers {
     return hasBeenPartitioned;
   }
 
+  /** The earlier name of {@link #hasBeenPartitioned}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public boolean haveBeenCut() {
+    return hasBeenPartitioned();
+  }
+
   /** Records a partition event if connectivity has changed and there is or was a partition. */
   final void recordPartition() {
     List<List<Integer>> now = new ArrayList<>();

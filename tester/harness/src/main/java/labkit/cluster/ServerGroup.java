@@ -281,6 +281,13 @@ public final class ServerGroup extends LinkedServers {
     return hasAnyStopped;
   }
 
+  /** The earlier name of {@link #hasAnyCrashed}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public boolean haveCrashed() {
+    return hasAnyCrashed();
+  }
+
   /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */
   public synchronized void hasten(int server, Duration amount) {
     if (instances[server] instanceof SimulatedInstance instance) {

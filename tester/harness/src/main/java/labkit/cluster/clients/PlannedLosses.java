@@ -98,6 +98,13 @@ public final class PlannedLosses implements RequestRelay {
     return repliesReceived;
   }
 
+  /** The earlier name of {@link #repliesReceived}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public int replies() {
+    return repliesReceived();
+  }
+
   /** The server that sent the client's most recent reply. */
   public synchronized String lastAnswered() {
     return lastAnswered;

@@ -12,7 +12,8 @@ import labkit.events.EventLog;
  *
  * <p>Threading: thread-safe.
  */
-public final class OperationRecorder {
+@SuppressWarnings("deprecation") // custom labs may declare variables with the earlier types
+public final class OperationRecorder implements labkit.cluster.network.OperationRecorder {
 
   private final EventLog events;
   private final AtomicInteger nextOperationId;
@@ -27,6 +28,7 @@ public final class OperationRecorder {
   }
 
   /** Records the start of an operation, which the timeline shows with this label. */
+  @Override
   public Running call(String label) {
     return call(takeLane(), label);
   }
@@ -50,13 +52,16 @@ public final class OperationRecorder {
     }
   }
 
-  public record Running(OperationRecorder recorder, int operation, int lane) {
+  public record Running(OperationRecorder recorder, int operation, int lane)
+      implements labkit.cluster.network.OperationRecorder.Running {
 
+    @Override
     public void done(String answer) {
       recorder.returned(this, Event.Answer.DONE, answer);
     }
 
     /** Records a result that proves that the operation was not executed. */
+    @Override
     public void refused(String answer) {
       recorder.returned(this, Event.Answer.REFUSED, answer);
     }

@@ -21,6 +21,7 @@ import labkit.processes.NodePool;
 import labkit.processes.NodeProcess;
 import org.jspecify.annotations.Nullable;
 import raft.ApplyChannel;
+import rsm.RsmPeer;
 
 /**
  * Supplies a cluster with the code under test, either directly or through proxies if the code runs
@@ -48,6 +49,13 @@ public final class ServerPrograms {
   /** Returns {@code local}, or a factory that runs each of the servers in its own process. */
   public static <F> F servers(Class<F> factory, F local, int count) {
     return mode().which() == Which.NONE ? local : inProcesses(factory, FROM_TEST_CLASS, count);
+  }
+
+  /** The earlier form of {@link #servers}, which custom labs may use. */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester") // custom labs do not use Error Prone
+  public static RsmPeer.Factory rsms(RsmPeer.Factory local, int count) {
+    return servers(RsmPeer.Factory.class, local, count);
   }
 
   static <F> F inProcesses(Class<F> factory, byte[] serialized, int count) {
