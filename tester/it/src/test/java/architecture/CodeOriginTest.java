@@ -37,6 +37,7 @@ class CodeOriginTest {
       Set.of(
           "labkit.cluster",
           "labkit.cluster.environment",
+          "labkit.cluster.network",
           "labkit.cluster.raft",
           "labkit.processes.remote",
           "labrpc",

@@ -24,7 +24,14 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("long")
 class LayersTest {
 
-  private static final JavaClasses CLASSES = SourceRoots.classes();
+  private static final JavaClasses CLASSES =
+      SourceRoots.classes().that(describe("are not aliases", type -> !isDeprecatedAlias(type)));
+
+  /** The old name of a harness class stays in its old package, whatever the new one is. */
+  private static boolean isDeprecatedAlias(JavaClass type) {
+    return type.getPackageName().startsWith("labkit.cluster")
+        && type.isAnnotatedWith(Deprecated.class);
+  }
 
   /**
    * A package pattern and the packages that it may use, besides itself, the JDK and JSpecify.
@@ -92,7 +99,7 @@ class LayersTest {
       labkit.monitors             Libraries labkit.events labkit.timeline labkit.monitors..
       labkit.report..      Libraries labkit labkit.events labkit.timeline labkit.monitors shardkv
       labkit.script        Libraries labkit
-      labkit.cluster.environment  labkit labkit.simulator.. labkit.events labrpc
+      labkit.cluster.environment  labkit labkit.simulator.. labkit.events labkit.cluster.network labrpc
       labkit.cluster              Libraries labkit labkit.simulator.. labkit.checker labkit.events labkit.timeline labkit.script labkit.cluster.environment labrpc.. codec mr raft trace shardkv
       labkit.cluster.clients      labkit.checker labkit.events labkit.cluster labkit.cluster.environment labrpc codec kvraft.rpc kvsrv shardkv
       labkit.processes            labkit labkit.events labkit.monitors.facts labkit.cluster labkit.cluster.environment labrpc.. raft trace

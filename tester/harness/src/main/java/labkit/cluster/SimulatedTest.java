@@ -4,12 +4,11 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import labkit.Lab;
 import org.junit.jupiter.api.Test;
 
 /** Runs a test inside a simulation. It does not use JUnit, which is not simulated. */
 public final class SimulatedTest {
-
-  private static final String SCRIPT_METHOD = "TestScript";
 
   private SimulatedTest() {}
 
@@ -34,7 +33,7 @@ public final class SimulatedTest {
     // Require @Test, so that a script named like a helper method does not run that helper.
     boolean isTest =
         find(testClass, test).filter(method -> method.isAnnotationPresent(Test.class)).isPresent();
-    String name = runsScript && !isTest ? SCRIPT_METHOD : test;
+    String name = runsScript && !isTest ? Lab.SCRIPT_METHOD : test;
     return find(testClass, name)
         .orElseThrow(() -> new NoSuchMethodException(testClass.getName() + "." + name + "()"));
   }
