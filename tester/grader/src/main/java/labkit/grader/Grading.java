@@ -108,7 +108,7 @@ final class Grading {
 
   private Job preparationJob(Submission submission) {
     return runner -> {
-      SubmissionGrader grader = new SubmissionGrader(settings, submission, progress);
+      SubmissionGrader grader = new SubmissionGrader(settings, submission, progress, threads);
       for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);

@@ -43,14 +43,17 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
             classPathFolders(classPath),
             ProcessLimits.forWorker(limits.heapMb()));
     try {
-      WorkerSetup setup =
-          WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()));
+      WorkerSetup setup = setup(testClass, limits);
       return new SandboxedWorker(
           sandbox, process, new Worker(process, setup, NO_OP_LISTENER, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {
       sandbox.terminate(process);
       throw e;
     }
+  }
+
+  static WorkerSetup setup(String testClass, RunLimits limits) {
+    return WorkerSetup.forSweep(testClass, SimulationSetup.defaults(limits.timeout()));
   }
 
   /** The folders on a class path, which the sandbox must make readable. */

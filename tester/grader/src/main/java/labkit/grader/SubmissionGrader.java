@@ -15,6 +15,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Queue;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -54,8 +55,10 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final GradingSettings settings;
   private final Submission submission;
   private final GradingProgress progress;
+  private final int threads;
   private final Path folder;
   private final GradingIdentity inputHashes;
+  private final Map<List<String>, List<String>> initializerOrders = new ConcurrentHashMap<>();
 
   private @Nullable JournalWriter journalWriter;
 
@@ -65,7 +68,9 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Map<SeedBatch, Claims> running = new LinkedHashMap<>();
   private long failedRunNanos;
 
-  SubmissionGrader(GradingSettings settings, Submission submission, GradingProgress progress) {
+  SubmissionGrader(
+      GradingSettings settings, Submission submission, GradingProgress progress, int threads) {
+    this.threads = threads;
     this.settings = settings;
     this.progress = progress;
     this.submission = submission;
@@ -97,7 +102,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     }
     Optional<IntakeFile> storedIntake = reusableIntake();
     journal = RunJournal.read(folder, inputHashes, settings.plan().isolation());
-    // Sort by lab, because switching labs needs a new worker JVM.
+    // Sort by lab, because a worker takes a while to switch labs.
     settings
         .plan()
         .tests()
@@ -168,7 +173,6 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return next.map(this::joinBatch);
   }
 
-  /** Each test class needs its own worker, and starting one costs as much as several runs. */
   private String testClass(SeedBatch batch) {
     return settings.lab(batch.test().name()).testClass();
   }
@@ -201,7 +205,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
       throws IOException, MachineException {
     String test = batch.test().name();
     String classPath = classPath(batch.raft());
-    runner.setJit(jitFor(batch));
+    runner.tune(jitFor(batch), initializerOrders);
     Duration yieldAtFailedTime = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
     OptionalInt seedNumber = claimSeedNumber(batch);
     while (seedNumber.isPresent()) {
@@ -224,14 +228,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     leaveBatch(batch);
   }
 
-  /** A worker that starts for this batch is likely to run the rest of its test class, too. */
+  /** A worker that starts now is likely to get its thread's share of the remaining runs. */
   private synchronized Jit jitFor(SeedBatch batch) {
-    long runs =
+    long cost =
         Stream.concat(Stream.of(batch), waiting.stream())
-            .filter(other -> testClass(other).equals(testClass(batch)))
-            .mapToLong(other -> other.test().seeds())
+            .mapToLong(it -> Jit.cost(it.test().seeds(), testClass(it)))
             .sum();
-    return Jit.forRuns(runs, testClass(batch));
+    return Jit.forCost(Math.min(cost / threads, settings.plan().limits().runsPerWorker()));
   }
 
   private synchronized Claims claims(SeedBatch batch) {

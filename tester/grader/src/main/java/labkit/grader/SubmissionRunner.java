@@ -3,6 +3,9 @@ package labkit.grader;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -22,12 +25,13 @@ import labkit.runner.workers.Jit;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tests for one grader thread. It reuses a worker process across runs of the same submission
- * and lab, and keeps a second worker for determinism checks if memory allows. Sandboxes and workers
- * are created lazily.
+ * Runs tests for one grader thread. It reuses a worker process across runs of the same submission,
+ * and keeps a second worker for determinism checks if memory allows. Sandboxes and workers are
+ * created lazily.
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
@@ -46,6 +50,7 @@ final class SubmissionRunner implements AutoCloseable {
   private final boolean fitsOnlyOneWorker;
   private final CachedWorker mainWorker = new CachedWorker();
   private final CachedWorker checkWorker = new CachedWorker();
+  private Map<List<String>, List<String>> freshOrders = new HashMap<>();
   private @Nullable Sandbox ownSandbox;
   private volatile @Nullable Auditor auditor;
   private volatile boolean isStopped;
@@ -60,9 +65,15 @@ final class SubmissionRunner implements AutoCloseable {
   private record RunRequest(
       String classPath, String testClass, Task task, RunResultConverter converter) {}
 
-  /** Sets the JIT options of the workers that start from now on, except for determinism checks. */
-  void setJit(Jit jit) {
+  /**
+   * Tunes the runs that follow for speed.
+   *
+   * @param jit for the main worker, if it has yet to start
+   * @param sharedOrders a thread-safe cache for {@link #freshOrder}, which other runners may share
+   */
+  void tune(Jit jit, Map<List<String>, List<String>> sharedOrders) {
     mainWorker.jit = jit;
+    freshOrders = sharedOrders;
   }
 
   /**
@@ -78,6 +89,9 @@ final class SubmissionRunner implements AutoCloseable {
             lab.testClass(),
             SandboxedWorker.newTask(key.seedNumber(), lab, key.test(), seed, "SIM=1"),
             new RunResultConverter(identity, isolation, lab, key));
+    if (!fitsOnlyOneWorker && mainWorker.isWarmForOtherLab(request)) {
+      mainWorker.switchOrDiscard(request, freshOrder(request));
+    }
     CompletedRun run = mainWorker.run(request);
     if (run.outcome() == Outcome.CRASHED) {
       mainWorker.discard();
@@ -90,6 +104,24 @@ final class SubmissionRunner implements AutoCloseable {
     return key.seedNumber() % DETERMINISM_CHECK_INTERVAL == 0
         ? checkDeterminism(run, request)
         : run;
+  }
+
+  /**
+   * The order of static initializers in a fresh JVM, such as the one in which a student replays a
+   * seed; empty if it is unknown. Finding it takes far less time than warming up that JVM would.
+   */
+  private List<String> freshOrder(RunRequest request) throws MachineException {
+    List<String> key = List.of(request.classPath(), request.testClass());
+    if (!freshOrders.containsKey(key)) {
+      checkWorker.discard();
+      try {
+        freshOrders.put(key, checkWorker.ensureStarted(request).initializerOrder());
+      } catch (Worker.NotStartedException _) {
+        // The run will start another worker, which retries and reports the problem.
+      }
+      checkWorker.discard();
+    }
+    return freshOrders.getOrDefault(key, List.of());
   }
 
   private CompletedRun checkDeterminism(CompletedRun run, RunRequest request)
@@ -192,6 +224,23 @@ final class SubmissionRunner implements AutoCloseable {
         if (!wasKilled || retries == MAX_WORKER_RETRIES) {
           return request.converter().convertDeadWorker(failure, cpu);
         }
+      }
+    }
+
+    boolean isWarmForOtherLab(RunRequest request) {
+      return worker != null
+          && runs < limits.runsPerWorker()
+          && classPath.equals(request.classPath())
+          && !testClass.equals(request.testClass());
+    }
+
+    void switchOrDiscard(RunRequest request, List<String> freshOrder) {
+      SandboxedWorker warm = worker;
+      WorkerSetup setup = SandboxedWorker.setup(request.testClass(), limits);
+      if (warm != null && warm.worker().trySwitchTo(setup, freshOrder)) {
+        testClass = request.testClass();
+      } else {
+        discard();
       }
     }
 

@@ -138,7 +138,6 @@ public record JvmCaches(ProjectLayout project) {
       // NodeCommand starts a sample server process, with these arguments as its JVM options.
       nodeCommand.addAll(recordingOptions(temporaryFile(Cache.NODE)));
       run(nodeCommand);
-      archiveSimulatorClasses();
       for (Cache cache : Cache.values()) {
         Path recorded = temporaryFile(cache);
         if (!Files.exists(recorded)) {
@@ -150,30 +149,6 @@ public record JvmCaches(ProjectLayout project) {
     } finally {
       FileTree.delete(recordingFolder());
     }
-  }
-
-  /** The file in which a simulated training run lists the classes that it loads. */
-  private Path classList() {
-    return recordingFolder().resolve("sim.classlist");
-  }
-
-  /** Archives the listed classes, for a JVM with the simulator's agent on its boot class path. */
-  private void archiveSimulatorClasses() throws IOException, InterruptedException {
-    if (!Files.exists(classList())) {
-      return;
-    }
-    // The "@cp" lines index constant pools, which differ in the classes that were rewritten.
-    List<String> lines = Files.readAllLines(classList());
-    Files.write(classList(), lines.stream().filter(line -> !line.startsWith("@cp")).toList());
-    run(
-        Jvm.command(
-            List.of(
-                "-Xshare:dump",
-                "-XX:+UseSerialGC",
-                "-XX:SharedClassListFile=" + classList(),
-                "-XX:SharedArchiveFile=" + temporaryFile(Cache.SIM),
-                "-Xbootclasspath/a:" + KitJar.path().resolveSibling("hooks.jar").toAbsolutePath()),
-            List.of("-cp", kitClassPath())));
   }
 
   private boolean tryLock() throws IOException {
@@ -210,17 +185,11 @@ public record JvmCaches(ProjectLayout project) {
       // Most of the compiler has been loaded anyway.
     }
     Locale.setDefault(Locale.US);
-    train(List.of("-sim"), List.of("-XX:DumpLoadedClassList=" + classList()));
-    return train(List.of(), recordingOptions(temporaryFile(Cache.RUN)));
-  }
-
-  private int train(List<String> flags, List<String> workerOptions)
-      throws IOException, InterruptedException {
     return Main.run(
         Flags.parse(
             Map.of("VIS_FILE", recordingFolder().resolve("page.html").toString()),
-            Stream.concat(Stream.of(WorkerAotTraining.class.getName()), flags.stream()).toList(),
-            Launch.of(project, kitClassPath(), workerOptions)),
+            List.of(WorkerAotTraining.class.getName()),
+            Launch.of(project, kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
         Main.Hooks.NONE);
   }
 }

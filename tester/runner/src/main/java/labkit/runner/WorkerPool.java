@@ -48,8 +48,8 @@ final class WorkerPool implements TestPool {
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    long runsPerWorker = runs.size() / flags.maxWorkers();
-    Jit jit = flags.isSweep() ? Jit.forRuns(runsPerWorker, flags.testClass) : Jit.QUICK;
+    long costPerWorker = Jit.cost(runs.size(), flags.testClass) / flags.maxWorkers();
+    Jit jit = flags.isSweep() ? Jit.forCost(costPerWorker) : Jit.QUICK;
     boolean isFirstReused = jit == Jit.QUICK; // other JIT options need a new JVM
     if (!isFirstReused) {
       first.close();

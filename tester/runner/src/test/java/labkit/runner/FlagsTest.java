@@ -43,9 +43,9 @@ class FlagsTest {
 
   @Test
   void workersWithMoreRunsInvestMoreInCompiling() {
-    assertThat(Stream.of(1, 199, 200, 1_000_000).map(runs -> Jit.forRuns(runs, "raft.RaftTest")))
+    assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forCost))
         .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
-    assertThat(Jit.forRuns(70, "raft.TortureTest")).isEqualTo(Jit.LIGHT);
+    assertThat(Jit.cost(70, "raft.TortureTest")).isGreaterThan(Jit.cost(70, "raft.RaftTest"));
 
     assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");

@@ -127,6 +127,11 @@ public final class Simulation {
     preparedStaticState = state;
   }
 
+  /** The static state of the classes that were last prepared; empty before {@link #prepare}. */
+  public static Optional<StaticState> staticState() {
+    return Optional.ofNullable(preparedStaticState);
+  }
+
   /** Runs the body as the first thread of a new simulation, until it returns or throws. */
   public static Outcome run(long seed, SimulationOptions options, Body body) {
     return run(seed, options, RunLog.hashing(), List.of(), body);

@@ -37,7 +37,6 @@ public abstract sealed class Sandbox implements AutoCloseable
           "target/hooks.jar",
           "target/lab.aot",
           "target/node.aot",
-          "target/sim.aot",
           "target/simulated.classes");
 
   private static final boolean UTF8_FILE_NAMES =

@@ -130,6 +130,14 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
+  /**
+   * Initializes the test classes if no test has yet, and returns their state unless that failed.
+   */
+  public Optional<StaticState> staticState() {
+    prepare();
+    return Simulation.staticState().filter(_ -> canRerun());
+  }
+
   /** False until the test classes have been initialized, and for good if that failed. */
   public boolean canRerun() {
     return isPrepared && initializationFailure == null;

@@ -44,20 +44,24 @@ public enum Jit {
   /** A torture test takes about as long as this many of the course's tests. */
   private static final int TORTURE_RUN_COST = 3;
 
-  private final long minRuns;
+  private final long minCost;
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
   private final List<String> tuning;
 
-  Jit(long minRuns, String... tuning) {
-    this.minRuns = minRuns;
+  Jit(long minCost, String... tuning) {
+    this.minCost = minCost;
     this.tuning = List.of(tuning);
   }
 
-  /** The setting with which one worker finishes this many runs of a test class soonest. */
-  public static Jit forRuns(long runs, String testClass) {
-    long cost = Lab.isTortureClass(testClass) ? runs * TORTURE_RUN_COST : runs;
-    return cost >= FULL.minRuns ? FULL : cost >= LIGHT.minRuns ? LIGHT : QUICK;
+  /** The cost of some runs of a test class, in runs of an average course test. */
+  public static long cost(long runs, String testClass) {
+    return Lab.isTortureClass(testClass) ? runs * TORTURE_RUN_COST : runs;
+  }
+
+  /** The setting with which one worker finishes runs of this {@link #cost} soonest. */
+  public static Jit forCost(long cost) {
+    return cost >= FULL.minCost ? FULL : cost >= LIGHT.minCost ? LIGHT : QUICK;
   }
 
   /** The JVM options, which must come after those in build/sim.args to override them. */

@@ -18,12 +18,7 @@ public final class Jvm {
     /** For the worker processes that run tests in real time. */
     RUN,
     /** For servers that run as processes. */
-    NODE,
-    /**
-     * For the worker processes that simulate. It is a plain class data sharing (CDS) archive,
-     * because a JVM that uses an AOT cache cannot have an agent rewrite its classes.
-     */
-    SIM;
+    NODE;
 
     public Path file() {
       return KitJar.HOME.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
@@ -34,12 +29,9 @@ public final class Jvm {
       return KitJar.isCacheFresh(file());
     }
 
-    /** The options that make a JVM use this cache; none if it is missing, empty or outdated. */
+    /** The options that make a JVM use this cache; none if it is missing or outdated. */
     public List<String> options() {
-      String option = (this == SIM ? "-XX:SharedArchiveFile=" : "-XX:AOTCache=") + file();
-      return isUpToDate() && file().toFile().length() > 0
-          ? List.of(option, "-Xlog:aot*=off,cds*=off") // build/sim.args turns errors back on
-          : List.of();
+      return isUpToDate() ? List.of("-XX:AOTCache=" + file()) : List.of();
     }
   }
 

@@ -23,6 +23,7 @@ import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.simulator.Simulation;
+import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -85,6 +86,10 @@ final class TaskRunner {
     if (!executor.isSilentRerun() && !isRetrying) {
       toParent.accept(WorkerMessage.printed(line));
     }
+  }
+
+  Optional<StaticState> staticState() {
+    return executor instanceof SimulatedTestExecutor it ? it.staticState() : Optional.empty();
   }
 
   TaskResult run(Task task) {

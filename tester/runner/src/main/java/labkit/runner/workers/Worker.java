@@ -63,8 +63,10 @@ public final class Worker implements AutoCloseable {
     default void stillRunning(String activity) {}
   }
 
-  /** A line of JSON that asks a worker to run a task, or to stop its test and report. */
-  record Request(@Nullable Task task, @Nullable Stop stop) {}
+  /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
+  record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}
+
+  record Switch(WorkerSetup setup, List<String> freshOrder) {}
 
   record Stop(Failure reason, boolean wantsThreadDump) {}
 
@@ -93,7 +95,6 @@ public final class Worker implements AutoCloseable {
   private final BoundedLineReader lines;
   private final OutputCapture output;
   private final KeepAliveWatchdog watchdog;
-  private final List<TestMethod> tests;
 
   /** A random prefix on every message, so that other output can't be mistaken for a message. */
   private final String token;
@@ -101,6 +102,7 @@ public final class Worker implements AutoCloseable {
   /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
   private final List<String> strayLines = new ArrayList<>();
 
+  private List<TestMethod> tests;
   private List<ProcessHandle> processTree = List.of();
   private boolean hasEnded;
 
@@ -174,6 +176,40 @@ public final class Worker implements AutoCloseable {
     return tests;
   }
 
+  /**
+   * Asks in which order this worker's simulated runs repeat the static initializers of the code
+   * under test. Empty if that cannot be determined, for example because one of them fails.
+   */
+  public List<String> initializerOrder() {
+    watchdog.resume();
+    send(GSON.toJson(new Request(null, null, null)));
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
+      if (message.initializerOrder() != null) {
+        watchdog.pause();
+        return message.initializerOrder();
+      }
+    }
+    return List.of();
+  }
+
+  /**
+   * Makes a simulating worker run another test class, which saves warming up a new JVM.
+   *
+   * @param freshOrder the {@link #initializerOrder} of a worker that started with this setup
+   * @return false if its runs might differ from that worker's; it must then be closed
+   */
+  public boolean trySwitchTo(WorkerSetup setup, List<String> freshOrder) {
+    watchdog.resume();
+    send(GSON.toJson(new Request(null, null, new Switch(setup, freshOrder))));
+    try {
+      tests = awaitReady();
+      watchdog.pause();
+      return true;
+    } catch (NotStartedException _) {
+      return false;
+    }
+  }
+
   /** Whether the worker was killed for not responding. */
   public boolean hasTimedOut() {
     return watchdog.hasTimedOut;
@@ -204,7 +240,7 @@ public final class Worker implements AutoCloseable {
     activity = "";
     output.resetLimit();
     watchdog.resume();
-    send(GSON.toJson(new Request(task, null)));
+    send(GSON.toJson(new Request(task, null, null)));
     for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
       if (message.result() != null) {
         watchdog.pause();
@@ -229,7 +265,7 @@ public final class Worker implements AutoCloseable {
 
   /** Asks the worker to stop its task, and to report the current state as the result. */
   public void stop(Failure reason, boolean wantsThreadDump) {
-    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump))));
+    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump), null)));
   }
 
   private synchronized void send(String line) {

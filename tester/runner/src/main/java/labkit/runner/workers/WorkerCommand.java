@@ -49,12 +49,15 @@ public final class WorkerCommand {
       // This worker keeps events for the timeline. With a smaller young generation, the collector
       // would copy them repeatedly.
       flags.add("-Xmn300m");
-    } else if (setup.processes().which() != Which.NONE) {
-      flags.add(NO_OPTIMIZING_JIT);
+    } else {
+      if (setup.processes().which() != Which.NONE) {
+        flags.add(NO_OPTIMIZING_JIT);
+      }
+      if (extraOptions.isEmpty()) {
+        flags.addAll(Cache.RUN.options());
+      }
     }
-    // Extra options attach a debugger or record a cache, and neither works with a cache in use.
-    Cache cache = setup.simulation() == null ? Cache.RUN : Cache.SIM;
-    flags.addAll(extraOptions.isEmpty() ? cache.options() : extraOptions);
+    flags.addAll(extraOptions);
     return command(flags, classPath);
   }
 
@@ -75,7 +78,6 @@ public final class WorkerCommand {
     // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
     flags.addAll(FAST_WARM_UP);
-    flags.addAll(Cache.SIM.options());
     // Only a debugger needs to be told about every switch between virtual threads.
     flags.add("-XX:-DoJVMTIVirtualThreadTransitions");
     return command(flags, classPath);

@@ -10,6 +10,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,6 +29,7 @@ import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.Simulation;
 import labkit.simulator.Watchdog;
+import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -47,18 +49,16 @@ public final class WorkerMain implements ExitDetector.Listener {
   private final BoundedLineReader in;
   private final OutputStream out;
   private final String linePrefix;
-  private final WorkerSetup setup;
-  private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
+  private final BlockingQueue<Worker.Request> requests = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
 
   /** Once set, only the final result may be sent. Guarded by this. */
   private boolean isEnding;
 
-  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix, WorkerSetup setup) {
+  private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix) {
     this.in = in;
     this.out = out;
     this.linePrefix = linePrefix;
-    this.setup = setup;
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
@@ -71,43 +71,72 @@ public final class WorkerMain implements ExitDetector.Listener {
     String linePrefix = in.readLine();
     String setup = in.readLine();
     if (linePrefix != null && setup != null) {
-      new WorkerMain(in, to, linePrefix, GSON.fromJson(setup, WorkerSetup.class)).serve();
+      new WorkerMain(in, to, linePrefix).serve(GSON.fromJson(setup, WorkerSetup.class));
     }
   }
 
-  private void serve() throws InterruptedException {
+  private void serve(WorkerSetup setup) throws InterruptedException {
     System.setIn(InputStream.nullInputStream());
     ExitDetector.install(this);
-    Class<?> testClass;
-    TestExecutor executor;
     try {
-      testClass = testClass();
-      requireScriptsSupported(testClass);
-      executor = executor(testClass, setup.simulation());
+      load(setup);
+      if (setup.simulation() != null) {
+        Duration timeout = Duration.ofMillis(setup.simulation().hangTimeoutMillis());
+        Watchdog.start(
+            timeout,
+            hang -> abort(FailureText.ofFatalError(String.valueOf(hang.getMessage()), hang)));
+      }
+      Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
+      Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
+      sendUnlessEnding(WorkerMessage.ready(tests(setup)));
+      serveRequests();
     } catch (RefusedException e) {
       sendUnlessEnding(WorkerMessage.refused(String.valueOf(e.getMessage())));
       Runtime.getRuntime().halt(0);
-      return;
     }
-    TaskRunner taskRunner = new TaskRunner(setup, executor, this::sendUnlessEnding);
-    runner = taskRunner;
-    if (setup.simulation() != null) {
-      Duration timeout = Duration.ofMillis(setup.simulation().hangTimeoutMillis());
-      Watchdog.start(
-          timeout,
-          hang -> abort(FailureText.ofFatalError(String.valueOf(hang.getMessage()), hang)));
-    }
-    Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
-    Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-    sendUnlessEnding(WorkerMessage.ready(tests(testClass)));
+  }
+
+  private void load(WorkerSetup setup) throws RefusedException {
+    Class<?> testClass = testClass(setup);
+    requireScriptsSupported(setup, testClass);
+    runner = new TaskRunner(setup, executor(testClass, setup.simulation()), this::sendUnlessEnding);
+  }
+
+  private TaskRunner runner() {
+    return Objects.requireNonNull(runner);
+  }
+
+  private void serveRequests() throws InterruptedException, RefusedException {
     try {
-      taskRunner.installHandlers();
+      runner().installHandlers();
       while (true) {
-        sendUnlessEnding(WorkerMessage.result(taskRunner.run(tasks.take())));
+        Worker.Request request = requests.take();
+        if (request.task() != null) {
+          sendUnlessEnding(WorkerMessage.result(runner().run(request.task())));
+        } else if (request.switchTo() != null) {
+          switchTo(request.switchTo());
+        } else {
+          sendUnlessEnding(WorkerMessage.initializerOrder(initializerOrder()));
+        }
       }
     } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
       abort(FailureText.ofFatalError("internal error in the lab kit: " + e, e));
     }
+  }
+
+  private List<String> initializerOrder() {
+    return runner().staticState().map(StaticState::order).orElse(List.of());
+  }
+
+  private void switchTo(Worker.Switch next) throws RefusedException {
+    boolean wasResettable = !initializerOrder().isEmpty();
+    load(next.setup());
+    runner().installHandlers();
+    if (!wasResettable
+        || runner().staticState().filter(it -> it.tryAdoptOrder(next.freshOrder())).isEmpty()) {
+      throw new RefusedException("the earlier tests could affect these");
+    }
+    sendUnlessEnding(WorkerMessage.ready(tests(next.setup())));
   }
 
   private static TestExecutor executor(Class<?> testClass, @Nullable SimulationSetup simulation)
@@ -131,7 +160,8 @@ public final class WorkerMain implements ExitDetector.Listener {
         testClass, simulation.options(), /* runsPerSeed= */ simulation.runs());
   }
 
-  private void requireScriptsSupported(Class<?> testClass) throws RefusedException {
+  private static void requireScriptsSupported(WorkerSetup setup, Class<?> testClass)
+      throws RefusedException {
     try {
       for (ScriptFile script : setup.scripts()) {
         ScriptSupport.requireSupported(script, testClass);
@@ -141,7 +171,8 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
   }
 
-  private List<TestMethod> tests(Class<?> testClass) {
+  private static List<TestMethod> tests(WorkerSetup setup) throws RefusedException {
+    Class<?> testClass = testClass(setup);
     if (!setup.scripts().isEmpty()) {
       return setup.scripts().stream()
           .map(script -> new TestMethod(testClass.getPackageName(), script.testName(), null))
@@ -153,7 +184,7 @@ public final class WorkerMain implements ExitDetector.Listener {
         isRealTime ? TestFinder.forRealTime(testClass) : TestFinder.forSimulation(testClass));
   }
 
-  private Class<?> testClass() throws RefusedException {
+  private static Class<?> testClass(WorkerSetup setup) throws RefusedException {
     try {
       return Class.forName(setup.testClass(), false, WorkerMain.class.getClassLoader());
     } catch (ClassNotFoundException | NoClassDefFoundError _) {
@@ -167,9 +198,9 @@ public final class WorkerMain implements ExitDetector.Listener {
     try {
       for (String line = in.readLine(); line != null; line = in.readLine()) {
         Worker.Request request = GSON.fromJson(line, Worker.Request.class);
-        if (request.task() != null) {
-          tasks.add(request.task());
-        } else if (request.stop() != null) {
+        if (request.stop() == null) {
+          requests.add(request);
+        } else {
           abort(request.stop());
         }
       }

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param failure a failure outside any test
  * @param activity progress text for the user while the worker analyzes a failure, such as
  *     "rerunning it to record a full trace"
+ * @param initializerOrder the reply to {@link Worker#initializerOrder}
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,
@@ -24,34 +25,40 @@ record WorkerMessage(
     @Nullable String printed,
     @Nullable Failure failure,
     @Nullable String activity,
-    @Nullable TaskResult result) {
+    @Nullable TaskResult result,
+    @Nullable List<String> initializerOrder) {
 
   private static final Gson GSON = new Gson();
 
-  static final WorkerMessage KEEP_ALIVE = new WorkerMessage(null, null, null, null, null, null);
+  static final WorkerMessage KEEP_ALIVE =
+      new WorkerMessage(null, null, null, null, null, null, null);
 
   static WorkerMessage ready(List<TestMethod> tests) {
-    return new WorkerMessage(tests, null, null, null, null, null);
+    return new WorkerMessage(tests, null, null, null, null, null, null);
   }
 
   static WorkerMessage refused(String reason) {
-    return new WorkerMessage(null, reason, null, null, null, null);
+    return new WorkerMessage(null, reason, null, null, null, null, null);
   }
 
   static WorkerMessage printed(String line) {
-    return new WorkerMessage(null, null, line, null, null, null);
+    return new WorkerMessage(null, null, line, null, null, null, null);
   }
 
   static WorkerMessage failedOutsideTests(Failure failure) {
-    return new WorkerMessage(null, null, null, failure, null, null);
+    return new WorkerMessage(null, null, null, failure, null, null, null);
   }
 
   static WorkerMessage result(TaskResult result) {
-    return new WorkerMessage(null, null, null, null, null, result);
+    return new WorkerMessage(null, null, null, null, null, result, null);
   }
 
   static WorkerMessage activity(String activity) {
-    return new WorkerMessage(null, null, null, null, activity, null);
+    return new WorkerMessage(null, null, null, null, activity, null, null);
+  }
+
+  static WorkerMessage initializerOrder(List<String> classes) {
+    return new WorkerMessage(null, null, null, null, null, null, classes);
   }
 
   boolean isKeepAlive() {

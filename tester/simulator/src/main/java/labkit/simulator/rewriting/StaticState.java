@@ -13,8 +13,10 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import labkit.Standalone;
 import labkit.simulator.hooks.Hooks;
@@ -49,7 +51,12 @@ public final class StaticState {
 
   private final ClassLoader loader;
   private final List<String> roots;
-  private final List<MethodHandle> initializers = new ArrayList<>();
+
+  /** By class name, in the order in which each run repeats them. */
+  private final Map<String, MethodHandle> initializers = new LinkedHashMap<>();
+
+  /** How many of the initializers the preparatory run found. The rest ran during a test. */
+  private int preparedCount;
 
   /** The roots are the names of the classes in which a run starts. */
   public StaticState(ClassLoader loader, List<String> roots) {
@@ -77,6 +84,28 @@ public final class StaticState {
         }
       }
     }
+    preparedCount = initializers.size();
+  }
+
+  /**
+   * The classes whose initializers each run repeats, in order. Empty if that does not describe all
+   * static state, because an initializer has failed or a test has initialized another class.
+   */
+  public List<String> order() {
+    boolean isComplete = FAILED_INITIALIZERS.isEmpty() && initializers.size() == preparedCount;
+    return isComplete ? List.copyOf(initializers.keySet()) : List.of();
+  }
+
+  /**
+   * Adopts another JVM's {@link #order}, provided that it has the same classes. The order depends
+   * on what a JVM ran before, and affects a run if, say, two initializers draw random numbers.
+   */
+  public boolean tryAdoptOrder(List<String> order) {
+    if (order.isEmpty() || !Set.copyOf(order).equals(Set.copyOf(order()))) {
+      return false;
+    }
+    order.forEach(name -> initializers.put(name, initializers.remove(name))); // moves it last
+    return true;
   }
 
   private static boolean isCausedByEarlierFailure(LinkageError error) {
@@ -99,14 +128,14 @@ public final class StaticState {
     try {
       Method initializer = type.getDeclaredMethod(InitializerHooks.RESET_METHOD_NAME);
       initializer.setAccessible(true);
-      initializers.add(MethodHandles.lookup().unreflect(initializer));
+      initializers.put(type.getName(), MethodHandles.lookup().unreflect(initializer));
     } catch (ReflectiveOperationException e) {
       throw new IllegalStateException(type + " was not rewritten", e);
     }
   }
 
   public void reset() throws Throwable {
-    for (MethodHandle initializer : List.copyOf(initializers)) {
+    for (MethodHandle initializer : List.copyOf(initializers.values())) {
       initializer.invokeExact();
     }
   }
