@@ -1,0 +1,137 @@
+package labkit.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import javax.tools.ToolProvider;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.RunKey;
+import labkit.grader.marks.Isolation;
+import labkit.grader.marks.Plan.RaftImplementation;
+import labkit.grader.marks.Plan.RunLimits;
+import labkit.grader.marks.RunFixtures;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A worker that has run one lab must run the next one exactly as a fresh JVM does. */
+@Tag("long")
+class LabSwitchTest {
+
+  /** Each class is a lab. Red and Blue get their numbers in the order they are initialized. */
+  private static final String LABS =
+      """
+      package dice;
+
+      import java.util.Random;
+      import org.junit.jupiter.api.Test;
+
+      class Red { static final int ROLL = new Random().nextInt(1_000_000); }
+      class Blue { static final int ROLL = new Random().nextInt(1_000_000); }
+      class Broken { static final int ROLL = Integer.parseInt("six"); }
+      class Hidden { static int uses = 0; }
+
+      class RedFirst {
+        @Test void test() { throw new AssertionError(Red.ROLL + " " + Blue.ROLL); }
+      }
+      class BlueFirst {
+        @Test void test() { throw new AssertionError(Blue.ROLL + " " + Red.ROLL); }
+      }
+      class FailsToInitialize {
+        @Test void test() { throw new AssertionError(Red.ROLL + " " + Broken.ROLL); }
+      }
+      class InitializesLate {
+        @Test void test() throws Exception { Class.forName("dice.Hidden"); }
+      }
+      """;
+
+  @TempDir static Path folder;
+  private static String classPath;
+
+  @BeforeAll
+  static void compile() throws IOException {
+    Path source = Files.writeString(folder.resolve("Labs.java"), LABS);
+    Path classes = Files.createDirectories(folder.resolve("classes"));
+    String[] arguments = {"-proc:none", "-d", classes.toString(), source.toString()};
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
+    classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
+  }
+
+  @Test
+  void keepsTheWorkerAndRunsInitializersInAFreshJvmsOrder() throws Exception {
+    CompletedRun expected = runInFreshJvm("BlueFirst");
+    assertThat(expected.reason()).containsPattern("\\d+ \\d+");
+    try (SubmissionRunner runner = runner()) {
+      run(runner, "RedFirst");
+      List<Long> before = workers();
+
+      assertSameRun(run(runner, "BlueFirst"), expected);
+      assertThat(workers()).hasSize(1).isEqualTo(before);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"FailsToInitialize", "InitializesLate"})
+  void replacesAWorkerWhoseStateCannotBeReset(String firstLab) throws Exception {
+    CompletedRun expected = runInFreshJvm("BlueFirst");
+    try (SubmissionRunner runner = runner()) {
+      run(runner, firstLab);
+      List<Long> before = workers();
+
+      assertSameRun(run(runner, "BlueFirst"), expected);
+      assertThat(workers()).hasSize(1).doesNotContainAnyElementsOf(before);
+    }
+  }
+
+  @Test
+  void reportsAFailedInitializerAsAFreshJvmDoes() throws Exception {
+    CompletedRun expected = runInFreshJvm("FailsToInitialize");
+    assertThat(expected.reason()).contains("Broken");
+    try (SubmissionRunner runner = runner()) {
+      run(runner, "BlueFirst");
+
+      assertSameRun(run(runner, "FailsToInitialize"), expected);
+    }
+  }
+
+  private static void assertSameRun(CompletedRun actual, CompletedRun expected) {
+    assertThat(actual.reason()).isEqualTo(expected.reason());
+    assertThat(actual.hash()).isEqualTo(expected.hash());
+  }
+
+  private static SubmissionRunner runner() {
+    MemoryBudget memory = new MemoryBudget(16_384, new RunLimits(20, 256, 50));
+    return new SubmissionRunner(memory, Isolation.NONE, classPath);
+  }
+
+  private static CompletedRun runInFreshJvm(String lab) throws Exception {
+    try (SubmissionRunner runner = runner()) {
+      return run(runner, lab);
+    }
+  }
+
+  private static CompletedRun run(SubmissionRunner runner, String name) throws Exception {
+    Lab lab =
+        new Lab(ProjectLayout.CURRENT, name, name, "dice." + name, Set.of("dice"), Set.of(), "");
+    RunKey key = new RunKey("test", RaftImplementation.OWN, 1);
+    return runner.run(classPath, RunFixtures.IDENTITY, lab, key, 42);
+  }
+
+  private static List<Long> workers() {
+    return ProcessHandle.current()
+        .children()
+        .filter(child -> child.info().commandLine().orElse("").contains(folder.toString()))
+        .map(ProcessHandle::pid)
+        .toList();
+  }
+}
