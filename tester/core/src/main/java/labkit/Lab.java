@@ -24,7 +24,7 @@ import java.util.TreeSet;
  * @param part the course lab that it belongs to, such as {@code 3}; a handout (the kit as students
  *     get it) selects labs by part
  * @param packages the solution packages that its tests need
- * @param otherPackages the packages of other labs, which this one does not need
+ * @param otherPackages the packages that only other labs need
  */
 public record Lab(
     ProjectLayout project,
@@ -86,7 +86,6 @@ public record Lab(
     }
   }
 
-  /** The packages that these labs need, in the order of the labs. */
   public static Set<String> packagesOf(Collection<Lab> labs) {
     Set<String> packages = new LinkedHashSet<>();
     labs.forEach(lab -> packages.addAll(lab.packages()));
@@ -139,17 +138,15 @@ public record Lab(
     return isTortureClass(testClass);
   }
 
-  /** Whether a test class holds torture tests, judging by its name. */
   public static boolean isTortureClass(String testClass) {
     return testClass.contains(".Torture");
   }
 
-  /** Whether a test class runs its lab's scripts, judging by its name. */
+  /** Whether a test class runs its lab's scripts. */
   public static boolean isScriptClass(String testClass) {
     return testClass.endsWith(SCRIPT_TEST);
   }
 
-  /** Whether a test method runs a script, judging by its name. */
   public static boolean isScriptTest(String test) {
     return test.startsWith(SCRIPT_METHOD);
   }

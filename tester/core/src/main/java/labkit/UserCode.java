@@ -28,7 +28,6 @@ public final class UserCode {
 
   private static final String KIT_JAR = "kit.jar";
 
-  /** Caches {@link #jarOf}. */
   private static final Map<String, String> JAR_BY_CLASS = new ConcurrentHashMap<>();
 
   private UserCode() {}
@@ -77,7 +76,7 @@ public final class UserCode {
         && frame.getLineNumber() > 0; // not compiler-generated
   }
 
-  /** The frames whose source the user has, or all frames if there are no such frames. */
+  /** The frames whose source the user has, or all of them if there are none. */
   public static List<StackTraceElement> preferFramesWithSource(List<StackTraceElement> userFrames) {
     List<StackTraceElement> sourceFrames =
         userFrames.stream().filter(frame -> jarOf(frame.getClassName()).isEmpty()).toList();

@@ -36,22 +36,22 @@ final class LeaderSuspicions {
     private static final long MAX_COMMIT_DELAY_NANOS = 1_000_000_000;
 
     /** A few messages may have been built before the leader saw the majority. */
-    private static final int MESSAGES_TO_REPORT = 5;
+    private static final int MAX_STALE_MESSAGES = 5;
 
     private final Map<Integer, DueCommit> dueByLeader = new HashMap<>();
 
-    /** An entry that should be committed, and how many AppendEntries have failed to announce it. */
-    private record DueCommit(int term, int index, long sinceNanos, int messages) {}
+    /** An entry that should be committed, and how many AppendEntries had a lower leaderCommit. */
+    private record DueCommit(int term, int index, long sinceNanos, int staleMessages) {}
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      DueCommit known = dueByLeader.get(sender.id);
-      if (rpc.term == sender.leadership().term
-          && sender.leadership().isCurrentTermReplicated()
+    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
+      DueCommit known = dueByLeader.get(requester.id);
+      if (rpc.term == requester.leadership().term
+          && requester.leadership().isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
         dueByLeader.put(
-            sender.id,
-            new DueCommit(rpc.term, sender.leadership().majorityIndex(), facts.nowNanos(), 0));
+            requester.id,
+            new DueCommit(rpc.term, requester.leadership().majorityIndex(), facts.nowNanos(), 0));
       }
     }
 
@@ -66,8 +66,8 @@ final class LeaderSuspicions {
         return;
       }
       dueByLeader.put(
-          from.id, new DueCommit(due.term, due.index, due.sinceNanos, due.messages + 1));
-      if (due.messages >= MESSAGES_TO_REPORT
+          from.id, new DueCommit(due.term, due.index, due.sinceNanos, due.staleMessages + 1));
+      if (due.staleMessages >= MAX_STALE_MESSAGES
           && facts.nowNanos() - due.sinceNanos > MAX_COMMIT_DELAY_NANOS) {
         ViolationKind kind =
             from.lastApplied() >= due.index
@@ -233,12 +233,12 @@ final class LeaderSuspicions {
     private static final int MAX_HEARTBEATS_PER_WINDOW = 25;
     private static final long WINDOW_NANOS = 1_000_000_000;
 
-    /** Streaks of messages with the same leaderCommit. */
+    /** For each leader and follower, the current series of messages with the same leaderCommit. */
     private final Streaks<Integer> heartbeats = new Streaks<>();
 
     /** A leader may retry immediately after a rejection. */
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts requester) {
       if (rpc.isRejectedForLogMismatch()) {
         heartbeats.end(rpc.link());
       }

@@ -31,7 +31,7 @@ final class VotingSuspicions {
           Listener.RequestDelivered,
           Listener.ReplySent {
 
-    private static final int DENIED_TERMS_TO_REPORT = 3;
+    private static final int DENIED_TERMS_THRESHOLD = 3;
 
     /** For this long after a heartbeat, a server may deny votes to protect its leader (§6). */
     private static final long LEADER_LEASE_NANOS = 250_000_000;
@@ -65,33 +65,33 @@ final class VotingSuspicions {
     }
 
     @Override
-    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+    public void onReplySent(RaftExchange rpc, ServerFacts voter) {
       if (!rpc.isRequestVote()) {
         return;
       }
-      ServerTerm voterTerm = new ServerTerm(receiver.id, rpc.term);
+      ServerTerm voterTerm = new ServerTerm(voter.id, rpc.term);
       // The vote may have gone to another request from this term that is still unanswered.
-      boolean isOnlyRequest = unansweredCounts.merge(voterTerm, -1, Integer::sum) == 0;
+      boolean areAllAnswered = unansweredCounts.merge(voterTerm, -1, Integer::sum) == 0;
       if (rpc.isVoteGranted()) {
         termsWithVote.add(voterTerm);
-        deniedTerms.remove(receiver.id);
-      } else if (isOnlyRequest
+        deniedTerms.remove(voter.id);
+      } else if (areAllAnswered
           && !termsWithVote.contains(voterTerm)
-          && isUpToDate(rpc, receiver)
-          && hasNoReasonToDeny(rpc, receiver)) {
-        Set<Integer> terms = deniedTerms.computeIfAbsent(receiver.id, _ -> new HashSet<>());
-        if (terms.add(rpc.term) && terms.size() == DENIED_TERMS_TO_REPORT) {
-          reportSuspicion(receiver, ViolationKind.VOTE_DENIED_WITHOUT_REASON)
+          && isCandidateUpToDate(rpc, voter)
+          && hasNoReasonToDeny(rpc, voter)) {
+        Set<Integer> terms = deniedTerms.computeIfAbsent(voter.id, _ -> new HashSet<>());
+        if (terms.add(rpc.term) && terms.size() == DENIED_TERMS_THRESHOLD) {
+          reportSuspicion(voter, ViolationKind.VOTE_DENIED_WITHOUT_REASON)
               .because(
                   "this has happened in %d terms; the latest candidate is S%d in term %d, whose"
                       + " log is at least as up to date",
-                  DENIED_TERMS_TO_REPORT, rpc.from, rpc.term);
+                  DENIED_TERMS_THRESHOLD, rpc.from, rpc.term);
         }
       }
     }
 
-    /** Whether the candidate's log is certainly at least as up to date as the voter's. */
-    private static boolean isUpToDate(RaftExchange rpc, ServerFacts voter) {
+    /** True only if the candidate's log is certainly at least as up to date as the voter's. */
+    private static boolean isCandidateUpToDate(RaftExchange rpc, ServerFacts voter) {
       int term = voter.log.termAt(voter.logLengthBound()); // negative if unknown
       return voter.isLogLengthBounded()
           && (voter.logLengthBound() == 0
@@ -141,11 +141,11 @@ final class VotingSuspicions {
     private static final int MAX_IGNORED_REPLIES = 10;
     private static final long MAX_STEP_DOWN_NANOS = 1_500_000_000;
 
-    /** By leader and follower, consecutive replies from a later term, with the leader's term. */
+    /** Counts each follower's consecutive replies from a later term, per term of the leader. */
     private final Streaks<Integer> laterTermReplies = new Streaks<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts leader) {
       ServerFacts follower = facts.server(rpc.to);
       if (!rpc.isFromLeader() || follower.maxTermSent() <= rpc.term) {
         laterTermReplies.end(rpc.link());
@@ -154,12 +154,12 @@ final class VotingSuspicions {
       Streak<Integer> streak = laterTermReplies.add(rpc.link(), rpc.term, facts.nowNanos());
       if (streak.count() > MAX_IGNORED_REPLIES
           && facts.nowNanos() - streak.sinceNanos() > MAX_STEP_DOWN_NANOS) {
-        reportSuspicion(sender, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
+        reportSuspicion(leader, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
             .because(
                 "S%d has moved on to term %d and has since replied to the leader %d times",
                 rpc.to, follower.maxTermSent(), streak.count() - 1)
             .since(streak.sinceNanos())
-            .lastsWhile(() -> sender.maxTermSent() == rpc.term);
+            .lastsWhile(() -> leader.maxTermSent() == rpc.term);
         laterTermReplies.end(rpc.link());
       }
     }

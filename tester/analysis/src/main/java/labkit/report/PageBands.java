@@ -50,7 +50,7 @@ final class PageBands {
     }
   }
 
-  /** One band shows the partitions of all groups. */
+  /** One band shows all server groups. A side is a list of servers that can reach each other. */
   private void onPartitionChanged(long atMicros, Event.PartitionChanged partition) {
     if (partition.sides().size() > 1) {
       sidesByGroup.put(partition.group(), partition.sides());

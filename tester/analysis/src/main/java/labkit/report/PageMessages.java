@@ -21,7 +21,7 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
 
-/** Converts RPCs for the timeline page, to the columns of {@link PageData.Messages}. */
+/** Converts RPCs to {@link PageData.Messages}, the timeline page's table with a row per RPC. */
 final class PageMessages {
 
   private static final long NEVER = -1;
@@ -53,7 +53,7 @@ final class PageMessages {
     this.maxJsonLength = length;
   }
 
-  /** The AppendEntries that raised their receiver's commit index since its last start. */
+  /** The AppendEntries with a higher leaderCommit than their receiver had seen since it booted. */
   private static Set<RecordedRpc> commitAdvances(Timeline timeline) {
     Set<RecordedRpc> advances = Collections.newSetFromMap(new IdentityHashMap<>());
     Map<Integer, Integer> commitByServer = new HashMap<>();
@@ -76,13 +76,13 @@ final class PageMessages {
 
   PageData.Messages columns() {
     Map<PageData.MessageKind, Integer> kinds = new LinkedHashMap<>();
-    Map<Caller, Integer> parties = new LinkedHashMap<>();
+    Map<Caller, Integer> participants = new LinkedHashMap<>();
     int[] kind = ints(rpc -> addAndGetIndex(kinds, kind(rpc)));
-    int[] from = ints(rpc -> addAndGetIndex(parties, rpc.sent().from()));
-    int[] to = ints(rpc -> addAndGetIndex(parties, Caller.server(rpc.sent().to())));
+    int[] from = ints(rpc -> addAndGetIndex(participants, rpc.sent().from()));
+    int[] to = ints(rpc -> addAndGetIndex(participants, Caller.server(rpc.sent().to())));
     return new PageData.Messages(
         List.copyOf(kinds.keySet()),
-        List.copyOf(parties.keySet()),
+        List.copyOf(participants.keySet()),
         kind,
         from,
         to,

@@ -54,7 +54,7 @@ final class PageWriter {
     }
   }
 
-  /** Returns the page without data, plus extra HTML that may load from the playground's server. */
+  /** The page for the browser playground: no data, and extra HTML that may call its server. */
   static String playground(String extraHtml) throws IOException {
     return html("", "'self'", extraHtml);
   }

@@ -46,8 +46,8 @@ public final class ClientRequests {
   }
 
   /**
-   * The latest RPCs that may have executed an operation, plus the last one that got a reply. A
-   * server that replies that it is not the leader has executed nothing.
+   * An operation's latest RPCs that may have executed it or were the last to get a reply. A
+   * rejected RPC, such as one that reached a server other than the leader, executed nothing.
    */
   public List<RecordedRpc> relevantRpcs(int operation) {
     List<RecordedRpc> all = rpcsByOperation.getOrDefault(operation, List.of());
@@ -64,31 +64,30 @@ public final class ClientRequests {
     return rpc.delivered().isPresent() && !rpc.isRejected();
   }
 
-  /** Matches an RPC to one of the candidates, which are the indexes of its client's operations. */
-  private void assign(RecordedRpc rpc, List<Integer> candidates) {
+  private void assign(RecordedRpc rpc, List<Integer> callIndexes) {
     Optional<String> key = MessageFields.of(rpc.sent().request()).text("key");
-    int last = lastCalledAtOrBefore(candidates, rpc.sentNanos());
+    int last = lastCalledAtOrBefore(callIndexes, rpc.sentNanos());
     for (int i = last; i >= Math.max(0, last - MAX_LOOKBACK); i--) {
-      ClientCall call = calls.get(candidates.get(i));
+      ClientCall call = calls.get(callIndexes.get(i));
       boolean isOtherKey =
           key.isPresent()
               && !call.called().key().isEmpty()
               && !key.get().equals(call.called().key());
       if (call.isPendingAt(rpc.sentNanos()) && !isOtherKey) {
-        operationByRpc.put(rpc, candidates.get(i));
-        rpcsByOperation.computeIfAbsent(candidates.get(i), _ -> new ArrayList<>()).add(rpc);
+        operationByRpc.put(rpc, callIndexes.get(i));
+        rpcsByOperation.computeIfAbsent(callIndexes.get(i), _ -> new ArrayList<>()).add(rpc);
         return;
       }
     }
   }
 
-  /** Returns the position in {@code candidates}, by binary search; -1 if all were called later. */
-  private int lastCalledAtOrBefore(List<Integer> candidates, long nanos) {
+  /** Binary search for a position in {@code callIndexes}; -1 if all were called later. */
+  private int lastCalledAtOrBefore(List<Integer> callIndexes, long nanos) {
     int low = 0;
-    int high = candidates.size();
+    int high = callIndexes.size();
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (calls.get(candidates.get(middle)).entry().nanos() <= nanos) {
+      if (calls.get(callIndexes.get(middle)).entry().nanos() <= nanos) {
         low = middle + 1;
       } else {
         high = middle;

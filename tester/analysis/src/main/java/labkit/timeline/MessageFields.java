@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import labkit.events.MessageJson;
 
 /**
- * Reads the fields of a JSON message that may be truncated. Field names are compared ignoring case
- * and underscores, because students choose them, so pass names in {@link #normalize}d form.
- * Malformed JSON is not an error: an unreadable field is treated as missing.
+ * Reads the fields of a JSON message, up to any truncation. Students choose the field names, so
+ * case and underscores are ignored; pass names in {@link #normalize}d form. Malformed JSON is not
+ * an error: an unreadable field is treated as missing.
  */
 public final class MessageFields {
 
@@ -33,7 +33,7 @@ public final class MessageFields {
   private static final int VALUE_END = 3;
 
   private static final int MAX_FIELDS = 64;
-  private static final int MAX_WRAPPERS = 2; // see unwrapped()
+  private static final int MAX_WRAPPER_DEPTH = 2;
 
   private final JsonScanner in;
   private int[] offsets = new int[8 * OFFSETS_PER_FIELD];
@@ -49,7 +49,6 @@ public final class MessageFields {
     in = new JsonScanner(json);
   }
 
-  /** Reads all fields up to any truncation. */
   public static MessageFields of(MessageJson message) {
     return of(message.bytes());
   }
@@ -164,7 +163,7 @@ public final class MessageFields {
   /** Strips wrapper objects that have a single field, as in {@code {"m":{"Vote":{...}}}}. */
   MessageFields unwrapped() {
     MessageFields message = this;
-    for (int depth = 0; depth < MAX_WRAPPERS; depth++) {
+    for (int depth = 0; depth < MAX_WRAPPER_DEPTH; depth++) {
       if (message.offsetCount != OFFSETS_PER_FIELD || !message.valueStartsWith(0, '{')) {
         return message;
       }
@@ -173,7 +172,7 @@ public final class MessageFields {
     return message;
   }
 
-  /** The term of each log entry up to any truncation; {@link #UNKNOWN} if an entry has no term. */
+  /** The term of each Raft log entry that was read; {@link #UNKNOWN} if an entry has no term. */
   int[] entryTerms() {
     return entryTerms;
   }
@@ -202,7 +201,7 @@ public final class MessageFields {
       readValue(0, 0); // the whole message is a string: a field without a name
       return;
     }
-    boolean hasEntries = false;
+    boolean hasSeenArray = false;
     in.consume('{');
     while (!in.tryConsume('}') && offsetCount < MAX_FIELDS * OFFSETS_PER_FIELD) {
       in.peek();
@@ -212,10 +211,10 @@ public final class MessageFields {
       in.consume(':');
       if (in.peek() != '[') {
         readValue(nameFrom, nameTo);
-      } else if (!hasEntries
+      } else if (!hasSeenArray
           || in.nameEquals(nameFrom, nameTo, "entries")
           || in.nameEquals(nameFrom, nameTo, "log")) {
-        hasEntries = true;
+        hasSeenArray = true;
         hasAllEntries = false;
         readEntries();
         hasAllEntries = true;

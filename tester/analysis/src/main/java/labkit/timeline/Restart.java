@@ -30,7 +30,7 @@ public final class Restart {
     this.stateAtCrash = stateAtCrash;
   }
 
-  /** A run's restarts, by the number of their {@link Event.Started}. First starts do not count. */
+  /** A run's restarts, keyed by the event number of their {@link Event.Started}. */
   public static Map<Long, Restart> findAll(Timeline timeline) {
     Map<Long, Restart> all = new HashMap<>();
     Map<Integer, ServerState> statesAtCrash = new HashMap<>();
@@ -42,13 +42,13 @@ public final class Restart {
         statesAtCrash.keySet().removeIf(server -> ServerId.groupOf(server) == group);
       }
       int server = entry.event().laneServer().orElse(UNKNOWN); // the event's server, if any
-      ServerState before = statesAtCrash.get(server);
+      ServerState stateAtCrash = statesAtCrash.get(server);
       Restart current = latestByServer.get(server);
       if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {
         statesAtCrash.put(server, servers.stateOf(server));
         latestByServer.remove(server);
-      } else if (entry.event() instanceof Event.Started && before != null) {
-        Restart restart = new Restart(before);
+      } else if (entry.event() instanceof Event.Started && stateAtCrash != null) {
+        Restart restart = new Restart(stateAtCrash);
         latestByServer.put(server, restart);
         all.put(entry.number(), restart);
       } else if (current != null) {
@@ -83,7 +83,7 @@ public final class Restart {
     }
   }
 
-  /** How the restart changed the log length, or else lowered the term, as far as is known. */
+  /** Describes a changed log length, or else a lowered term; empty if neither was observed. */
   public Optional<String> describeChange() {
     if (lastIndex >= 0 && stateAtCrash.lastIndex() >= 0 && lastIndex != stateAtCrash.lastIndex()) {
       return Optional.of(

@@ -61,12 +61,8 @@ public final class ShardOwners {
 
   private ShardOwners() {}
 
-  /**
-   * Returns each shard's history by shard number, or an empty map if no step was confirmed.
-   *
-   * @param count the number of shards, including those that never moved
-   */
-  public static SortedMap<Integer, Shard> of(Timeline timeline, int count) {
+  /** Each shard's history by shard number; empty if no step was confirmed. */
+  public static SortedMap<Integer, Shard> of(Timeline timeline, int shardCount) {
     ShardOwners owners = new ShardOwners();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       ShardStep.of(rpc.sent()).ifPresent(step -> owners.requests.add(new StepRequest(step, rpc)));
@@ -76,10 +72,11 @@ public final class ShardOwners {
     if (!hasOnlyKnownRpcs && confirmedByEvent.values().stream().noneMatch(StepRequest::isInstall)) {
       return Collections.emptySortedMap(); // the solution moves shards with its own RPCs
     }
-    IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : count).forEach(owners::getOrCreateShard);
+    IntStream.range(0, confirmedByEvent.isEmpty() ? 0 : shardCount)
+        .forEach(owners::getOrCreateShard);
     confirmedByEvent.values().forEach(request -> owners.getOrCreateShard(request.step.shard()));
-    // If the log has dropped old migration steps, the initial owner is unknown. A listener (the
-    // monitors) retains them for the log. Buffers with negative IDs hold no server's events.
+    // If the event log has dropped old migration steps, the initial owner is unknown. It keeps them
+    // if it has a listener (the monitors). Buffers with negative IDs hold no server's events.
     EventLog log = timeline.recording().log();
     boolean hasAllSteps =
         log.hasListener() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
@@ -192,7 +189,6 @@ public final class ShardOwners {
     }
   }
 
-  /** The groups whose last step for a shard was of this kind. */
   private List<Integer> groupsWithLastStep(int shard, Kind kind) {
     return latestStepsOf(shard).values().stream()
         .filter(step -> step.kind() == kind)

@@ -61,7 +61,7 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
         && of(sent).isEmpty();
   }
 
-  /** The shard that a standard or custom migration request names; -1 for other requests. */
+  /** The shard that a migration step or a custom request without a key names; otherwise -1. */
   public static int shardMovedBy(Event.Sent sent) {
     if (of(sent).isEmpty() && !isCustomRequest(sent)) {
       return MessageFields.UNKNOWN;
@@ -95,7 +95,7 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
     }
   }
 
-  /** The group's reply, such as OK; empty if it is missing or unreadable. */
+  /** The reply's outcome field, such as OK; empty if it is missing or unreadable. */
   public static String outcome(MessageFields reply) {
     return reply.text("outcome").orElse("");
   }

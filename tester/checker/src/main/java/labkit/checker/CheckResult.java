@@ -2,7 +2,7 @@ package labkit.checker;
 
 import java.util.List;
 
-/** The result of checking a history. */
+/** The result of checking a history of client operations for linearizability. */
 public sealed interface CheckResult {
 
   /** Starts the line of an explanation that names the usual cause of the violation. */

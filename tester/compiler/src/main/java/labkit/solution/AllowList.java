@@ -25,7 +25,6 @@ public final class AllowList {
 
   private AllowList() {}
 
-  /** Reads a project's allow list. */
   public static AllowList read(ProjectLayout project) throws IOException {
     return parse(Files.readAllLines(project.buildFile("allowed")));
   }

@@ -91,7 +91,7 @@ record BuildRequest(
     }
   }
 
-  /** The Raft that replaces the solution's: RAFT (none if blank), or if unset, the course's jar. */
+  /** The Raft that replaces the solution's: RAFT if set, or else the course's. Blank is none. */
   private static Optional<Path> raft(Map<String, String> variables, Optional<Path> courseJar)
       throws SolutionRejectedException {
     String value = variables.get("RAFT");
@@ -149,7 +149,6 @@ record BuildRequest(
     return path.toString().endsWith(".jar");
   }
 
-  /** The jar that contains Raft; empty unless Raft is provided precompiled. */
   Optional<Path> raftJar() {
     return raft.filter(BuildRequest::isJar);
   }

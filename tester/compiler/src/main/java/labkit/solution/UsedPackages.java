@@ -21,7 +21,7 @@ public final class UsedPackages {
 
   private static final String IDENTIFIER_CHAR = "\\p{javaJavaIdentifierPart}";
 
-  /** An identifier followed by a dot. Group 2 peeks at the next identifier. */
+  /** An identifier (group 1) and a dot. Group 2 is the next identifier, which is not consumed. */
   private static final Pattern NAME_AND_DOT =
       Pattern.compile("(?<!" + IDENTIFIER_CHAR + ")(" + IDENTIFIER_CHAR + "++)\\.(?=(\\w*))");
 
@@ -33,7 +33,7 @@ public final class UsedPackages {
    * Returns these packages and all that they mention, directly or transitively.
    *
    * @param files each package's source files
-   * @param maxCharacters the search stops after reading this much
+   * @param maxCharacters no further package is read once this much has been read
    */
   public static <T> Set<String> reachableFrom(
       Collection<String> packages,

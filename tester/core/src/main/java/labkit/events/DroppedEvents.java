@@ -5,7 +5,10 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes which events an {@link EventLog} dropped to save memory. */
+/**
+ * Describes which events an {@link EventLog} dropped to save memory. It has a buffer per server,
+ * with that server's ID, and two with negative IDs for the test and the clients' messages.
+ */
 public final class DroppedEvents {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -17,7 +20,7 @@ public final class DroppedEvents {
     return log.gaps().stream().map(gap -> note(gap, log.retained.hasRescuedEvents())).toList();
   }
 
-  /** One line about the servers' dropped events, if any. A server's buffer ID is its own ID. */
+  /** One line about the servers' dropped events, if any. */
   public static Optional<String> serverSummary(EventLog log) {
     List<EventLog.Gap> gaps = log.gaps().stream().filter(gap -> gap.bufferId() >= 0).toList();
     if (gaps.isEmpty()) {

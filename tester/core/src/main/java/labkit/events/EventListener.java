@@ -6,7 +6,7 @@ import java.util.Optional;
 /** Receives each event of a run as it happens, before the log truncates its RPC payloads. */
 public interface EventListener {
 
-  /** Called for each event, always after the events that caused it. */
+  /** An event always arrives after the events that caused it. */
   void onEvent(RecordedEvent entry);
 
   /** Called when recording stops, possibly more than once. */

@@ -6,7 +6,6 @@ package labkit.events;
  */
 public final class ServerId {
 
-  /** How many servers a group can have. */
   public static final int MAX_GROUP_SIZE = 100;
 
   /**
@@ -30,7 +29,6 @@ public final class ServerId {
     return Math.floorDiv(id, MAX_GROUP_SIZE);
   }
 
-  /** The number of a server in its group. */
   public static int numberOf(int id) {
     return Math.floorMod(id, MAX_GROUP_SIZE);
   }

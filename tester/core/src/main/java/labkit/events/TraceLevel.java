@@ -6,8 +6,8 @@ public enum TraceLevel {
   FULL,
   /** The events are kept, but without the source lines that caused them. No monitor runs. */
   EVENTS_ONLY,
-  /** Monitors check the events for invariant violations, but the events are not kept. */
+  /** Monitors run, but the events are not kept. */
   MONITORS_ONLY,
-  /** Nothing is recorded. Multi-seed sweeps use this, and rerun any seed that fails. */
+  /** Nothing is recorded. Used when running many seeds, since a seed that fails can be rerun. */
   NONE
 }

@@ -5,8 +5,8 @@ import java.lang.management.ManagementFactory;
 import labkit.grader.marks.Plan.RunLimits;
 
 /**
- * Works out how many worker JVMs fit in this machine's or container's memory. Without this limit,
- * the kernel's OOM killer would fail correct submissions.
+ * Works out how many worker JVMs fit in 3/4 of this machine's or container's memory, leaving the
+ * rest to the grader and the OS. Otherwise the OOM killer would fail correct submissions.
  */
 public record MemoryBudget(long totalMb, RunLimits limits) {
 
@@ -40,7 +40,6 @@ public record MemoryBudget(long totalMb, RunLimits limits) {
     return workersThatFit() < 2;
   }
 
-  /** Reserves a quarter of the memory for the grader and the operating system. */
   private long workersThatFit() {
     return totalMb * 3 / 4 / (limits.heapMb() + JVM_OVERHEAD_MB);
   }

@@ -40,7 +40,7 @@ import labkit.grader.submissions.Submission;
  */
 final class PublicSeedSearch {
 
-  /** Cuts the search short, because each run with an endless loop can take minutes. */
+  /** Limits the search, because a run that is stuck in an endless loop can take minutes. */
   private static final Duration MAX_TIME_PER_TEST = Duration.ofMinutes(2);
 
   private final GradingSettings settings;
@@ -103,7 +103,7 @@ final class PublicSeedSearch {
         "the search for public seeds stopped early (grades are not affected): " + e.getMessage());
   }
 
-  /** Loads the stored replays, and returns a job per failed test that still needs a search. */
+  /** Loads the replay commands found so far, and returns a job per test that needs a search. */
   private synchronized List<Job> createJobs(MissingParts missingParts) throws IOException {
     List<TestResult> tests = List.of();
     try {
@@ -147,14 +147,15 @@ final class PublicSeedSearch {
 
   /**
    * The class path that matches what the replay command will run on the student's machine. It has
-   * the student's own Raft, unless there is none or the plan does not use it.
+   * the student's own Raft, or the kit's ({@code GIVEN}) if there is none or the plan does not use
+   * it.
    */
   private String classPath(Lab lab) {
     Map<RaftImplementation, String> classPaths = settings.classPaths(result.id());
     boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
-    boolean usesKitRaft = settings.plan().rafts(lab).contains(RaftImplementation.GIVEN);
+    boolean allowsKitRaft = settings.plan().rafts(lab).contains(RaftImplementation.GIVEN);
     String own = classPaths.get(RaftImplementation.OWN);
-    return own == null || (usesKitRaft && !hasOwnRaft)
+    return own == null || (allowsKitRaft && !hasOwnRaft)
         ? Objects.requireNonNull(classPaths.get(RaftImplementation.GIVEN))
         : own;
   }

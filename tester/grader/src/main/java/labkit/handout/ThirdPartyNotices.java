@@ -105,11 +105,11 @@ public final class ThirdPartyNotices {
     return hasLicense;
   }
 
-  /** Adds the kit's copy of a library's license. Returns whether such a copy exists. */
+  /** Adds the kit's copy of a library's license. Returns false if there is none. */
   private boolean addBundledLicense(String jar, String artifact, Library library)
       throws IOException {
-    for (String name : List.of(artifact, library.license())) {
-      Optional<String> text = resource("licenses/" + name + ".txt");
+    for (String candidate : List.of(artifact, library.license())) {
+      Optional<String> text = resource("licenses/" + candidate + ".txt");
       if (text.isPresent()) {
         addText("LICENSE", text.get(), jar);
         return true;

@@ -7,16 +7,16 @@ import labkit.cluster.ProcessMode.Which;
 @FunctionalInterface
 public interface ServerProcesses {
 
-  /** Returns a factory for the same servers, which runs them in separate processes if possible. */
-  ServerFactory servers(ServerFactory local, int count);
+  /** Returns a factory for separate processes, or {@code local} if it cannot be serialized. */
+  ServerFactory servers(ServerFactory local, int serverCount);
 
-  /** Returns the given factory, or one that uses separate processes if the run asks for them. */
-  static ServerFactory of(TestRun run, ServerFactory local, int count) {
+  /** Returns {@code local}, an in-process factory, unless the run asks for separate processes. */
+  static ServerFactory of(TestRun run, ServerFactory local, int serverCount) {
     return run.settings().processes().which() == Which.NONE
         ? local
         : ServiceLoader.load(ServerProcesses.class, ServerProcesses.class.getClassLoader())
             .findFirst()
             .orElseThrow()
-            .servers(local, count);
+            .servers(local, serverCount);
   }
 }

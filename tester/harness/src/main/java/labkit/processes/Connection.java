@@ -64,7 +64,7 @@ public abstract class Connection {
   private volatile boolean isClosed;
 
   /**
-   * @param frameWriter writes a frame to the other end, preserving the order of calls
+   * @param frameWriter sends frames to the other end, in the order in which it is called
    * @param maxIncomingCalls how many calls the other end may have outstanding
    */
   protected Connection(Consumer<byte[]> frameWriter, int maxIncomingCalls) {
@@ -118,7 +118,7 @@ public abstract class Connection {
 
   // ---- Outgoing calls
 
-  /** Whether this is the kill() of a server's interface. */
+  /** Whether this is a server's kill() method, which shuts the server down. */
   protected static boolean isKill(Method method) {
     return Signature.of(method).isKill();
   }
@@ -145,7 +145,7 @@ public abstract class Connection {
       parts.add(values.toBytes(signature.parameters().get(i), arguments[i]));
     }
     if (signature.isOneWay()) {
-      frameWriter.accept(new Frame(Kind.CALL, 0, parts).toBytes());
+      frameWriter.accept(new Frame(Kind.CALL, /* callId= */ 0, parts).toBytes());
       return null;
     }
     Frame answer = sendAndWait(parts, signature.isInterruptible());
@@ -197,11 +197,11 @@ public abstract class Connection {
   /** Handles a frame without blocking. */
   protected void onFrame(Frame frame) {
     if (frame.kind() != Kind.CALL) {
-      CompletableFuture<Frame> request = pendingCalls.remove(frame.callId());
-      if (request == null) {
+      CompletableFuture<Frame> answer = pendingCalls.remove(frame.callId());
+      if (answer == null) {
         throw new BadFrameException("a reply to a call that was never made");
       }
-      request.complete(frame);
+      answer.complete(frame);
       return;
     }
     if (frame.parts().size() < 2) { // the object ID and the method precede the arguments
@@ -221,9 +221,9 @@ public abstract class Connection {
     } else if (incomingCalls.incrementAndGet() > maxIncomingCalls) {
       throw new BadFrameException("more than %,d calls at once".formatted(maxIncomingCalls));
     } else {
-      String thread = signature.method().getName() + "() of " + this;
+      String threadName = signature.method().getName() + "() of " + this;
       (signature.needsPlatformThread() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
-          .name(thread)
+          .name(threadName)
           .start(() -> executeAndReply(frame, target.object, signature));
     }
   }

@@ -22,6 +22,6 @@ interface Harness {
   /** Returns the same string for failures that are most likely the same bug. */
   String groupingKey(Throwable failure);
 
-  /** The report on the latest run, which failed. Its first line states the failure. */
+  /** Describes the latest run, which failed. The first line states the failure. */
   List<String> describe(Throwable failure, String replayCommand);
 }

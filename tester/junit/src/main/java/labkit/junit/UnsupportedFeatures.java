@@ -55,7 +55,7 @@ final class UnsupportedFeatures implements BeforeEachCallback {
     checkExtensions(method);
     List<Object> instances = test.getRequiredTestInstances().getAllInstances();
     for (int depth = 0; depth < instances.size(); depth++) {
-      checkClass(instances.get(depth).getClass(), depth > 0);
+      checkClass(instances.get(depth).getClass(), /* isNested= */ depth > 0);
     }
     if (test.getConfigurationParameter(AUTODETECTION, Boolean::valueOf).orElse(false)) {
       ServiceLoader.load(Extension.class).stream().forEach(found -> checkExtension(found.type()));
@@ -99,17 +99,17 @@ final class UnsupportedFeatures implements BeforeEachCallback {
 
   /** The kit's own extensions, such as {@code @LabTest}'s, know about {@code @SimulatedTest}. */
   private static void checkExtension(Class<?> type) {
-    if (!type.getPackageName().startsWith("labkit.") && takesPartInTest(type)) {
+    if (!type.getPackageName().startsWith("labkit.") && needsEngine(type)) {
       throw unsupported("the extension " + type.getName());
     }
   }
 
   /** Whether an extension implements any JUnit extension point other than the harmless ones. */
-  private static boolean takesPartInTest(Class<?> type) {
+  private static boolean needsEngine(Class<?> type) {
     return type.getPackageName().equals(Extension.class.getPackageName())
         ? !HARMLESS_CALLBACKS.contains(type)
         : Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-            .anyMatch(UnsupportedFeatures::takesPartInTest);
+            .anyMatch(UnsupportedFeatures::needsEngine);
   }
 
   private static RuntimeException unsupported(String feature) {

@@ -19,7 +19,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
 
   private static final String DEFAULT_SEEDS = "1-20";
 
-  /** Runs the targets until one fails, as make does. Returns the worst exit status. */
+  /** Runs the targets until one fails, as make does. Returns that target's exit status, or 0. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
     // Labs whose package the handout provides precompiled are not the student's work.
     Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
@@ -27,7 +27,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
         labs.stream()
             .filter(lab -> !lab.isTorture())
             .filter(lab -> !providedPackages.contains(lab.testPackage()))
-            .filter(this::isInSolution)
+            .filter(this::shouldRun)
             .toList();
     for (String target : targets) {
       int status = 0;
@@ -60,8 +60,8 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }
 
-  /** False, with a note, only if the solution lacks a lab that early kits did not have. */
-  private boolean isInSolution(Lab lab) {
+  /** Whether to run a lab. Only labs that early kits lacked are skipped when they are missing. */
+  private boolean shouldRun(Lab lab) {
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
     if (isMissing && Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage())) {

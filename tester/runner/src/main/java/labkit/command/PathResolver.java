@@ -60,7 +60,7 @@ record PathResolver(Path userFolder) {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Leaves a path as is if it exists only in the project folder, where earlier releases looked. */
+  /** Keeps a path that exists only in the project folder, since earlier releases looked there. */
   private String resolveOne(String original) {
     Path resolved = userFolder.resolve(original);
     return original.isEmpty() || (Files.exists(Path.of(original)) && !Files.exists(resolved))

@@ -3,7 +3,7 @@ package labkit.command;
 import com.sun.net.httpserver.Headers;
 import java.util.regex.Pattern;
 
-/** Decides whether a request comes from the playground itself rather than another web site. */
+/** Decides whether a request comes from the kit's playground page rather than another site. */
 final class RequestOrigin {
 
   /** Any port is accepted, because a forwarded port need not keep its number. */

@@ -52,15 +52,15 @@ public record Variables(Map<String, String> values, List<String> notes) {
    * a test could pass without checking what the user asked for.
    */
   static Variables of(Map<String, String> commandLine, Map<String, String> environment) {
-    Map<String, String> all = new HashMap<>(commandLine);
+    Map<String, String> accepted = new HashMap<>(commandLine);
     for (String name : StringUtils.split(environment.getOrDefault(MAKE_VARIABLE_NAMES, ""))) {
-      all.putIfAbsent(name, environment.getOrDefault(name, ""));
+      accepted.putIfAbsent(name, environment.getOrDefault(name, ""));
     }
-    new TreeSet<>(all.keySet()).forEach(Variables::requireKnown);
+    new TreeSet<>(accepted.keySet()).forEach(Variables::requireKnown);
     List<String> notes = new ArrayList<>();
     for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
       String name = variable.getKey();
-      if (all.containsKey(name)) {
+      if (accepted.containsKey(name)) {
         continue;
       }
       Variable known = Variable.named(name).orElse(null);
@@ -68,8 +68,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
         String note = "note: ignoring unknown environment variable " + name + "; did you mean ";
         intendedName(name).ifPresent(intended -> notes.add(note + intended + "?"));
       } else if (isMeantForKit(known, variable.getValue())
-          && (known != Variable.ONLY || isSimulated(all, environment))) {
-        all.put(name, variable.getValue());
+          && (known != Variable.ONLY || isSimulated(accepted, environment))) {
+        accepted.put(name, variable.getValue());
       } else if (warnsIfIgnored(known)) {
         notes.add(
             ("note: ignoring environment variable %s=%s: the value is not in a format the"
@@ -77,10 +77,9 @@ public record Variables(Map<String, String> values, List<String> notes) {
                 .formatted(name, StringUtils.abbreviate(variable.getValue().strip(), 40)));
       }
     }
-    return new Variables(Map.copyOf(all), List.copyOf(notes));
+    return new Variables(Map.copyOf(accepted), List.copyOf(notes));
   }
 
-  /** The name of every {@link Variable}, sorted. */
   public static Set<String> knownNames() {
     return Stream.of(Variable.values())
         .map(Variable::name)
@@ -103,9 +102,10 @@ public record Variables(Map<String, String> values, List<String> notes) {
    * Whether the command simulates. If not, the environment's ONLY variable is ignored, because it
    * restricts the faults that the simulator injects.
    */
-  private static boolean isSimulated(Map<String, String> all, Map<String, String> environment) {
+  private static boolean isSimulated(
+      Map<String, String> accepted, Map<String, String> environment) {
     return Stream.of("SIM", "SEEDS")
-        .map(name -> all.getOrDefault(name, environment.getOrDefault(name, "")))
+        .map(name -> accepted.getOrDefault(name, environment.getOrDefault(name, "")))
         .anyMatch(value -> !value.isBlank() && !Variable.isOff(value));
   }
 

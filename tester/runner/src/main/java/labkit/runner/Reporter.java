@@ -47,7 +47,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
   final synchronized void printList(List<String> tests) {
     console.commandStarted();
     tests.forEach(console::println);
-    console.printSummary(Console.Result.PASS, secondsSince(startNanos)); // no PASS line: none ran
+    console.printSummary(Console.Result.PASS, secondsSince(startNanos)); // just the "ok" line
   }
 
   abstract void runStarted(Run run);
@@ -71,7 +71,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     failure.lines().forEach(this::println);
   }
 
-  /** Not settled until {@link #commandEnded}, which can fail a command whose tests did not run. */
+  /** Final only after {@link #commandEnded}, which can fail a command whose tests did not run. */
   synchronized boolean hasFailed() {
     return hasFailed;
   }
@@ -89,7 +89,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     console.println(line);
   }
 
-  static double secondsSince(long nanos) {
-    return (System.nanoTime() - nanos) / 1e9;
+  static double secondsSince(long startNanos) {
+    return (System.nanoTime() - startNanos) / 1e9;
   }
 }

@@ -37,7 +37,7 @@ record Suite(
     notes = List.copyOf(notes);
   }
 
-  /** Like {@link #of}, but finds the precompiled packages itself, and notes any edited scripts. */
+  /** Like {@link #of}, but looks up the provided packages, and notes any edited scripts. */
   static Suite inProject(Flags flags, List<TestMethod> all) {
     ProjectLayout project = flags.launch.project();
     Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());
@@ -63,9 +63,9 @@ record Suite(
   }
 
   /**
-   * Skips the tests of packages that the handout provides precompiled, unless {@code -run} is set
-   * or the package is the lab's own. Those tests take most of the time, and check nothing that the
-   * student wrote.
+   * Selects the tests that match the flags. Skips those of packages that students get precompiled,
+   * unless {@code -run} is set or the package is the lab's own: they take most of the time, and
+   * check nothing that the student wrote.
    */
   static Suite of(Flags flags, List<TestMethod> all, Set<String> providedPackages) {
     List<TestMethod> matching =

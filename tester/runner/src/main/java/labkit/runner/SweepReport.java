@@ -18,7 +18,7 @@ import labkit.runner.workers.TaskResult;
  */
 final class SweepReport extends Reporter {
 
-  /** How many failing tests list several kinds of failure. Later ones list only one kind. */
+  /** Only this many failing tests list several kinds of failure; later ones list their first. */
   private static final int MAX_FULL_REPORTS = 3;
 
   // Guarded by this.

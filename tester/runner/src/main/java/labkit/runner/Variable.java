@@ -24,7 +24,7 @@ public enum Variable {
   SIM("-sim"),
   SEED("-seed"),
   SEEDS("-seeds"),
-  /** The few seeds that {@code make test} runs every lab with; that target ignores SEEDS. */
+  /** The seeds that {@code make test} runs every lab with; that target ignores SEEDS. */
   SOME_SEEDS(null),
   J("-j", Trait.SILENT_IF_INVALID),
   RACE("-race"),
@@ -45,11 +45,10 @@ public enum Variable {
   /** Set by the launcher scripts to the libraries that Maven resolved for the solution. */
   LIBS_OF_POM(null);
 
-  /** How a variable differs from most. */
   public enum Trait {
     /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /** Selects what is tested, so a failure's replay command lists it, in declaration order. */
+    /** Selects what is tested, so a failure's replay command repeats it, in this enum's order. */
     IN_REPLAY_COMMAND,
     /** Other programs use the same name, so an invalid value in the environment gets no note. */
     SILENT_IF_INVALID,

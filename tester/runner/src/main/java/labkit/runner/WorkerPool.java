@@ -21,10 +21,10 @@ final class WorkerPool implements TestPool {
   private final Flags flags;
   private final List<String> workerCommand;
   private final Reporter reporter;
-  private final WorkerSlot first;
+  private final WorkerSlot firstSlot;
 
   // Guarded by this.
-  private final List<WorkerSlot> closedOnStop = new ArrayList<>();
+  private final List<WorkerSlot> slotsToClose = new ArrayList<>();
   private long startedRuns;
   private boolean isStopped;
 
@@ -32,34 +32,35 @@ final class WorkerPool implements TestPool {
     this.flags = flags;
     this.workerCommand = workerCommand;
     this.reporter = reporter;
-    first = new WorkerSlot(flags, workerCommand, flags.workerSetup(), reporter);
+    firstSlot = new WorkerSlot(flags, workerCommand, flags.workerSetup(), reporter);
   }
 
   @Override
   public WorkerSlot firstSlot() {
-    return first;
+    return firstSlot;
   }
 
   @Override
   public boolean stop(Failure reason, boolean wantsThreadDump) {
-    return !flags.isSweep() && first.stop(reason, wantsThreadDump);
+    return !flags.isSweep() && firstSlot.stop(reason, wantsThreadDump);
   }
 
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
     long costPerWorker = Jit.cost(runs.size(), flags.testClass) / flags.maxWorkers();
+    // The more work each worker has, the more JIT optimization pays off.
     Jit jit = flags.isSweep() ? Jit.forCost(costPerWorker) : Jit.QUICK;
     boolean isFirstReused = jit == Jit.QUICK; // other JIT options need a new JVM
     if (!isFirstReused) {
-      first.close();
+      firstSlot.close();
     }
     List<String> tunedCommand = WorkerCommand.withJit(jit, workerCommand);
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.maxWorkers()); i++) {
       WorkerSlot slot =
           i == 0 && isFirstReused
-              ? first
+              ? firstSlot
               : new WorkerSlot(flags, tunedCommand, flags.workerSetup(), reporter);
       if (flags.isSweep()) { // otherwise the only worker ends with this process
         closeOnStop(slot);
@@ -71,7 +72,7 @@ final class WorkerPool implements TestPool {
     }
     stopAndCloseWorkers();
     if (!flags.isSweep() && !flags.launch.workerOptions().isEmpty()) {
-      first.awaitExit(); // a clean exit lets its JVM write files, such as an AOT cache
+      firstSlot.awaitExit(); // a clean exit lets its JVM write files, such as an AOT cache
     }
   }
 
@@ -147,11 +148,11 @@ final class WorkerPool implements TestPool {
   }
 
   private synchronized void closeOnStop(WorkerSlot slot) {
-    closedOnStop.add(slot);
+    slotsToClose.add(slot);
   }
 
   private synchronized void stopAndCloseWorkers() {
     isStopped = true;
-    closedOnStop.forEach(WorkerSlot::close);
+    slotsToClose.forEach(WorkerSlot::close);
   }
 }

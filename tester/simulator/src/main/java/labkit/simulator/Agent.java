@@ -93,7 +93,7 @@ public final class Agent {
     }
   }
 
-  /** Returns the reason instead of throwing, because simulation works without race detection. */
+  /** Empty if race detection works. Does not throw, because simulation works without it. */
   private static Optional<String> findRaceDetectionOffReason() {
     if (!Boolean.getBoolean(Simulation.RACES_PROPERTY)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES_PROPERTY + "=true");
@@ -130,6 +130,7 @@ public final class Agent {
       try {
         // A null loader means a JDK class, and a null result leaves the class unchanged.
         if (loader == null ? !JdkRewriter.rewrites(name) : !CodeUnderTest.contains(name, domain)) {
+          // Of the remaining classes, only certain test libraries are rewritten, like the JDK's.
           return CodeUnderTest.needsVirtualClock(name, bytes) ? JdkRewriter.rewrite(bytes) : null;
         }
         byte[] cached =

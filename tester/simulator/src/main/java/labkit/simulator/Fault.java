@@ -19,7 +19,7 @@ public enum Fault {
   /** Occasionally delivers a request twice. */
   DUPLICATE;
 
-  /** The requested faults, plus those that the run's seed turns on through its parameters. */
+  /** The requested faults, plus those that the seed-derived parameters turn on. */
   public static Set<Fault> of(Set<Fault> requested, ScheduleParameters parameters) {
     return Arrays.stream(values())
         .filter(fault -> requested.contains(fault) || parameters.injectsFault(fault))

@@ -45,8 +45,8 @@ public final class ClerkRules {
     private final AppliedOperations operations;
     private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>(); // pending, by operation ID
-    private final Map<Integer, Integer> sendCountByClient = new HashMap<>();
-    private final Map<String, Long> confirmedVersions = new HashMap<>();
+    private final Map<Integer, Integer> sendCountByClient = new HashMap<>(); // in its latest call
+    private final Map<String, Long> confirmedVersions = new HashMap<>(); // by key
 
     /** How many times each operation was called, by its text. */
     private final Map<String, Integer> callCounts = new HashMap<>();
@@ -113,7 +113,7 @@ public final class ClerkRules {
      * After a retry, a clerk cannot know whether its Put was executed unless the servers
      * deduplicate. If their deduplication failed, that is the better explanation.
      */
-    private void reportExecutedPut(Call call, String answer, int sendCount) {
+    private void reportExecutedPut(Call call, String errorText, int sendCount) {
       int client = call.called.client();
       String observation = "%s was sent %s".formatted(describe(call), Plurals.times(sendCount));
       String advice = "";
@@ -127,7 +127,7 @@ public final class ClerkRules {
       Evidence evidence =
           requestIds
               .changedReply(client)
-              .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, answer));
+              .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, errorText));
       reportViolation(evidence).because("%s%s", observation, advice);
     }
 
@@ -160,6 +160,7 @@ public final class ClerkRules {
       if (put.isPresent() && !callCounts.containsKey(put.get())) {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
+      // If the log has held Puts but never a Get, the servers answer Gets without it.
       return operations.hasPuts && !operations.hasGets
           ? ViolationKind.STALE_READ_BYPASSED_LOG
           : ViolationKind.STALE_READ;
@@ -245,28 +246,28 @@ public final class ClerkRules {
       }
     }
 
-    private void checkResult(Submitted call, String answer) {
+    private void checkResult(Submitted call, String result) {
       ServerFacts server = facts.server(call.server);
       if (!hasCounterOperations || isBatched || server.crashEventNumber() > call.eventNumber) {
         return;
       }
       List<String> expected = possibleResults(call);
-      if (!answer.startsWith(call.kind)) { // an Inc returns an IncRep
+      if (!result.startsWith(call.kind)) { // an Inc returns an IncRep
         reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .involving(server.id)
-            .because("submit(%s) returned %s", call.kind, answer);
+            .because("submit(%s) returned %s", call.kind, result);
       } else if (expected.isEmpty()) {
         reportViolation(server, ViolationKind.SUBMIT_RETURNED_EARLY)
             .because(
                 "submit(%s) returned %s, but the server has applied no %s since the call",
-                call.kind, answer, call.kind);
-      } else if (!expected.contains(answer)) {
+                call.kind, result, call.kind);
+      } else if (!expected.contains(result)) {
         List<String> shown = expected.subList(0, Math.min(expected.size(), MAX_RESULTS_SHOWN));
         reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
             .involving(server.id)
             .because(
                 "submit(%s) returned %s, but the operations applied since the call produce %s",
-                call.kind, answer, String.join(", ", shown));
+                call.kind, result, String.join(", ", shown));
       }
     }
 

@@ -18,13 +18,13 @@ final class UnservedShard {
 
   /** Blames a controller if the stored configurations show its mistake, or else the group. */
   static Evidence diagnose(ShardFacts shard, StoredConfigs configs) {
-    return controllerFault(shard, configs).orElseGet(() -> groupFault(shard));
+    return blameController(shard, configs).orElseGet(() -> blameGroup(shard));
   }
 
   /** Like {@link #diagnose}, for a 10 s outage. {@code server} sent the last ErrWrongGroup. */
   static Evidence diagnoseLongOutage(ShardFacts shard, int server, StoredConfigs configs) {
     Evidence cause = diagnose(shard, configs);
-    Evidence groupFault = groupFault(shard);
+    Evidence groupFault = blameGroup(shard);
     // The headline about a missing install already names the group that refuses the shard.
     boolean addsGroupFault =
         cause.kind != groupFault.kind && cause.kind != ViolationKind.INSTALL_NEVER_REQUESTED;
@@ -47,7 +47,7 @@ final class UnservedShard {
         .involving(server);
   }
 
-  private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
+  private static Optional<Evidence> blameController(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
     return lastStep
         .flatMap(move -> ShardMoveChecks.checkSourceGroup(shard, move))
@@ -64,7 +64,7 @@ final class UnservedShard {
                     Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, it.num(), shard.number)));
   }
 
-  /** Examines the first freeze, because later changes may have frozen the shard again. */
+  /** Takes the first freeze since the last install; later changes may have frozen it again. */
   private static Optional<Evidence> whyStillFrozen(
       StepRecord firstFreeze, ShardFacts shard, StoredConfigs configs) {
     ShardStep freeze = firstFreeze.step();
@@ -89,7 +89,7 @@ final class UnservedShard {
         || (lastStep.kind() == ShardStep.Kind.INSTALL && assigned == lastStep.group());
   }
 
-  private static Evidence groupFault(ShardFacts shard) {
+  private static Evidence blameGroup(ShardFacts shard) {
     Optional<ShardStep> lastStep = shard.lastMove().map(StepRecord::step);
     if (lastStep.isEmpty()) {
       return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, shard.refusingGroup, shard.number);

@@ -48,7 +48,7 @@ public final class ServerFacts extends MutableServerFacts {
     return maxTermSent;
   }
 
-  /** The highest term that the server had sent before its start. */
+  /** The highest term that the server had sent before its most recent boot. */
   public int termBeforeRestart() {
     return termBeforeRestart;
   }
@@ -57,6 +57,7 @@ public final class ServerFacts extends MutableServerFacts {
     return lateVote;
   }
 
+  /** How many times it has persisted its state. */
   public int saveCount() {
     return saveCount;
   }
@@ -73,7 +74,6 @@ public final class ServerFacts extends MutableServerFacts {
     return previousSavedState;
   }
 
-  /** The last InstallSnapshot that it received, if any. */
   public @Nullable RaftExchange lastInstallSnapshot() {
     return lastInstallSnapshot;
   }
@@ -82,6 +82,7 @@ public final class ServerFacts extends MutableServerFacts {
     return leaderRpcsReceived;
   }
 
+  /** The highest term in any request that it has received from a leader. */
   public int maxTermFromLeaders() {
     return maxTermFromLeaders;
   }

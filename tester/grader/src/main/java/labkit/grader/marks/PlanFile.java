@@ -25,8 +25,8 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes {@code plan.json}. Unknown fields and invalid values are errors. The {@link
- * FileFormat} number is not part of the plan, so it does not affect the plan's hash.
+ * Reads and writes {@code plan.json}, the grading plan. Unknown fields and invalid values are
+ * errors. The {@link FileFormat} number is not part of the plan, so it does not affect its hash.
  */
 public final class PlanFile {
 
@@ -154,7 +154,7 @@ public final class PlanFile {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
-    for (String name : plan.givenPackages()) {
+    for (String name : plan.givenPackages()) { // packages that the course provides
       boolean isLabPackage = testList.packages().contains(name);
       require(isLabPackage, "'%s', listed under 'given', is not a lab package", name);
     }
@@ -165,7 +165,7 @@ public final class PlanFile {
     return problems;
   }
 
-  /** Records a problem unless the condition holds. Validation continues either way. */
+  /** Records a problem unless the condition holds; does not throw. */
   private void require(boolean condition, String problem, @Nullable Object... values) {
     if (!condition) {
       problems.add(problem.formatted(values));
@@ -223,6 +223,6 @@ public final class PlanFile {
         name,
         test.seeds(),
         MAX_SEEDS);
-    requireFraction(name, "floor", test.floor()); // the share of seeds that pass without the part
+    requireFraction(name, "floor", test.floor()); // the pass rate of unimplemented code
   }
 }

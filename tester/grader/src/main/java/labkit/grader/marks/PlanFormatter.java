@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 
 /**
- * Formats a plan for editing by hand: one line per test, with default values left out. The most
- * common number of seeds becomes a top-level field.
+ * Formats a grading plan for editing by hand: one line per test, with default values left out. The
+ * most common number of seeds becomes a top-level field.
  */
 final class PlanFormatter {
 

@@ -23,9 +23,9 @@ import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.StopRules;
 
 /**
- * All of a submission's completed runs. Each process that grades the submission appends its runs to
- * a journal file of its own, and this class merges those files. The order of files and lines does
- * not matter.
+ * A submission's completed runs, each one test with one seed. Each process that grades the
+ * submission appends to a journal file of its own, and this class merges those files. The order of
+ * files and lines does not matter.
  */
 public final class RunJournal {
 
@@ -37,7 +37,7 @@ public final class RunJournal {
   /** Each key has a list, because several files may record the same run. */
   private final Map<RunKey, List<CompletedRun>> runs = new HashMap<>();
 
-  private final List<String> corruptLines = new ArrayList<>();
+  private final List<String> corruptLineNotes = new ArrayList<>();
   private final List<String> ignoredRunNotes = new ArrayList<>();
 
   /**
@@ -93,7 +93,7 @@ public final class RunJournal {
           add(run);
         }
       } catch (ParseException e) {
-        corruptLines.add(
+        corruptLineNotes.add(
             "%s, line %d %s; ignoring that run"
                 .formatted(file.getFileName(), lineNumber, e.getMessage()));
       }
@@ -145,7 +145,7 @@ public final class RunJournal {
     List<CompletedRun> counted = new ArrayList<>();
     Map<String, Integer> crashCounts = new HashMap<>();
     boolean hasPassed = false;
-    int unskipped = 0;
+    int executedRuns = 0;
     for (int seedNumber = 1; seedNumber <= test.seeds(); seedNumber++) {
       Optional<CompletedRun> found = find(new RunKey(test.name(), raft, seedNumber));
       if (found.isEmpty()) {
@@ -156,9 +156,9 @@ public final class RunJournal {
       if (run.isSkipped()) {
         continue;
       }
-      unskipped++;
+      executedRuns++;
       hasPassed |= run.hasPassed();
-      boolean allFailed = !hasPassed && unskipped == stops.maxInitialFailures();
+      boolean allFailed = !hasPassed && executedRuns == stops.maxInitialFailures();
       boolean tooManyCrashes =
           run.outcome() == Outcome.CRASHED
               && crashCounts.merge(run.groupingKey(), 1, Integer::sum) == stops.maxSimilarCrashes();
@@ -171,11 +171,12 @@ public final class RunJournal {
 
   /** Messages about lines that were ignored. */
   public List<String> problems() {
-    return Stream.concat(corruptLines.stream(), ignoredRunNotes.stream()).toList();
+    return Stream.concat(corruptLineNotes.stream(), ignoredRunNotes.stream()).toList();
   }
 
+  /** A message for each line that could not be parsed. */
   public List<String> corruptLines() {
-    return List.copyOf(corruptLines);
+    return List.copyOf(corruptLineNotes);
   }
 
   /** The weakest isolation, which is last in the enum's order; empty if there are no runs. */
@@ -183,6 +184,7 @@ public final class RunJournal {
     return all().map(CompletedRun::isolation).max(Comparator.naturalOrder());
   }
 
+  /** The number of recorded runs, including duplicates. */
   public int size() {
     return (int) all().count();
   }

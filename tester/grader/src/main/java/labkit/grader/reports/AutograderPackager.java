@@ -23,8 +23,9 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Packages the grader for a hosted autograder (Gradescope or PrairieLearn). The folder holds the
- * host's scripts, the plan, the secret seed key and the compiled kit, so the host needs only a JDK.
+ * Packages the grader for a hosting service (Gradescope or PrairieLearn). The folder holds the
+ * service's scripts, the grading plan, the key that generates the secret seeds, and the compiled
+ * kit, so the service needs only a JDK.
  */
 public final class AutograderPackager {
 
@@ -55,10 +56,10 @@ public final class AutograderPackager {
     /** A question, and the Docker image that grades it. */
     PRAIRIELEARN("Dockerfile", "grade.sh", QUESTION_FILE);
 
-    private final List<String> files;
+    private final List<String> templates;
 
-    Host(String... files) {
-      this.files = List.of(files);
+    Host(String... templates) {
+      this.templates = List.of(templates);
     }
 
     /** The name on the command line. */
@@ -69,7 +70,7 @@ public final class AutograderPackager {
   }
 
   /**
-   * Writes the folder for a hosting service.
+   * Writes the folder to upload.
    *
    * @param libraries the jars that the kit depends on
    * @param packages the packages that students submit
@@ -88,7 +89,7 @@ public final class AutograderPackager {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO_FILE));
     requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_TOP_LEVEL : Set.of());
     Files.createDirectories(to);
-    for (String file : host.files) {
+    for (String file : host.templates) {
       Path target = to.resolve(file);
       if (isReexport && file.equals(QUESTION_FILE) && Files.exists(target)) {
         continue;

@@ -49,7 +49,7 @@ public final class MissingParts {
 
   private final Map<String, Set<String>> notSubmittedById = new HashMap<>();
 
-  /** Determines which Raft each test may use; empty if the plan cannot be read. */
+  /** The grading plan, which says whose Raft each test may use; empty if it cannot be read. */
   private final Optional<Plan> plan;
 
   public MissingParts(ClassResults classResults, TestList testList) throws IOException {
@@ -61,20 +61,17 @@ public final class MissingParts {
     for (SubmissionResult result : classResults.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
         Path sources = classResults.folder(result).resolve("src");
-        SortedSet<String> missing = detector.notSubmitted(sources);
-        notSubmittedById.put(result.id(), missing);
+        SortedSet<String> notSubmitted = detector.notSubmitted(sources);
+        notSubmittedById.put(result.id(), notSubmitted);
         SortedSet<String> parts = detector.unchangedIn(sources);
         parts.removeIf(part -> isProvenByTests(result, part));
-        parts.addAll(missing);
+        parts.addAll(notSubmitted);
         unimplementedById.put(result.id(), parts);
       }
     }
   }
 
-  /**
-   * Whether the tests prove that a part is implemented, even if the student left the starter code's
-   * methods unchanged.
-   */
+  /** Whether tests prove that a part is implemented, even if its starter code is unchanged. */
   private boolean isProvenByTests(SubmissionResult result, String part) {
     List<TestResult> tests =
         result.tests().stream().filter(test -> labPart(test).equals(part)).toList();
@@ -82,9 +79,7 @@ public final class MissingParts {
         && tests.stream().anyMatch(test -> !TestList.passesWithoutItsPart(test.name()));
   }
 
-  /**
-   * Whether the plan lets a test run on the kit's Raft, which does not need the student's Lab 3.
-   */
+  /** Whether the test may run on the kit's Raft, and so does not need the student's Lab 3. */
   private boolean mayUseKitRaft(TestResult test) {
     return plan.isPresent()
         && testList.has(test.name())

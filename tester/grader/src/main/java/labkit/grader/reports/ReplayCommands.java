@@ -24,21 +24,21 @@ import labkit.grader.reports.FailureCause.Occurrence;
 final class ReplayCommands {
 
   private static final int MAX_COMMAND_LENGTH = 500;
-  private static final String USE_KIT_RAFT = " RAFT=src/main/java";
+  private static final String KIT_RAFT_ARGUMENT = " RAFT=src/main/java";
 
-  private final ClassResults all;
+  private final ClassResults classResults;
   private final TestList testList;
   private final Map<String, ReplaysFile> replaysById = new HashMap<>();
 
-  ReplayCommands(ClassResults all, TestList testList) throws IOException {
-    this.all = all;
+  ReplayCommands(ClassResults classResults, TestList testList) throws IOException {
+    this.classResults = classResults;
     this.testList = testList;
-    for (SubmissionResult result : all.results()) {
-      replaysById.put(result.id(), ReplaysFile.read(all.folder(result), result));
+    for (SubmissionResult result : classResults.results()) {
+      replaysById.put(result.id(), ReplaysFile.read(classResults.folder(result), result));
     }
   }
 
-  /** A submission's failures in plan order, each with the command that the student may see. */
+  /** A submission's failures in test order, each with the student's replay command, if any. */
   Stream<Occurrence> failures(SubmissionResult result) {
     ReplaysFile replays = replaysById.getOrDefault(result.id(), ReplaysFile.NONE);
     List<Occurrence> failures = new ArrayList<>();
@@ -61,15 +61,15 @@ final class ReplayCommands {
     if (occurrence.replayCommand().isEmpty()) {
       return "build/grade replay %s %s %s %d --key KEY"
           .formatted(
-              shellQuote(all.resultsFolder().toString()),
+              shellQuote(classResults.resultsFolder().toString()),
               shellQuote(occurrence.result().id()),
               shellQuote(occurrence.test().name()),
               occurrence.failure().run());
     }
-    Path sources = all.folder(occurrence.result()).resolve("src");
+    Path sources = classResults.folder(occurrence.result()).resolve("src");
     String solution =
         shellQuote(sources.toString())
-            + (lacksRaft(sources, occurrence.test()) ? USE_KIT_RAFT : "");
+            + (lacksRaft(sources, occurrence.test()) ? KIT_RAFT_ARGUMENT : "");
     String prefix = Matcher.quoteReplacement("make SOLUTION=" + solution + " ");
     return occurrence.replayCommand().replaceFirst("^make ", prefix);
   }

@@ -22,8 +22,9 @@ public record Triage(ClassResults all, MissingParts missingParts) {
     NEEDS_REVIEW,
     NO_RESULT,
     INCOMPLETE,
-    /** The grade is outdated: it was computed with an earlier grading plan. */
+    /** The grade was computed with an earlier grading plan. */
     EARLIER_PLAN,
+    /** Not run, because it is unreadable or breaks a submission rule. */
     REFUSED,
     NOT_COMPILED,
     BELOW_HALF
@@ -32,11 +33,7 @@ public record Triage(ClassResults all, MissingParts missingParts) {
   /** The submissions that share a concern; never empty. */
   public record Group(Concern concern, List<Entry> entries) {}
 
-  /**
-   * One submission in a group.
-   *
-   * @param score empty unless the score is the concern
-   */
+  /** One submission in a group. The score is empty unless it is the concern. */
   public record Entry(SubmissionLink link, String score, List<String> reasons) {}
 
   List<Group> groups() {

@@ -86,10 +86,12 @@ final class BrightspaceDate {
   /** Returns a string that sorts chronologically; empty if the date cannot be parsed. */
   static Optional<String> sortKey(String date) {
     String text = normalize(date);
-    Matcher name = MONTH.matcher(text);
-    boolean hasMonthName = name.find();
+    Matcher monthName = MONTH.matcher(text);
+    boolean hasMonthName = monthName.find();
     String rest =
-        hasMonthName ? text.substring(0, name.start()) + " " + text.substring(name.end()) : text;
+        hasMonthName
+            ? text.substring(0, monthName.start()) + " " + text.substring(monthName.end())
+            : text;
     List<String> numbers =
         new ArrayList<>(NUMBER.matcher(rest).results().map(MatchResult::group).toList());
     try {
@@ -101,7 +103,7 @@ final class BrightspaceDate {
       // Month.of(0) throws, which rejects the date.
       Month month =
           hasMonthName
-              ? Objects.requireNonNull(MONTHS.get(name.group()))
+              ? Objects.requireNonNull(MONTHS.get(monthName.group()))
               : Month.of(isYearFirst ? Integer.parseInt(numbers.removeFirst()) : 0);
       int day = Integer.parseInt(numbers.removeFirst());
       return Optional.of(

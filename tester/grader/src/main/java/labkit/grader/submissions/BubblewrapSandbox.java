@@ -27,28 +27,28 @@ final class BubblewrapSandbox extends Sandbox {
   private static final int MAX_KILL_ATTEMPTS = 100;
   private static final Pattern OPTION = Pattern.compile("(?m)^\\s+(--[a-z0-9-]+)");
 
-  private final Path program;
+  private final Path bwrap;
 
   /** The options that this bubblewrap knows: 0.4 lacks --perms, and 0.6 lacks --size. */
   private final Set<String> supportedOptions;
 
-  private BubblewrapSandbox(Path program, Set<String> supportedOptions, Optional<SandboxUser> user)
+  private BubblewrapSandbox(Path bwrap, Set<String> supportedOptions, Optional<SandboxUser> user)
       throws IOException {
     super(Isolation.BOX, newHome(), user);
-    this.program = program;
+    this.bwrap = bwrap;
     this.supportedOptions = supportedOptions;
   }
 
-  static BubblewrapSandbox open(Path program) throws MachineException, IOException {
-    if (!Files.isExecutable(program)) {
-      throw new MachineException(Isolation.BOX, program + " is not installed", DEFAULT_ADVICE);
+  static BubblewrapSandbox open(Path bwrap) throws MachineException, IOException {
+    if (!Files.isExecutable(bwrap)) {
+      throw new MachineException(Isolation.BOX, bwrap + " is not installed", DEFAULT_ADVICE);
     }
     Process process =
-        new ProcessBuilder(program.toString(), "--help").redirectErrorStream(true).start();
+        new ProcessBuilder(bwrap.toString(), "--help").redirectErrorStream(true).start();
     process.getOutputStream().close();
     String help = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     return new BubblewrapSandbox(
-        program,
+        bwrap,
         OPTION.matcher(help).results().map(found -> found.group(1)).collect(Collectors.toSet()),
         SandboxUser.isRoot() ? Optional.of(SandboxUser.acquire(Isolation.BOX)) : Optional.empty());
   }
@@ -63,7 +63,7 @@ final class BubblewrapSandbox extends Sandbox {
     mounts.addReadOnly(readOnly);
     List<String> wrapped = new ArrayList<>(List.of("/usr/bin/setsid", "/usr/bin/env", "-i"));
     wrapped.addAll(SandboxUser.ENVIRONMENT);
-    wrapped.add(program.toString());
+    wrapped.add(bwrap.toString());
     wrapped.addAll(List.of("--unshare-ipc", "--unshare-pid", "--unshare-net", "--unshare-uts"));
     wrapped.addAll(List.of("--unshare-cgroup-try", "--die-with-parent"));
     if (user.isEmpty()) {
@@ -117,7 +117,7 @@ final class BubblewrapSandbox extends Sandbox {
   private static final String DEFAULT_ADVICE =
       "run build/box as root, try ISOLATION=uid as root, or grade on a machine that allows bubblewrap";
 
-  /** Recognizes the two typical errors from Ubuntu's AppArmor restrictions on bubblewrap. */
+  /** How to fix a sandbox that failed to start. Recognizes Ubuntu's AppArmor restrictions. */
   @Override
   String advice(String error) {
     if (error.contains("setting up uid map") || error.contains("Failed RTM_NEWADDR")) {

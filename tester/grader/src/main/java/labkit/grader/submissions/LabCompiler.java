@@ -33,7 +33,7 @@ record LabCompiler(
   /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
 
-  /** Returns empty if at least one lab compiles; otherwise the whole submission's first error. */
+  /** Returns the submission's first compile error, or empty if at least one lab compiles. */
   Optional<String> compile(Path sources, Path classes) throws IOException {
     SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
     Optional<String> error =

@@ -27,7 +27,7 @@ final class OtherUserSandbox extends Sandbox {
   /** The copy of the kit's folder. Other files are copied to its sibling, {@code other}. */
   private final Path kitCopy;
 
-  private final Map<Path, Path> copies = new LinkedHashMap<>();
+  private final Map<Path, Path> copyByOriginal = new LinkedHashMap<>();
 
   private OtherUserSandbox(SandboxUser user) throws IOException {
     super(Isolation.UID, Files.createTempDirectory("raft-box-"), Optional.of(user));
@@ -38,7 +38,7 @@ final class OtherUserSandbox extends Sandbox {
     Files.createDirectory(kitCopy.resolve("target"));
     Files.setAttribute(kitCopy.resolve("target"), "unix:mode", 01777);
     for (Path file : kitFiles()) {
-      copy(file);
+      copyForUser(file);
     }
   }
 
@@ -63,7 +63,7 @@ final class OtherUserSandbox extends Sandbox {
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
     for (Path path : readOnly) {
-      copy(path.toAbsolutePath().normalize());
+      copyForUser(path.toAbsolutePath().normalize());
     }
     List<String> wrapped = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kitCopy.toString()));
     wrapped.addAll(SandboxUser.ENVIRONMENT);
@@ -76,21 +76,21 @@ final class OtherUserSandbox extends Sandbox {
   /** Points paths at their copies, longest first so that no path is partially replaced. */
   private String redirectPaths(String argument) {
     String result = argument;
-    List<Path> longestFirst = new ArrayList<>(copies.keySet());
+    List<Path> longestFirst = new ArrayList<>(copyByOriginal.keySet());
     longestFirst.sort(Comparator.comparingInt(path -> -path.toString().length()));
     for (Path path : longestFirst) {
-      result = result.replace(path.toString(), String.valueOf(copies.get(path)));
+      result = result.replace(path.toString(), String.valueOf(copyByOriginal.get(path)));
     }
     return result;
   }
 
-  private void copy(Path from) throws IOException {
+  private void copyForUser(Path from) throws IOException {
     Path to =
         from.startsWith(KIT_ROOT)
             ? kitCopy.resolve(KIT_ROOT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
     ReadableFiles.copy(from, to);
-    copies.put(from, to);
+    copyByOriginal.put(from, to);
   }
 
   @Override

@@ -22,7 +22,7 @@ import labkit.runner.workers.Jvm;
  * exhaust time or memory, so it runs in a sandbox.
  *
  * @param folder the sandbox folder that the program may write to; deleted on close
- * @param cpuLimit in CPU time rather than real time, because the machine may be busy
+ * @param cpuLimit the main time limit; it counts CPU time, because the machine may be busy
  */
 record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) implements Closeable {
 
@@ -56,10 +56,8 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   }
 
   /**
-   * Runs one of the kit's main classes on a submission's classes.
-   *
-   * @param arguments the main class and its arguments
-   * @param extraFolder a folder that the program needs to read in addition to the classes
+   * Runs a main class of the kit, which may read {@code extraFolder} and the submission's {@code
+   * classes}. The first argument is the class's name.
    */
   static Result runKitClass(Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes)
       throws IOException {

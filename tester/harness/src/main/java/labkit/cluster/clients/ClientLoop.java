@@ -15,22 +15,17 @@ public interface ClientLoop<C extends RecordedStore> {
 
   PutCounts run(C clerk, AtomicBoolean stop) throws InterruptedException;
 
-  /**
-   * Runs clients concurrently for the given time.
-   *
-   * @param clerks creates a clerk for each client
-   * @return the clients' combined Put counts
-   */
+  /** Runs clients concurrently for the given time, and returns their combined Put counts. */
   static <C extends RecordedStore> PutCounts runAll(
-      TestRun run, int clients, Supplier<C> clerks, Duration duration, ClientLoop<? super C> loop)
+      TestRun run, int clients, Supplier<C> newClerk, Duration time, ClientLoop<? super C> loop)
       throws InterruptedException, ExecutionException {
     AtomicBoolean stop = new AtomicBoolean();
     List<CompletableFuture<PutCounts>> counts = new ArrayList<>();
     for (int i = 0; i < clients; i++) {
-      C clerk = clerks.get();
+      C clerk = newClerk.get();
       counts.add(run.fork("client-" + clerk.client(), () -> loop.run(clerk, stop)));
     }
-    Thread.sleep(duration);
+    Thread.sleep(time);
     stop.set(true);
     PutCounts sum = PutCounts.NONE;
     for (CompletableFuture<PutCounts> count : counts) {

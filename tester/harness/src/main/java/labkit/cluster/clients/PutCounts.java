@@ -16,7 +16,7 @@ public record PutCounts(long oks, long maybes) {
     return new PutCounts(oks + other.oks, maybes + other.maybes);
   }
 
-  /** Adds one Put that returned OK or ErrMaybe. */
+  /** Adds one Put. Any result but OK counts as a maybe, so pass only OK or ErrMaybe. */
   public PutCounts plus(Err err) {
     return err == Err.OK ? new PutCounts(oks + 1, maybes) : new PutCounts(oks, maybes + 1);
   }

@@ -18,33 +18,33 @@ final class Agreement {
 
   private final RaftCluster cluster;
   private final Object command;
-  private final int expectedServers;
+  private final int minServers;
 
-  private long deadline = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
+  private long deadlineNanos = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
   private int firstToAsk;
 
-  Agreement(RaftCluster cluster, Object command, int expectedServers) {
+  Agreement(RaftCluster cluster, Object command, int minServers) {
     this.cluster = cluster;
     this.command = command;
-    this.expectedServers = expectedServers;
+    this.minServers = minServers;
   }
 
   private boolean isTimeLeft() {
-    return System.nanoTime() < deadline;
+    return System.nanoTime() < deadlineNanos;
   }
 
   private interface Attempt<T> {
     Optional<T> run() throws InterruptedException;
   }
 
-  /** Runs an attempt. If it fails under injected faults, retries in a {@link CalmPeriod}. */
+  /** Runs an attempt. If it fails while FAULTS= injects extra faults, retries it without them. */
   private <T> Optional<T> runOrRetryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
       return result;
     }
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      deadline = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
+      deadlineNanos = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
       return attempt.run();
     }
   }
@@ -67,7 +67,7 @@ final class Agreement {
 
   private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
     // A retry asks the next server first, in case this one is a deposed leader.
-    firstToAsk = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
+    firstToAsk = started.map(it -> cluster.after(it.server(), 1)).orElse(0);
     return started.isPresent() && awaitAppliedAt(started.get().index())
         ? started.map(Started::index)
         : Optional.empty();
@@ -92,9 +92,9 @@ final class Agreement {
   }
 
   private boolean awaitAppliedAt(int index) throws InterruptedException {
-    long end = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
-    while (System.nanoTime() < end) {
-      if (cluster.nCommitted(index) >= expectedServers
+    long endNanos = System.nanoTime() + COMMIT_TIMEOUT.toNanos();
+    while (System.nanoTime() < endNanos) {
+      if (cluster.nCommitted(index) >= minServers
           && cluster.appliedLog.command(index).equals(command)) {
         return true;
       }

@@ -29,7 +29,10 @@ public final class Attacker extends AttackRounds {
   private static final Duration POLL = Duration.ofMillis(1);
 
   private final Violation violation;
+
+  /** Whether the paused server crashes where it is, or first keeps running briefly. */
   private final Next serverFate;
+
   private final int server;
 
   /** Resumes the server that was paused at a repeat of the violation; null until then. */
@@ -84,7 +87,7 @@ public final class Attacker extends AttackRounds {
       case VOTE -> askForVotesAgain(resumeServer);
       case LEADERSHIP -> continueAsLeader(resumeServer);
       case COMMITMENT -> replaceLeader(resumeServer);
-      case ENTRIES -> crashAfterAnswer(resumeServer);
+      case ENTRIES -> letLeaderCountAck(resumeServer);
     }
     for (int round = 0; round < ROUNDS; round++) {
       restartAllCrashed();
@@ -109,7 +112,7 @@ public final class Attacker extends AttackRounds {
     servers().start(server);
     servers().star(server, others);
     checkLeadersFor(ELECTION_TIME);
-    commitWith(server);
+    commitOnMajorityWith(server);
   }
 
   private void startCrashedOthers() {
@@ -132,7 +135,7 @@ public final class Attacker extends AttackRounds {
     resumeServer.run();
     // The longer wait lets the server's messages arrive.
     checkLeadersFor(serverFate == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2));
-    commitWith(server);
+    commitOnMajorityWith(server);
   }
 
   /** Isolates the server while it applies what it believes is committed, then elects another. */
@@ -153,18 +156,18 @@ public final class Attacker extends AttackRounds {
   }
 
   /** Lets the leader count an acknowledgment of entries that the server may not have. */
-  private void crashAfterAnswer(Runnable resumeServer) throws InterruptedException {
+  private void letLeaderCountAck(Runnable resumeServer) throws InterruptedException {
     if (serverFate == Next.CRASHES) {
       crashServer(resumeServer);
     } else {
       resumeServer.run();
     }
     Thread.sleep(MESSAGE_DELAY.multipliedBy(2)); // let the leader count it
-    commitWith(server);
+    commitOnMajorityWith(server);
   }
 
   /** Commits new entries on a majority: {@code required} and those with the lowest terms. */
-  private void commitWith(int required) throws InterruptedException {
+  private void commitOnMajorityWith(int required) throws InterruptedException {
     List<Integer> others = new ArrayList<>(allBut(required));
     others.sort(Comparator.comparingInt(this::termRank));
     int half = servers().size() / 2;
@@ -190,7 +193,7 @@ public final class Attacker extends AttackRounds {
 
   // ---- Later rounds
 
-  /** Waits either for the monitor to report the same invariant again, or for a random moment. */
+  /** Runs the action at a repeat of the violation or at a random moment; false on timeout. */
   @Override
   boolean awaitCrashPoint(int watched, Duration timeout, CrashPoints.Action action)
       throws InterruptedException {

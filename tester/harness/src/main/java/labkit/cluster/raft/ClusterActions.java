@@ -15,9 +15,9 @@ import labkit.cluster.environment.CalmPeriod;
 import raft.RaftState;
 
 /**
- * The actions that torture tests and targeted fault injection perform on a cluster. Every method
- * that looks for a leader also checks Election Safety: a term never has more than one leader
- * (§5.2).
+ * The actions that torture tests (random faults over many seeds) and {@link Attacker} perform on a
+ * cluster. Every method that looks for a leader also checks Election Safety: a term never has more
+ * than one leader (§5.2).
  */
 public class ClusterActions {
 
@@ -61,9 +61,9 @@ public class ClusterActions {
     return min + random.nextInt(max - min + 1);
   }
 
-  /** Returns true with a probability of 1 in {@code times}. */
-  public final boolean onceIn(int times) {
-    return random.nextInt(times) == 0;
+  /** Returns true with a probability of 1/n. */
+  public final boolean onceIn(int n) {
+    return random.nextInt(n) == 0;
   }
 
   public final <T> T oneOf(List<T> choices) {
@@ -147,9 +147,8 @@ public class ClusterActions {
     return Optional.empty();
   }
 
-  /** Checks Election Safety once. */
   public final void checkLeaders() {
-    leaderOf(0); // no server leads term 0, so this checks every server
+    leaderOf(0); // no server leads term 0, so this checks Election Safety on every server
   }
 
   /** Keeps checking Election Safety for the given time. */
@@ -177,12 +176,12 @@ public class ClusterActions {
   }
 
   /**
-   * Waits until one of the given servers is connected and leads the highest term that any of them
+   * Waits until one of these servers is connected and leads the highest term that any of them
    * knows.
    *
-   * <p>The lab guarantees a leader only to a majority that can communicate. If no leader emerges in
-   * time, this therefore removes all faults between these servers and isolates them from the rest.
-   * Only then does it enforce the deadline.
+   * <p>The lab guarantees a leader only to a majority that can communicate. So if none emerges in
+   * time, this removes all faults between these servers, isolates them from the rest, and waits
+   * again before it fails the test.
    */
   public final int awaitLeaderAmong(List<Integer> among) throws InterruptedException {
     Optional<Integer> leader = pollForLeader(among);
@@ -229,7 +228,7 @@ public class ClusterActions {
     return false;
   }
 
-  /** Tries to make a server the leader by cutting every link except its own to {@code others}. */
+  /** Cuts every link except the server's own to {@code others}. Returns whether it is elected. */
   public final boolean makeLeader(int server, List<Integer> others) throws InterruptedException {
     servers().star(server, others);
     return leads(server, Duration.ofSeconds(4));

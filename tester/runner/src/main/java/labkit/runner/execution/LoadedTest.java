@@ -12,9 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * A test method whose class has been loaded, and what its annotations say.
- *
- * @param owner the test class that runs the method, which may inherit or enclose it
+ * A loaded test method. Its {@code owner} is the test class that runs it, which may inherit or
+ * enclose it.
  */
 record LoadedTest(Class<?> owner, Method method) {
 

@@ -29,7 +29,10 @@ import org.apache.commons.lang3.StringUtils;
  */
 public final class TestFinder {
 
-  /** A test of the class {@code owner}, declared in it, a supertype or a {@code @Nested} class. */
+  /**
+   * A test of the class {@code owner}, declared in it, a supertype or a {@code @Nested} class.
+   * {@code C} identifies a class: its {@link Class} or its source file.
+   */
   public record Found<C>(C owner, C declaredIn, String name) {}
 
   /** Cached, because a test is looked up again for each seed. */
@@ -39,15 +42,15 @@ public final class TestFinder {
 
   private static <C> List<Found<C>> find(C root, Function<C, ClassOutline<C>> outlineOf) {
     List<Found<C>> nested = new ArrayList<>();
-    List<Found<C>> plain = new ArrayList<>();
+    List<Found<C>> outer = new ArrayList<>();
     Function<C, Stream<C>> nestedClassesOf =
         type -> hierarchy(type, outlineOf).flatMap(it -> outlineOf.apply(it).nested().stream());
     for (C owner : reachable(root, type -> outlineOf.apply(type).included().stream())) {
       for (C type : reachable(owner, nestedClassesOf)) {
-        testsOf(owner, type, outlineOf).forEach(type.equals(owner) ? plain::add : nested::add);
+        testsOf(owner, type, outlineOf).forEach(type.equals(owner) ? outer::add : nested::add);
       }
     }
-    return Stream.concat(nested.stream().sorted(Comparator.comparing(Found::name)), plain.stream())
+    return Stream.concat(nested.stream().sorted(Comparator.comparing(Found::name)), outer.stream())
         .toList();
   }
 
@@ -115,12 +118,11 @@ public final class TestFinder {
     return TestFinder.<Class<?>>reachable(testClass, it -> ClassOutline.of(it).included().stream());
   }
 
-  /** All of the class's tests, in order. Only a whole class can be unfit for simulation. */
+  /** All of the class's tests. To check that it can be simulated, see {@link #whyNotSimulated}. */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
     return load(testClass).stream().map(LoadedTest::describe).toList();
   }
 
-  /** The tests that can run in real time, in the same order. */
   public static List<TestMethod> forRealTime(Class<?> testClass) {
     return load(testClass).stream()
         .filter(LoadedTest::runsInRealTime)

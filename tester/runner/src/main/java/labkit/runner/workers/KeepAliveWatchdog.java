@@ -27,7 +27,7 @@ final class KeepAliveWatchdog {
     Thread.ofPlatform().daemon().name("silence-watch").start(this::watch);
   }
 
-  /** Records that the worker has just sent something. */
+  /** Restarts the timeout. Call it whenever the worker sends anything. */
   void reset() {
     lastMessageNanos = System.nanoTime();
   }

@@ -199,8 +199,8 @@ final class TaskRunner {
   }
 
   /**
-   * Handles a run that passed despite an invariant violation. Strict mode fails it outright, and
-   * attack mode reruns it with a fault injected at the moment of the violation.
+   * Handles any invariant violations of a run that passed. Strict mode fails the run for a definite
+   * one, and attack mode reruns it with a fault injected at the moment of the violation.
    */
   private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
     List<Violation> violations = LatestRun.violations();
@@ -262,7 +262,7 @@ final class TaskRunner {
     return report.abort(stop);
   }
 
-  /** Such as " during TestBasic4A (1.20s)". Empty unless runs are fully traced. */
+  /** A phrase such as " during TestBasic4A (1.20s)"; empty unless runs are fully traced. */
   String describeRunningTest() {
     return setup.traces() == TraceLevel.FULL
         ? " during " + Objects.toString(running, "no test")

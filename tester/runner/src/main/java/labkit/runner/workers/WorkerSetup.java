@@ -44,7 +44,7 @@ public record WorkerSetup(
 
   /** What to do when a monitor reports an invariant violation. */
   public enum MonitorMode {
-    /** Violations only explain failures. */
+    /** A violation does not fail a test, but may explain why it failed. */
     EXPLAIN,
     /**
      * If a simulated run passes despite a definite violation, it is rerun with a fault injected at
@@ -55,8 +55,8 @@ public record WorkerSetup(
     STRICT;
 
     /**
-     * Torture tests and scripts target bugs that violate an invariant far more often than they
-     * cause an error that clients see, so they use the violations to decide when to inject a fault.
+     * Torture tests (random faults over many seeds) and scripts (fixed scenarios) default to {@link
+     * #ATTACK}, because their bugs violate an invariant far more often than clients notice.
      */
     public static MonitorMode defaultFor(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
@@ -90,8 +90,8 @@ public record WorkerSetup(
           Set.of(), RaceDetection.OFF, Runs.ONCE, hangTimeout.toMillis(), "", Minimization.NONE);
     }
 
-    public SimulationSetup with(RaceDetection newRaces, String newOnly, Minimization newEffort) {
-      return new SimulationSetup(faults, newRaces, runs, hangTimeoutMillis, newOnly, newEffort);
+    public SimulationSetup with(RaceDetection races, String newOnly, Minimization search) {
+      return new SimulationSetup(faults, races, runs, hangTimeoutMillis, newOnly, search);
     }
 
     private SimulationSetup withoutMinimization(Runs newRuns) {
@@ -149,7 +149,7 @@ public record WorkerSetup(
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
 
-  /** For the playground, which gets each run's timeline data and injects only scripted faults. */
+  /** For the browser playground, which draws each run and injects only scripted faults. */
   public WorkerSetup forPlayground(Path timelineFile, Duration hangTimeout) {
     return new WorkerSetup(
         testClass,

@@ -25,7 +25,7 @@ public final class HappensBeforeHooks {
     if (thread == null || object == null) {
       return;
     }
-    if (thread.currentMap != null) {
+    if (thread.currentMap != null) { // it may have blocked inside a concurrent map's method
       MapHooks.reacquire(thread);
     }
     ShadowState shadow = thread.detector.shadows.find(object);
@@ -88,10 +88,8 @@ public final class HappensBeforeHooks {
   }
 
   /**
-   * On entry to a user's toString() or to a lambda that returns a string. Its caller may be a
-   * logger, whose edges are ignored, but the method's own edges must count.
-   *
-   * @return the state to pass to {@link #exitToString}
+   * Stops ignoring edges on entry to a user's toString() or a lambda that returns a string: its
+   * caller may be a logger, whose edges are ignored. Pass the result to {@link #exitToString}.
    */
   public static int enterToString() {
     ThreadState thread = RaceDetector.running;
@@ -154,13 +152,13 @@ public final class HappensBeforeHooks {
   }
 
   /** After any check that may have observed another thread's termination. */
-  public static void afterJoin(Object other) {
-    RaceDetector.onJoin(Hooks.active().raceStateOf((Thread) other));
+  public static void afterJoin(Object otherThread) {
+    RaceDetector.onJoin(Hooks.active().raceStateOf((Thread) otherThread));
   }
 
-  public static void beforeInterrupt(Object other) {
+  public static void beforeInterrupt(Object otherThread) {
     ThreadState thread = RaceDetector.running;
-    ThreadState target = Hooks.active().raceStateOf((Thread) other);
+    ThreadState target = Hooks.active().raceStateOf((Thread) otherThread);
     if (thread != null && target != null) {
       thread.release(target.interrupts());
     }

@@ -125,7 +125,7 @@ public final class InitializerHooks {
     }
   }
 
-  /** An initializer starts. Enums and interfaces call this from their original initializer. */
+  /** Called when an initializer starts; for enums and interfaces, also by the original one. */
   public static void enterInitializer(int id) {
     byId[id].startedInRun = currentRun;
     byId[id].failure = null;

@@ -15,9 +15,9 @@ final class JdkMembers {
 
   private JdkMembers() {}
 
-  static <T extends @Nullable Object> T call(Reflection<T> reflection) {
+  static <T extends @Nullable Object> T call(Reflection<T> operation) {
     try {
-      return reflection.call();
+      return operation.call();
     } catch (InvocationTargetException e) {
       throw new IllegalStateException(e);
     } catch (ReflectiveOperationException e) {

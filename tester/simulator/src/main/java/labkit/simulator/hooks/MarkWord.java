@@ -31,7 +31,7 @@ final class MarkWord {
             .bindTo(unsafe.getMethod("getUnsafe").invoke(null)));
   }
 
-  /** With -XX:hashCode=2 every hash is 1, so hashing an object sets only the hash's lowest bit. */
+  /** Requires -XX:hashCode=2, with which every hash is 1, so hashing sets only the lowest bit. */
   private static int findShift() {
     Object probe = new Object();
     long before = get(probe);
@@ -58,7 +58,7 @@ final class MarkWord {
     return (word & LOCK_MASK) == INFLATED || (word & HASH_MASK << HASH_SHIFT) != 0;
   }
 
-  /** Sets a positive hash, unless the object already has one. */
+  /** Sets a positive hash, unless {@link #hasHash(Object)} is already true. */
   static void setHash(Object object, int hash) {
     long word = get(object);
     while (!hasHash(word) && !compareAndSet(object, word, word | (long) hash << HASH_SHIFT)) {

@@ -18,11 +18,11 @@ public final class VariableState {
 
   private long writeEpoch;
   private int writeSite;
-  private @Nullable AccessContext writer;
+  private @Nullable AccessContext writeContext;
 
   private long readEpoch;
   private int readSite;
-  private @Nullable AccessContext reader;
+  private @Nullable AccessContext readContext;
 
   /** Replaces {@link #readEpoch} once two reads are concurrent. */
   private @Nullable ConcurrentAccesses concurrentReads;
@@ -35,15 +35,16 @@ public final class VariableState {
   /** For a volatile field: carries the happens-before edge from writes to reads. */
   private @Nullable SyncObject sync;
 
+  /** Copies only the access history, not the old value or {@link #sync}. */
   VariableState copy() {
     VariableState copy = new VariableState();
     copy.runNumber = runNumber;
     copy.writeEpoch = writeEpoch;
     copy.writeSite = writeSite;
-    copy.writer = writer;
+    copy.writeContext = writeContext;
     copy.readEpoch = readEpoch;
     copy.readSite = readSite;
-    copy.reader = reader;
+    copy.readContext = readContext;
     copy.concurrentReads = concurrentReads == null ? null : concurrentReads.copy();
     return copy;
   }
@@ -53,8 +54,8 @@ public final class VariableState {
       runNumber = thread.detector.runNumber;
       writeEpoch = 0;
       readEpoch = 0;
-      writer = null;
-      reader = null;
+      writeContext = null;
+      readContext = null;
       concurrentReads = null;
       sync = null;
       oldValue = null;
@@ -120,13 +121,13 @@ public final class VariableState {
     } else if (readEpoch == 0 || thread.hasSeen(readEpoch)) {
       readEpoch = thread.epoch;
       readSite = site;
-      reader = thread.heldLocks.context();
+      readContext = thread.heldLocks.context();
     } else {
       concurrentReads = new ConcurrentAccesses();
-      concurrentReads.add(thread, readEpoch, readSite, reader);
+      concurrentReads.add(thread, readEpoch, readSite, readContext);
       concurrentReads.add(thread, thread.epoch, site, thread.heldLocks.context());
       readEpoch = 0;
-      reader = null;
+      readContext = null;
     }
   }
 
@@ -144,9 +145,9 @@ public final class VariableState {
     }
     writeEpoch = epoch;
     writeSite = site;
-    writer = thread.heldLocks.context();
+    writeContext = thread.heldLocks.context();
     readEpoch = 0;
-    reader = null;
+    readContext = null;
     concurrentReads = null;
   }
 
@@ -162,7 +163,7 @@ public final class VariableState {
       detector.report(this, lastWrite(), current, container, index);
     }
     if (isConcurrent(readEpoch, thread)) {
-      Access lastRead = Access.of(Access.Kind.READ, readSite, reader);
+      Access lastRead = Access.of(Access.Kind.READ, readSite, readContext);
       detector.report(this, lastRead, current, container, index);
     }
     for (int i = 0; concurrentReads != null && i < concurrentReads.count(); i++) {
@@ -174,7 +175,7 @@ public final class VariableState {
   }
 
   private Access lastWrite() {
-    return Access.of(Access.Kind.WRITE, writeSite, writer);
+    return Access.of(Access.Kind.WRITE, writeSite, writeContext);
   }
 
   /** Whether the recorded accesses (the last write and reads since) include another thread's. */

@@ -29,7 +29,8 @@ import labkit.simulator.rewriting.RewrittenClass.HookLevel;
  *   <li>Calls that read a clock, block or draw a random number go to hooks; see {@link HookedCalls}
  *       and {@link InstructionRewriter}.
  *   <li>The static initializer becomes repeatable, so that static state can be reset.
- *   <li>Each {@link KitMethod} starts with a hook, except serializers, whose call sites are hooked.
+ *   <li>Each {@link KitMethod} starts with a hook, except encoders (serializers), which the race
+ *       detector hooks at their call sites.
  * </ul>
  */
 public final class ClassRewriter implements ClassTransform {
@@ -101,7 +102,7 @@ public final class ClassRewriter implements ClassTransform {
                   fieldBuilder.with(part);
                 }
               });
-      case ClassFileVersion version -> builder.with(upgraded(version));
+      case ClassFileVersion version -> builder.with(withRequiredVersion(version));
       // Old compilers omit ACC_ABSTRACT or set ACC_SUPER, which is illegal in a newer class file.
       case AccessFlags flags when flags.has(AccessFlag.INTERFACE) ->
           builder.withFlags((flags.flagsMask() | ClassFile.ACC_ABSTRACT) & ~ClassFile.ACC_SUPER);
@@ -113,7 +114,7 @@ public final class ClassRewriter implements ClassTransform {
    * Raises the class file version if necessary. Rewritten code loads class constants, which need
    * Java 5. The copy of an interface's static initializer is a static method, which needs Java 8.
    */
-  private ClassFileVersion upgraded(ClassFileVersion version) {
+  private ClassFileVersion withRequiredVersion(ClassFileVersion version) {
     int needed =
         type.model().flags().has(AccessFlag.INTERFACE)
             ? ClassFile.JAVA_8_VERSION

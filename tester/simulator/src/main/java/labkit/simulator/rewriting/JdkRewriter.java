@@ -77,9 +77,9 @@ public final class JdkRewriter {
         || OTHER_CLASSES.contains(internalName);
   }
 
-  /** Sets the level, and preloads classes: one loaded during a rewrite would escape rewriting. */
-  public static void load(RaceInstrumentation level) {
-    instrumentation = level;
+  /** Configures the rewriter, and preloads classes: one loaded mid-rewrite escapes rewriting. */
+  public static void load(RaceInstrumentation raceInstrumentation) {
+    instrumentation = raceInstrumentation;
     try {
       for (String name : OTHER_CLASSES) {
         Class.forName(name.replace('/', '.'), false, null);
@@ -158,7 +158,7 @@ public final class JdkRewriter {
       HookEmitter.call(code, "currentTimeMillis");
     } else if (called.equals("jdk/internal/misc/VM.getNanoTimeAdjustment")) {
       HookEmitter.call(code.dup2().with(call), "nanoTimeAdjustment");
-    } else if (SEED_COUNTERS.contains(called) && drawsSeeds(owner)) {
+    } else if (SEED_COUNTERS.contains(called) && usesSeedCounter(owner)) {
       MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
       HookEmitter.find("nextSeed", type).orElseThrow().call(code);
     } else {
@@ -166,7 +166,7 @@ public final class JdkRewriter {
     }
   }
 
-  private static boolean drawsSeeds(String owner) {
+  private static boolean usesSeedCounter(String owner) {
     return owner.equals("java/util/concurrent/ThreadLocalRandom")
         || owner.equals("java/util/SplittableRandom")
         || owner.startsWith("jdk/internal/random/");

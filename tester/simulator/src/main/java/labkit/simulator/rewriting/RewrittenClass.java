@@ -12,7 +12,7 @@ record RewrittenClass(
   /** How many simulator calls to insert. Later levels are for methods that grow too large. */
   enum HookLevel {
     ALL,
-    /** Preemption points come only before synchronization, not after it. */
+    /** Preemption points (yields) come only before synchronization, not after it. */
     FEWER_YIELDS,
     /** In addition, the class's accesses are hidden from the race detector. */
     NO_ACCESS_HOOKS
@@ -27,7 +27,6 @@ record RewrittenClass(
     return CodeUnderTest.isSimulatedKit(name());
   }
 
-  /** Whether to add preemption points after synchronization too. */
   boolean yieldsAfterSync() {
     return hookLevel == HookLevel.ALL && !isKit();
   }

@@ -40,8 +40,7 @@ final class StaticInitializerCopy {
   private final ClassModel model;
   private final ClassDesc self;
 
-  /** The names of the fields that must stay final; see {@link #mustStayFinal}. */
-  private final Set<String> finalFields;
+  private final Set<String> finalFieldNames;
 
   /**
    * The class's ID if {@link InitializerHooks} resets it on first use in each run; empty if {@link
@@ -57,7 +56,7 @@ final class StaticInitializerCopy {
             ? OptionalInt.of(InitializerHooks.idOf(type.name()))
             : OptionalInt.empty();
     self = model.thisClass().asSymbol();
-    finalFields =
+    finalFieldNames =
         model.fields().stream()
             .filter(this::mustStayFinal)
             .map(field -> field.fieldName().stringValue())
@@ -88,7 +87,7 @@ final class StaticInitializerCopy {
         code -> code.transform(original, instructions.get().andThen(reportCompletion())));
   }
 
-  /** Covers a class that has static fields but no initializer, because they all start at zero. */
+  /** Adds an initializer and its copy to a class that has static fields but no initializer. */
   void addIfMissing(ClassBuilder builder) {
     if (hasStaticState && !hasInitializer()) {
       Consumer<CodeBuilder> empty = CodeBuilder::return_;
@@ -114,7 +113,7 @@ final class StaticInitializerCopy {
         code -> {
           if (lazyResetId.isEmpty()) {
             initializer.accept(code);
-          } else if (finalFields.isEmpty()) {
+          } else if (finalFieldNames.isEmpty()) {
             HookEmitter.call(code, "onFirstUse", lazyResetId.getAsInt());
             code.return_();
           } else { // only the real initializer can assign final fields
@@ -162,12 +161,15 @@ final class StaticInitializerCopy {
             () -> HookEmitter.call(code, "onInitialized", self)));
   }
 
-  /** Where the initializer sets a final field, the copy resets the existing object instead. */
+  /**
+   * Where the initializer assigns a final field, the copy overwrites the existing object's contents
+   * with the new one's ({@link StaticState#renew}), or discards a primitive value.
+   */
   private void resetFinalFields(CodeBuilder code, CodeElement element) {
     if (!(element instanceof FieldInstruction field
         && field.opcode() == Opcode.PUTSTATIC
         && field.owner().asSymbol().equals(self)
-        && finalFields.contains(field.name().stringValue()))) {
+        && finalFieldNames.contains(field.name().stringValue()))) {
       code.with(element);
     } else if (field.typeSymbol().isPrimitive()) {
       boolean isWide = TypeKind.from(field.typeSymbol()).slotSize() == 2;
