@@ -35,7 +35,7 @@ public final class KitJar {
     return Files.exists(IN_HANDOUT);
   }
 
-  /** The jar, as a path from the project's folder, which is the working directory. */
+  /** The path of kit.jar, relative to the working directory. */
   public static Path path() {
     return isInHandout() ? IN_HANDOUT : BUILT;
   }

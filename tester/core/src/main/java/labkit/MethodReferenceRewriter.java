@@ -32,14 +32,12 @@ public final class MethodReferenceRewriter {
   private static final int BRIDGE_FLAGS =
       ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
-  /** Generates the body of a bridge method. */
+  /** The body of a bridge method. */
   @FunctionalInterface
   public interface Body {
 
     /**
-     * Emits the call, whose arguments are already on the stack.
-     *
-     * @param freeSlot the first unused local variable slot
+     * Emits the call, whose arguments are on the stack. Locals from {@code freeSlot} are unused.
      */
     void emit(CodeBuilder code, InvokeInstruction call, int freeSlot);
   }

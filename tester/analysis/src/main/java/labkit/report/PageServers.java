@@ -35,11 +35,11 @@ final class PageServers {
   private final ClusterHistory history;
   private final RecordedRpcs rpcs;
   private final EventFormatter formatter;
-  private final Optional<CommandConflict> conflict;
+  private final Optional<CommandConflict> conflict; // two commands applied at the same index
   private final Map<Long, Restart> restarts; // by the number of their Started event
 
-  /** Servers whose start the event log has evicted. Their lanes begin as running, not down. */
-  private final Set<Integer> withoutStart;
+  /** Servers whose start was evicted from the event log. Their lanes begin as running. */
+  private final Set<Integer> startEvicted;
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
   private final List<Mark> marks = new ArrayList<>();
@@ -53,7 +53,7 @@ final class PageServers {
     formatter = new EventFormatter(timeline);
     conflict = CommandConflict.of(timeline);
     restarts = Restart.findAll(timeline);
-    withoutStart = serversWithoutStart(timeline);
+    startEvicted = serversWithEvictedStart(timeline);
     for (int server : servers.ids()) {
       lanes.put(
           server,
@@ -82,7 +82,7 @@ final class PageServers {
     return lastProgressNanos;
   }
 
-  private static Set<Integer> serversWithoutStart(Timeline timeline) {
+  private static Set<Integer> serversWithEvictedStart(Timeline timeline) {
     Map<Integer, Event> firstEvents = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
       entry
@@ -138,7 +138,7 @@ final class PageServers {
     PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
       ServerRole running = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
-      ServerRole first = withoutStart.contains(server) ? running : ServerRole.DOWN;
+      ServerRole first = startEvicted.contains(server) ? running : ServerRole.DOWN;
       lane.roles().add(new Phase(0, first, 0, false));
     }
     Phase before = lane.roles().getLast();
@@ -224,9 +224,10 @@ final class PageServers {
 
   private void addMark(RecordedEvent entry, int server, MarkKind kind, String text) {
     String shown = OneLine.of(text);
-    String more =
+    String details =
         text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.extraDetails(text, shown) : null;
-    marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more, null));
+    marks.add(
+        new Mark(entry.micros(), server, kind, shown, entry.describePosition(), details, null));
   }
 
   private static String describeRestored(Event.StateRestored restored, ServerState state) {

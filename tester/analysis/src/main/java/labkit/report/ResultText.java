@@ -68,8 +68,8 @@ final class ResultText {
     return "history is not linearizable: " + result.kind();
   }
 
-  // Replaces the thread details after the reason's semicolon with a suspected violation, if any,
-  // which is more useful.
+  // The failure message. Any suspected violation replaces the less useful thread details that
+  // follow its semicolon.
   private static Optional<String> reason(Timeline timeline, RunSummary summary) {
     Optional<Event.Failed> recorded = timeline.events(Event.Failed.class).findFirst();
     Optional<Violation> suspicion = timeline.topViolation();

@@ -6,7 +6,7 @@ import java.nio.file.Path;
  * Builds the shell commands that run a playground script on the solution under test.
  *
  * @param program the command's first word, such as make
- * @param variables make variables for the solution and races, with a trailing space; may be empty
+ * @param variables such as {@code "RACE=1 SOLUTION=mine "}, with a trailing space; may be empty
  * @param lab the lab's make target
  */
 public record ScriptCommand(String program, String variables, String lab) {
@@ -16,7 +16,6 @@ public record ScriptCommand(String program, String variables, String lab) {
     return "%s SCRIPT=%s %s%s".formatted(program, script, variables, lab);
   }
 
-  /** The command that opens the script in the playground. */
   public String playCommand(Path script) {
     return "%s SCRIPT=%s %splay %s".formatted(program, script, variables, lab);
   }

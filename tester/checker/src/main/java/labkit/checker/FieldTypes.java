@@ -16,7 +16,7 @@ final class FieldTypes {
 
   /** Describes the first wrongly typed value; empty if none, or if the text is not an object. */
   static Optional<String> firstMismatch(Gson gson, String text, Class<?> type) {
-    JsonObject object = parse(gson, text);
+    JsonObject object = parseOrEmpty(gson, text);
     for (Field field : type.getDeclaredFields()) {
       JsonElement value = object.get(field.getName());
       if (value != null
@@ -32,12 +32,11 @@ final class FieldTypes {
   }
 
   static boolean isNull(Gson gson, String text, String field) {
-    JsonElement value = parse(gson, text).get(field);
+    JsonElement value = parseOrEmpty(gson, text).get(field);
     return value != null && value.isJsonNull();
   }
 
-  /** Returns an empty object if the text is not a JSON object. */
-  private static JsonObject parse(Gson gson, String text) {
+  private static JsonObject parseOrEmpty(Gson gson, String text) {
     try {
       return gson.fromJson(text, JsonElement.class) instanceof JsonObject object
           ? object

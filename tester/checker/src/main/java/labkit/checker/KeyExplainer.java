@@ -62,7 +62,10 @@ final class KeyExplainer {
         history.stream().filter(it -> it.callStamp() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
 
-  /** {@code otherKeys} are also not linearizable. {@code conditions} is empty if unknown. */
+  /**
+   * @param otherKeys the labels of the other keys that are not linearizable
+   * @param conditions the run's faults, such as crashes, which suggest a cause; empty if unknown
+   */
   CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> conditions) {
     KeyOperation culprit =
         history.stream()

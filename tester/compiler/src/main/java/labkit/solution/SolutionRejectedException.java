@@ -5,8 +5,7 @@ import java.util.List;
 /** Thrown when a solution is rejected. The message has one line per reason. */
 public final class SolutionRejectedException extends Exception {
 
-  /** The exit status: 1 for a problem with the solution, 2 for a usage error. */
-  private final int status;
+  private final int status; // the exit status: 1 for a bad solution, 2 for a usage error
 
   private SolutionRejectedException(int status, String message) {
     super(message);

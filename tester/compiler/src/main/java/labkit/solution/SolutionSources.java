@@ -56,23 +56,23 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * Returns the package {@code root} and all packages that its source mentions, even indirectly.
+   * Returns the package {@code root}, its subpackages and all packages that they mention, even
+   * indirectly.
    *
    * @param omitted other labs' packages, which are never included
-   * @param folder the solution's source root
    */
-  static Set<String> packagesNeededBy(Path root, Collection<Path> omitted, Path folder) {
-    List<Path> all = SourceFolder.read(folder).files();
-    Set<Path> copies = KitFiles.copiesIn(all, file -> text(folder.resolve(file)));
+  static Set<String> packagesNeededBy(Path root, Collection<Path> omitted, Path sourceRoot) {
+    List<Path> all = SourceFolder.read(sourceRoot).files();
+    Set<Path> kitCopies = KitFiles.copiesIn(all, file -> text(sourceRoot.resolve(file)));
     Map<String, List<Path>> packages =
         all.stream()
-            .filter(file -> !copies.contains(file) && file.getNameCount() > 1)
+            .filter(file -> !kitCopies.contains(file) && file.getNameCount() > 1)
             .filter(file -> omitted.stream().noneMatch(file::startsWith))
             .collect(groupingBy(SolutionSources::packageOf));
     List<String> roots = new ArrayList<>(List.of(root.toString()));
     packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(roots::add);
     return UsedPackages.reachableFrom(
-        roots, packages, file -> SourceText.of(folder.resolve(file)), Long.MAX_VALUE);
+        roots, packages, file -> SourceText.of(sourceRoot.resolve(file)), Long.MAX_VALUE);
   }
 
   private static boolean mentions(String text, String packageName) {
@@ -110,7 +110,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   private static final class Collector {
 
     private final Map<Path, Path> files = new TreeMap<>();
-    private final Map<Path, Path> copies = new LinkedHashMap<>();
+    private final Map<Path, Path> copies = new LinkedHashMap<>(); // of the kit's own files
     // The kit's actual files, not copies, if the solution is in the kit's own source folder.
     private final Map<Path, Path> kitOriginals = new LinkedHashMap<>();
     private final List<String> rejections = new ArrayList<>();

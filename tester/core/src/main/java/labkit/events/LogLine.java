@@ -33,7 +33,6 @@ public final class LogLine {
     return " ".repeat(Math.max(0, TIME_WIDTH - time.length())) + time;
   }
 
-  /** The name of a server, such as S2; "test" for the test itself. */
   public static String server(int server) {
     return server == Caller.TESTER ? "test" : "S" + server;
   }

@@ -37,10 +37,7 @@ public final class Auditor {
   /** Even code that fails half its runs is very unlikely to fail this many in a row. */
   private static final int MAX_ATTEMPTS = 8;
 
-  /**
-   * A test process that prints nothing for this long is considered dead. Tests enforce their own
-   * time limits.
-   */
+  /** A test process that is silent for this long is dead. Tests enforce their own time limits. */
   private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final Sandbox sandbox;
@@ -67,7 +64,7 @@ public final class Auditor {
     String lastReason = "";
     for (int attempt = 1; attempt <= attempts; attempt++) {
       for (String classPath : classPaths) {
-        Optional<Failure> failure = run(lab, test, attempt, classPath);
+        Optional<Failure> failure = runOnce(lab, test, attempt, classPath);
         if (failure.isEmpty()) {
           return new Finding(test, "");
         }
@@ -80,8 +77,7 @@ public final class Auditor {
     return new Finding(test, lastReason);
   }
 
-  /** Runs a test once, and returns its failure if it had one. */
-  private Optional<Failure> run(Lab lab, String test, int attempt, String classPath)
+  private Optional<Failure> runOnce(Lab lab, String test, int attempt, String classPath)
       throws IOException, MachineException {
     // A node is one server or clerk. The test reads the command that starts nodes from this file.
     Path commandFile = Files.createTempFile("node-", ".command");

@@ -87,7 +87,7 @@ public record Audits(RaftSetting raft) {
         : List.of();
   }
 
-  private Set<String> subsumedBy(String test) {
+  private Set<String> directlySubsumedBy(String test) {
     Set<String> subsumed = new HashSet<>(SUBSUMED.getOrDefault(test, Set.of()));
     if (raft == RaftSetting.OWN) {
       subsumed.addAll(SUBSUMED_WITH_OWN_RAFT.getOrDefault(test, Set.of()));
@@ -96,13 +96,13 @@ public record Audits(RaftSetting raft) {
   }
 
   private boolean subsumes(String broader, String test) {
-    return subsumedBy(broader).stream()
+    return directlySubsumedBy(broader).stream()
         .anyMatch(narrower -> narrower.equals(test) || subsumes(narrower, test));
   }
 
-  /** Whether the tests that this test subsumes were audited instead, as in earlier releases. */
+  /** Whether the tests that this one subsumes were audited instead, by an earlier release. */
   private boolean areSubsumedTestsAudited(String test, List<String> passed, AuditFile audit) {
-    List<String> subsumed = passed.stream().filter(subsumedBy(test)::contains).toList();
+    List<String> subsumed = passed.stream().filter(directlySubsumedBy(test)::contains).toList();
     return !subsumed.isEmpty()
         && subsumed.stream()
             .allMatch(narrower ->

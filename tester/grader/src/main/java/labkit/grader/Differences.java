@@ -51,7 +51,7 @@ final class Differences {
 
   /** Describes the differences at the coarsest level that shows any. */
   private static List<String> compareResults(SubmissionResult first, SubmissionResult second) {
-    List<String> lines = compareValues(mainFacts(first), mainFacts(second));
+    List<String> lines = compareValues(summaryFields(first), summaryFields(second));
     if (lines.isEmpty()) {
       lines = compareValues(failures(first), failures(second));
     }
@@ -72,12 +72,12 @@ final class Differences {
         .toList();
   }
 
-  private static Map<String, String> mainFacts(SubmissionResult result) {
+  private static Map<String, String> summaryFields(SubmissionResult result) {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("files", result.submissionHash());
     facts.put("kit", result.kitHash());
     facts.put("plan", result.plan().label());
-    facts.put("key", result.keyHash());
+    facts.put("key", result.keyHash()); // identifies the secret from which the seeds are derived
     facts.put("isolation", result.isolation().toString());
     facts.put("status", result.status().name());
     facts.put(

@@ -34,7 +34,7 @@ final class DuplicateSubmissions {
     }
   }
 
-  /** The first of each set of identical submissions, and all that are already refused. */
+  /** The first of each set of identical submissions, and every one that was refused as invalid. */
   List<Submission> originals() {
     return originals;
   }
@@ -43,7 +43,7 @@ final class DuplicateSubmissions {
     return copies;
   }
 
-  /** Gives the copies their original's runs and audit (its tests in separate processes). */
+  /** Gives the copies their original's runs and audit (reruns with one process per server). */
   void shareRuns() throws IOException {
     // A copy's existing journal (file of recorded runs) may have other runs, so keep it.
     copyToDuplicates(RunJournal.FILE_GLOB, /* overwrite= */ false);

@@ -32,7 +32,6 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     this.failureCause = failureCause;
   }
 
-  /** Creates a failure with the given stack trace, such as another thread's. */
   public CheckFailedError(String message, StackTraceElement[] frames) {
     this(message);
     setStackTrace(frames);
@@ -106,8 +105,8 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   /**
-   * Like {@link #fatal}, for an exceeded limit on time, messages or space. This lets the failure
-   * report point to slow or wasteful code, which it otherwise never does.
+   * Like {@link #fatal}, for an exceeded limit on time, messages or space. Only then may the
+   * failure report blame slow or wasteful code.
    */
   public static CheckFailedError tooMuch(Harm limitKind, String format, @Nullable Object... args) {
     TestRun.current().events().setFailureHarm(limitKind);

@@ -22,7 +22,7 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** Holding a reply back, however briefly, makes the network deliver it after a crash. */
+  /** The network delivers a delayed reply even if its server has crashed, so any delay will do. */
   private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;

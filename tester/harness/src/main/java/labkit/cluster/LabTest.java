@@ -29,7 +29,7 @@ public @interface LabTest {
   enum FaultProfile {
     /** Only the faults that the course's tests are designed for. */
     COURSE,
-    /** Slower messages, plus a seed-dependent selection of the faults that FAULTS= can enable. */
+    /** Slower messages, plus seed-selected extra faults, such as pauses and clock skew. */
     TORTURE
   }
 

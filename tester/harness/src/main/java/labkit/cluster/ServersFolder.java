@@ -62,7 +62,7 @@ public final class ServersFolder implements SharedFolder {
     checkName(name);
     ThreadOwner reader = liveCaller();
     ThreadOwner writer = partialWriters.get(name);
-    if (writer != null && reader != run && reader != writer) {
+    if (writer != null && reader != run && reader != writer) { // the test itself may read it
       recordViolation(
           "S%d reads the file %s, which S%d has only partially written", reader, name, writer);
     }
@@ -101,7 +101,7 @@ public final class ServersFolder implements SharedFolder {
     partialWriters.remove(name, writer);
   }
 
-  /** A file name made from the PID looks unique, but servers share a PID unless PROCESS=1. */
+  /** A name made from the PID looks unique, but servers normally run in the same process. */
   private static String processIdHint(String name) {
     if (Simulation.isRunning()) {
       return "";
@@ -143,11 +143,7 @@ public final class ServersFolder implements SharedFolder {
     }
   }
 
-  /**
-   * Checks a name against the rules of {@link SharedFolder}, the same in memory and on disk.
-   *
-   * @throws IllegalArgumentException if it is not a valid file name
-   */
+  /** Throws IllegalArgumentException unless {@link SharedFolder} allows this file name. */
   public static void checkName(String name) {
     if (RESERVED_NAMES.contains(name)
         || name.chars().anyMatch(c -> c == '/' || c == '\\' || c == 0)) {

@@ -19,9 +19,7 @@ final class ErrorOutput {
 
   private final Consumer<String> receiver;
   private final Thread reader;
-
-  /** Guarded by this. */
-  private final Deque<String> lastLines = new ArrayDeque<>();
+  private final Deque<String> lastLines = new ArrayDeque<>(); // guarded by this
 
   ErrorOutput(InputStream output, Consumer<String> receiver) {
     this.receiver = receiver;

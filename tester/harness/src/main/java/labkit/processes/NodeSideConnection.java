@@ -28,19 +28,19 @@ final class NodeSideConnection extends Connection implements Node {
 
   private static final int PAUSE_BETWEEN_GCS_MS = 200;
 
-  final Reports reports = proxy(Reports.class, 0); // the test exports it as object 0
+  final Reports reports = proxy(Reports.class, 0); // the test's remote object with ID 0
   private final Map<String, ClientEnd> endpointCache = new ConcurrentHashMap<>();
   private volatile String name = "a node";
 
   NodeSideConnection(OutputStream pipe) {
-    super(writerTo(pipe), Integer.MAX_VALUE);
+    super(writerTo(pipe), /* maxIncomingCalls= */ Integer.MAX_VALUE);
     export(Node.class, this);
     ProcessEvents.install(reports);
   }
 
   /**
-   * Writes synchronously, even on an interrupted thread. A save that has returned is therefore in
-   * the pipe, and survives an immediate kill.
+   * Writes synchronously, even on an interrupted thread. Once Persister.save() returns, its data is
+   * therefore in the pipe, and survives an immediate kill.
    */
   static Consumer<byte[]> writerTo(OutputStream pipe) {
     ReentrantLock lock = new ReentrantLock();
@@ -102,7 +102,7 @@ final class NodeSideConnection extends Connection implements Node {
     return name;
   }
 
-  // ---- Node
+  // ---- Calls from the test
 
   @Override
   public int load(Program program) {

@@ -42,7 +42,7 @@ final class ProcessEvents {
     });
   }
 
-  /** Runs on the exiting thread. The message of {@code stack} is like {@code Runtime.exit(3)}. */
+  /** Runs on the exiting thread. {@code stack} has a message such as {@code Runtime.exit(3)}. */
   private static void reportExit(Reports test, Throwable stack) {
     // The JDK also logs an exit on SIGTERM or SIGINT, which does not go through Runtime.exit().
     if (StackWalker.getInstance(StackWalker.Option.RETAIN_CLASS_REFERENCE)
@@ -60,12 +60,12 @@ final class ProcessEvents {
 
   /** Sets the default handler, replacing any that the code under test has set. */
   static void installExceptionHandler(Reports test) {
-    if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof Uncaught)) {
-      Thread.setDefaultUncaughtExceptionHandler(new Uncaught(test));
+    if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof ExceptionReporter)) {
+      Thread.setDefaultUncaughtExceptionHandler(new ExceptionReporter(test));
     }
   }
 
-  private record Uncaught(Reports test) implements Thread.UncaughtExceptionHandler {
+  private record ExceptionReporter(Reports test) implements Thread.UncaughtExceptionHandler {
 
     @Override
     public void uncaughtException(Thread thread, Throwable thrown) {

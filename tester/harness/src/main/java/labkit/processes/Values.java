@@ -110,11 +110,7 @@ final class Values {
     return Json.encodeAs(declared, value);
   }
 
-  /**
-   * Deserializes a value of the declared type.
-   *
-   * @throws BadFrameException if the bytes are malformed
-   */
+  /** Throws {@link BadFrameException} if the bytes are not a value of the declared type. */
   @SuppressWarnings("unchecked") // the converter matches the declared type
   @Nullable Object toObject(Type declared, byte @Nullable [] bytes) {
     if (declared == void.class) {
@@ -145,7 +141,7 @@ final class Values {
     return decodeJson(declared, bytes);
   }
 
-  /** True for a contract (see the class comment), whose objects stay in their own process. */
+  /** True for one of the labs' interfaces, whose objects stay in their own process. */
   private static boolean isPassedByReference(Type declared) {
     return declared instanceof Class<?> type
         && type.isInterface()
@@ -165,7 +161,6 @@ final class Values {
     return ByteBuffer.wrap(bytes).getInt();
   }
 
-  /** Decodes JSON that must be present. */
   @SuppressWarnings("unchecked")
   <T> T decodeJson(Type type, byte @Nullable [] bytes) {
     if (bytes == null) {
@@ -178,7 +173,7 @@ final class Values {
     }
   }
 
-  // ---- Converters: each export method is followed by its inverse
+  // ---- Converters: each export method is followed by its inverse, which the other end runs
 
   private <T> int export(Class<T> contract, T object) {
     return connection.export(contract, object);

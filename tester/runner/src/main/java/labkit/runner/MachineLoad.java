@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class MachineLoad {
 
-  /** This share of {@code capacity} may run at any load, so that a busy machine makes progress. */
+  /** This share of a machine's capacity for tests may run at any load, to ensure progress. */
   private static final double GUARANTEED_SHARE = 0.25;
 
   /** Above this load, more tests would only take CPU time from the running ones. */
@@ -28,10 +28,7 @@ final class MachineLoad {
   /** Waking up this late counts as a stall, because a Raft leader could miss a heartbeat. */
   private static final Duration MIN_STALL = Duration.ofMillis(100);
 
-  /**
-   * How long samples are kept. It covers a test's deadline of about 10 s, plus the few seconds that
-   * it takes to write a failure's timeline.
-   */
+  /** Covers a test's deadline of about 10 s, plus a few seconds to write a failure's timeline. */
   private static final Duration SAMPLE_WINDOW = Duration.ofSeconds(15);
 
   /** Reads the load of the whole machine, or of the container that this process runs in. */
@@ -62,11 +59,7 @@ final class MachineLoad {
 
   private boolean isHoldingBack;
 
-  /**
-   * Admits at most {@code maxTests} tests at once.
-   *
-   * @param capacity how many tests the machine's cores sustain if the tests mostly sleep
-   */
+  /** {@code capacity} is how many tests the machine's cores sustain if the tests mostly sleep. */
   MachineLoad(int maxTests, int capacity) {
     this.maxTests = maxTests;
     this.guaranteedTests = Math.max(1, (int) (capacity * GUARANTEED_SHARE));

@@ -19,11 +19,8 @@ final class TestTimes {
 
   private final Path file;
   private final String prefix;
+  private final Properties seconds; // by package and test name
 
-  /** Seconds, by package and test name. */
-  private final Properties seconds;
-
-  /** Reads the times that earlier runs saved in {@code file}. */
   TestTimes(Path file, String packageName) {
     this.file = file;
     prefix = packageName + ".";

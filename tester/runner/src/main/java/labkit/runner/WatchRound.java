@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * One round of watch mode, which retests after each edit: simulates a lab's tests with a few seeds
  * each, starting with the runs that failed last time.
  *
- * <p>One thread runs it; any thread may call {@link #stop}.
+ * <p>One thread runs it; any thread may call {@link #stop} to end it at once.
  */
 public final class WatchRound {
 
@@ -29,7 +29,7 @@ public final class WatchRound {
   private final WatchScreen screen;
   private final Map<String, Long> failedNow = new LinkedHashMap<>();
   private final Set<String> passed = new HashSet<>();
-  private volatile WorkerSlot slot;
+  private volatile WorkerSlot slot; // holds the JVM that runs the tests
   private volatile boolean isStopped;
 
   /** Formats the running test's report into a buffer. */
@@ -54,7 +54,7 @@ public final class WatchRound {
     }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
-    slot = WorkerSlot.interactive(flags, flags.workerSetup(), new Output());
+    slot = WorkerSlot.interactive(flags, flags.workerSetup(), new WorkerListener());
     slot.prestart();
   }
 
@@ -124,7 +124,7 @@ public final class WatchRound {
     }
     if (failedNow.isEmpty()) { // explaining a failure takes time, so do it only for the first
       slot.close();
-      slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new Output());
+      slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new WorkerListener());
     }
     failedNow.put(run.test(), run.seed());
     screen.showFailure(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
@@ -141,14 +141,12 @@ public final class WatchRound {
     return all;
   }
 
-  /** Ends the round at once. */
   public void stop() {
     isStopped = true;
     slot.close();
   }
 
-  /** Adds the worker's output to the running test's report. */
-  private final class Output implements Worker.Listener {
+  private final class WorkerListener implements Worker.Listener {
 
     @Override
     public void printed(String line) {

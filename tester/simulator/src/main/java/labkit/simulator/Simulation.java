@@ -33,22 +33,23 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Simulation {
 
-  /** The code to simulate. */
   @FunctionalInterface
   public interface Body {
     void run() throws Throwable;
   }
 
   /**
-   * The result of a run. It lists the injected faults and delays only if they were recorded.
+   * The result of a run.
    *
    * @param failure what the body threw, or why it could not finish; null if it returned normally
    * @param switches the number of context switches
    * @param hash a hash of the run's log; always the same for a given seed
    * @param difference where the run first diverged from an earlier one, if they were compared
    * @param parameters the latency, scheduling policy and faults that the seed selected
+   * @param injections the injected faults and delays, if the options ask to record them
    * @param races the data races found, if race detection is on
-   * @param unsupportedCalls the first few, even if their exceptions were swallowed
+   * @param unsupportedCalls the first few calls that cannot be simulated, even if the code under
+   *     test swallowed their exceptions
    */
   public record Outcome(
       @Nullable Throwable failure,
@@ -127,7 +128,7 @@ public final class Simulation {
     preparedStaticState = state;
   }
 
-  /** The static state of the classes that were last prepared; empty before {@link #prepare}. */
+  /** The static fields of the prepared classes, which each run resets; empty before prepare(). */
   public static Optional<StaticState> staticState() {
     return Optional.ofNullable(preparedStaticState);
   }
@@ -220,7 +221,7 @@ public final class Simulation {
 
   // ---- Called from outside the simulation
 
-  /** Pauses the current simulation, if any, for the inspection; see {@link HaltGate}. */
+  /** Pauses the current simulation, if any, so that the inspection sees a consistent state. */
   public static <T> T whileHalted(Supplier<T> inspection) {
     return isRunning() ? inspection.get() : HALT_GATE.whileHalted(inspection);
   }
@@ -255,7 +256,10 @@ public final class Simulation {
     return new SimulatedHost(name, OptionalInt.of(server), scheduler());
   }
 
-  /** The faults enabled in this run. The harness injects the network faults among them. */
+  /**
+   * The extra faults, such as pauses, that this run injects: those that the options request plus
+   * those that the seed selects. The test harness, not the simulator, injects the network faults.
+   */
   public static Set<Fault> faults() {
     return scheduler().faults;
   }
@@ -282,7 +286,7 @@ public final class Simulation {
     return policy == SchedulingPolicy.WEIGHTS || policy == SchedulingPolicy.THREAD_PRIORITIES;
   }
 
-  /** Describes the latency, scheduling policy and faults that the seed selected. */
+  /** Describes what the seed selected. Omits faults that only the options request. */
   public static String describeSchedule() {
     Scheduler scheduler = scheduler();
     String faults =
@@ -294,7 +298,7 @@ public final class Simulation {
   }
 
   /**
-   * Draws a fault or delay for the calling thread from the seed; see {@link Choices}.
+   * Makes a seeded choice for the calling thread, such as a delay or whether to inject a fault.
    *
    * @param defaultValue the result if {@link AllowedInjections} rules this fault or delay out
    * @param draw computes the seeded value from a generator dedicated to this choice
@@ -318,7 +322,7 @@ public final class Simulation {
     return scheduler().warnings.all();
   }
 
-  /** The first few unsupported calls that the code under test has made. */
+  /** The first few calls by the code under test that cannot be simulated. */
   public static Set<String> unsupportedCalls() {
     return scheduler().warnings.unsupportedCalls();
   }

@@ -79,7 +79,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
   @Override
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     SimulatedThread sleeper = scheduler.runningOrNull();
-    long nanos = unit.toNanos(delay); // as measured by the sleeper's host
+    long nanos = unit.toNanos(delay); // by the clock of the sleeper's machine, which may be skewed
     return sleeper == null || sleeper.host == null
         ? runAfter(nanos, command)
         : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.clockHost());
@@ -89,7 +89,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return runAfter(nanos, command, null);
   }
 
-  /** Runs a command after a virtual delay, which {@link #expedite} shortens for the given host. */
+  /** Runs a command after a virtual delay. {@link #expedite} affects it only if it has a host. */
   ScheduledFuture<?> runAfter(long nanos, Runnable command, @Nullable SimulatedHost host) {
     long delayNanos = Math.max(1, nanos);
     long atNanos = nowNanos + Math.min(delayNanos, Long.MAX_VALUE - nowNanos);
@@ -98,7 +98,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return timer;
   }
 
-  /** Makes a host's timers fire earlier. */
+  /** Makes the timers of a host (a simulated machine) fire earlier, as its clock jumps ahead. */
   void expedite(SimulatedHost host, long nanos) {
     List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
     pending.removeAll(affected);

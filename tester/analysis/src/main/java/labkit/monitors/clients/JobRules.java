@@ -33,7 +33,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   private static final class MapCall {
     private final String file;
     private final int worker;
-    private final int operation;
+    private final int operation; // links the Called event to its Returned event
     private final long calledNanos;
     private boolean hasReturned;
     private boolean hasWorkerStopped;

@@ -19,16 +19,16 @@ import labkit.timeline.ShardStep;
  */
 final class MovedData extends Monitor implements Listener.AnyEvent {
 
-  /** Allows time for a configuration change's other requests to go first. */
+  /** How long a delete may take to be sent, since the controller may move other shards first. */
   private static final long DELETE_TIMEOUT_NANOS = 1_000_000_000;
 
   private record GroupShard(int group, int shard) {}
 
   private static final class FrozenShard {
     private final int configNum;
-    private final int bytes;
+    private final int bytes; // the size of the freeze reply, which carries the data
     private int newGroup = -1; // until another group has installed the shard
-    private long movedNanos;
+    private long installedNanos;
     private boolean isDeleteSentOrReported;
 
     private FrozenShard(int configNum, int bytes) {
@@ -104,7 +104,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
               && frozen.configNum == step.configNum()
               && frozen.newGroup < 0) {
             frozen.newGroup = step.group();
-            frozen.movedNanos = facts.nowNanos();
+            frozen.installedNanos = facts.nowNanos();
           }
         });
       }
@@ -128,7 +128,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
   private void checkDeleted(GroupShard place, FrozenShard frozen, long timeoutNanos) {
     if (frozen.newGroup >= 0
         && !frozen.isDeleteSentOrReported
-        && facts.nowNanos() - frozen.movedNanos > timeoutNanos) {
+        && facts.nowNanos() - frozen.installedNanos > timeoutNanos) {
       frozen.isDeleteSentOrReported = true;
       reportSuspicion(
               Evidence.of(
@@ -141,7 +141,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
           .involving(ServerId.of(place.group, 0)) // stands for the whole group
           .inShard(place.shard)
           .harms(Harm.SPACE)
-          .since(frozen.movedNanos);
+          .since(frozen.installedNanos);
     }
   }
 

@@ -110,11 +110,11 @@ public final class RequestNumbers extends Monitor
         || !awaited.content.equals(request.sent.request().text())) {
       return;
     }
-    String before = firstReplyCodes.putIfAbsent(request.client, code);
-    if (before != null && !before.equals(code)) {
+    String firstCode = firstReplyCodes.putIfAbsent(request.client, code);
+    if (firstCode != null && !firstCode.equals(code)) {
       ServerFacts server = facts.server(request.server);
       Evidence evidence =
-          reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, before)
+          reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, firstCode)
               .because(
                   "client %d sent the same request {%s} more than once",
                   request.client, awaited.ids)

@@ -44,7 +44,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   private final Map<Integer, Moment> lastStartByGroup = new HashMap<>();
   private final Set<Integer> reportedShards = new HashSet<>();
 
-  /** The servers that have applied nothing since their start. */
+  /** The servers that have applied nothing since they started. */
   private final Set<Integer> serversYetToApply = new HashSet<>();
 
   private final StoredConfigs configs;
@@ -92,7 +92,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
   private void ifShardRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
     ClientExchange request = facts.clientRequest().orElse(null);
-    if (request != null && request.group() > 0) { // group 0 stores the configuration
+    if (request != null && request.group() > 0) { // group 0 only stores configurations
       request
           .shardStep
           .map(ShardStep::shard)
@@ -128,7 +128,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
         .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
         .ifPresent(step -> {
           StepRecord install = toStepRecord(request, step);
-          reportStepFault(shard, ShardMoveChecks.checkInstall(shard, install));
+          reportStepViolation(shard, ShardMoveChecks.checkInstall(shard, install));
           shard.deliveredInstalls.add(install);
         });
   }
@@ -151,12 +151,12 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     switch (ShardStep.outcome(request.replyFields())) {
       case "OK" -> {
         if (stepRecord.step().kind() == ShardStep.Kind.DELETE) {
-          reportStepFault(shard, ShardMoveChecks.checkDelete(shard, stepRecord));
+          reportStepViolation(shard, ShardMoveChecks.checkDelete(shard, stepRecord));
         }
         shard.confirmedSteps.add(stepRecord);
       }
       case "Moved" -> // the group no longer has the shard
-          reportStepFault(
+          reportStepViolation(
               shard,
               ShardMoveChecks.checkMovedReply(shard, stepRecord, lastStart(request.group())));
       case "Old" -> checkOldReply(shard, stepRecord); // the group has seen a newer configuration
@@ -165,8 +165,8 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   }
 
   /** Step checks need to see every step, so they are skipped once there are custom RPCs. */
-  private void reportStepFault(ShardFacts shard, Optional<Evidence> fault) {
-    fault.filter(_ -> !customRequests.hasAny()).ifPresent(evidence -> report(shard, evidence));
+  private void reportStepViolation(ShardFacts shard, Optional<Evidence> found) {
+    found.filter(_ -> !customRequests.hasAny()).ifPresent(evidence -> report(shard, evidence));
   }
 
   /** A group must accept a step for the newest configuration that it has seen, even a retry. */
@@ -190,7 +190,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   private void checkOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
     if (request.replyCode().equals(WRONG_GROUP)) {
-      reportStepFault(
+      reportStepViolation(
           shard,
           ShardMoveChecks.checkWrongGroupReply(
               shard, request.group(), request.deliveryEventNumber()));
@@ -220,7 +220,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     shard.lastServedRequestEventNumber = request.deliveryEventNumber();
   }
 
-  /** Reports a shard that stays unavailable for far longer than a move takes. */
+  /** Records that a group will not serve the shard, and reports an outage that lasts too long. */
   private void onRefused(ClientExchange request, ShardFacts shard) {
     shard.refusingGroup = request.group();
     shard.isRefusedBeforeFirstApply = serversYetToApply.contains(request.server);

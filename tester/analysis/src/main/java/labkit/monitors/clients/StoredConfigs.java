@@ -20,9 +20,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
 /**
- * Tracks the configurations that Lab 5's controllers store in group 0, by searching values for the
- * JSON of a {@code ShardConfig}. A controller typically writes a new configuration under one key,
- * moves the shards, and then publishes it by writing it under the key that clerks read.
+ * Tracks the configurations that Lab 5's controllers store in group 0, a key/value server, by
+ * searching values for the JSON of a {@code ShardConfig}. A controller typically writes a new
+ * configuration under one key, moves the shards, and then publishes it under the key that clerks
+ * read.
  *
  * <p>A published configuration must never be replaced by an older one, or clerks would return to
  * groups that gave their shards away. An unpublished configuration may be withdrawn.
@@ -34,7 +35,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
       Pattern.compile(
           "\\\\*\"num\\\\*\":(\\d{1,9}),\\\\*\"shards\\\\*\":\\[(\\d{1,9}(?:,\\d{1,9})*)]");
 
-  /** Matches a group ID and its first server's name, which may contain a different number. */
+  /** Matches {@code [101,["server-1-}: a group ID, then the number in its servers' names. */
   private static final Pattern GROUP =
       Pattern.compile("\\[(\\d{1,9}),\\[\\\\*\"server-(\\d{1,9})-");
 
@@ -54,7 +55,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   private final Map<String, Value> valuesByKey = new HashMap<>();
   private final Set<Config> stored = new HashSet<>();
 
-  /** By configuration number, the time of its last Put, which is the one that publishes it. */
+  /** By configuration number, the time of its last successful Put, which typically publishes it. */
   private final Map<Integer, Long> lastPutNanos = new HashMap<>();
 
   private final Set<Integer> attemptedNums = new HashSet<>();
@@ -67,8 +68,8 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
   }
 
   /**
-   * Whether one key has this configuration while another still has an older one. Keys that were
-   * written only once do not count, since a solution may use one key per configuration.
+   * Whether one key has reached this configuration while another still has an older one. The first
+   * key must have been overwritten, since a solution may use one key per configuration.
    */
   boolean isChangeUnfinished(int num) {
     return valuesByKey.values().stream()
@@ -89,7 +90,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         && valuesByKey.values().stream().allMatch(value -> value.newestNum >= num);
   }
 
-  /** When this configuration was last put, or 0 if never. */
+  /** When this configuration was last put successfully, or 0 if never. */
   long lastPutNanos(int num) {
     return lastPutNanos.getOrDefault(num, 0L);
   }

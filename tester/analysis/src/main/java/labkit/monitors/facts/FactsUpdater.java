@@ -60,7 +60,7 @@ public final class FactsUpdater {
       facts.server(server).onSnapshotApplied(index);
     }
     if (recorded.event() instanceof Event.Accepted(int server, int _, int term)) {
-      facts.server(server).becomeLeader(term);
+      facts.server(server).becomeLeader(term); // only a leader's start() accepts a command
     }
   }
 
@@ -87,7 +87,7 @@ public final class FactsUpdater {
 
   /**
    * Returns null unless the request is one of the paper's RPCs and has a term. For any other RPC
-   * between servers, records that the solution uses it.
+   * between servers, such as a PreVote, records that the solution uses it.
    */
   private @Nullable RaftExchange classify(Event.Sent sent) {
     RaftMessage.Kind kind = kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf);
@@ -135,7 +135,7 @@ public final class FactsUpdater {
     }
     RaftExchange rpc = exchangesByRpc.get(rpcId);
     if (rpc == null || rpc.deliveryEventNumber >= 0) {
-      return;
+      return; // not tracked, or already delivered
     }
     ServerFacts receiver = facts.server(rpc.to);
     messageFacts.recordReceiverState(rpc, receiver);

@@ -14,9 +14,7 @@ public final class KnownLog {
   private static final class Entry {
 
     private int term = UNKNOWN;
-
-    /** The earliest term in which the server acknowledged or sent this entry. */
-    private int leaderTerm;
+    private int firstSeenInTerm;
 
     private long learnedEventNumber;
 
@@ -54,18 +52,18 @@ public final class KnownLog {
     }
   }
 
-  private void learn(int index, int term, int leaderTerm, long eventNumber, boolean asLeader) {
+  private void learn(int index, int term, int rpcTerm, long eventNumber, boolean asLeader) {
     while (entries.size() <= index) {
       entries.add(new Entry());
     }
     Entry entry = entries.get(index);
     if (entry.term == term) {
-      entry.leaderTerm = Math.min(entry.leaderTerm, leaderTerm);
+      entry.firstSeenInTerm = Math.min(entry.firstSeenInTerm, rpcTerm);
       entry.isUnacknowledged &= asLeader;
       return;
     }
     entry.term = term;
-    entry.leaderTerm = leaderTerm;
+    entry.firstSeenInTerm = rpcTerm;
     entry.learnedEventNumber = eventNumber;
     entry.isUnacknowledged = asLeader;
     endExclusive = Math.max(endExclusive, index + 1);
@@ -82,7 +80,10 @@ public final class KnownLog {
     endExclusive = Math.min(endExclusive, from);
   }
 
-  /** A server deletes only a conflicting (or here, unknown) entry and all after it (Figure 2). */
+  /**
+   * Forgets the entries that this request may delete: the first that conflicts with it (Figure 2)
+   * or is unknown, and all after it.
+   */
   void forgetConflicting(RaftExchange rpc) {
     for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {
       if (termAt(i) < 0 || termAt(i) != rpc.termAt(i)) {
@@ -121,7 +122,6 @@ public final class KnownLog {
     return index;
   }
 
-  /** The term of the entry that used to be at this index. */
   public int formerTermAt(int index) {
     return entries.get(index).formerTerm;
   }
@@ -138,7 +138,7 @@ public final class KnownLog {
 
   /** The earliest term in which the server acknowledged or sent the entry at this index. */
   public int firstSeenInTerm(int index) {
-    return entries.get(index).leaderTerm;
+    return entries.get(index).firstSeenInTerm;
   }
 
   /** The index of the last known entry, or 0. */

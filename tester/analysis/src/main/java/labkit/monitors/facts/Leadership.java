@@ -31,7 +31,7 @@ public final class Leadership {
     return index >= 0 && index < termsPlusOne.length ? termsPlusOne[index] - 1 : KnownLog.UNKNOWN;
   }
 
-  /** An exclusive upper bound on the indices that the leader has sent. */
+  /** Greater than every index that the leader has sent, possibly by a wide margin. */
   int sentIndexBound() {
     return termsPlusOne.length;
   }

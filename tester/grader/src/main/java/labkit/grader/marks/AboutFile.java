@@ -7,12 +7,12 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code OUT/ID/about.json}: information about a submission that does not affect its grade. Results
- * from earlier kits lack this file.
+ * {@code OUT/ID/about.json}: information about a submission that does not affect its grade. OUT is
+ * the results folder, and ID the submission's id. Results from earlier kits lack this file.
  *
  * @param name the student's name as submitted, in any alphabet
- * @param allowed what the plan grants this submission: extra classes and members that its code may
- *     use, and tests that the instructor has waived
+ * @param allowed what the grading plan grants this submission: extra classes and members that its
+ *     code may use, and tests that the instructor has waived
  */
 public record AboutFile(String id, String name, List<String> allowed, List<String> notes) {
 

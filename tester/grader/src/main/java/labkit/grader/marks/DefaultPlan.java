@@ -18,8 +18,8 @@ import labkit.grader.marks.TestList.Part;
  * tests, because each sets up one particular situation. For a custom lab, a plan has every test,
  * with equal points.
  *
- * <p>No part is a prerequisite of another, because a bug in one part should not cost the next.
- * {@code make marks-of-mistakes} prints the grade that each mutant earns.
+ * <p>No whole part, such as 3B, depends on another, because a bug in one part should not cost the
+ * next. {@code make marks-of-mistakes} prints the grade that each mutant earns.
  */
 public final class DefaultPlan {
 
@@ -29,7 +29,7 @@ public final class DefaultPlan {
   /** Scenario tests expose bugs sooner, so they get only this fraction of the seeds. */
   private static final double SCENARIO_SEED_SHARE = 0.25;
 
-  /** The course's tests must also catch bugs for which there is no mutant. */
+  /** MIT's original tests must also catch bugs for which there is no mutant. */
   private static final int MIN_COURSE_SEEDS = 6;
 
   /** A scenario test needs only enough seeds for its own mutants, and it may have none. */
@@ -50,7 +50,7 @@ public final class DefaultPlan {
 
   /**
    * Gives each test enough seeds to catch its mutants, up to {@link #DEFAULT_SEEDS}. In a part
-   * without mutants, tests get their default number.
+   * without mutants, each test gets that maximum, scaled down for a scenario test.
    */
   public static Plan withNeededSeeds(Plan plan) {
     return plan.mapParts(part ->
@@ -64,7 +64,7 @@ public final class DefaultPlan {
     return Math.clamp(TestPower.seedsNeededBy(test).orElse(0), min, DEFAULT_SEEDS);
   }
 
-  /** A plan with this many seeds for each of the course's tests. */
+  /** A plan with this many seeds for each test, and fewer for scenario tests. */
   public static Plan of(TestList testList, List<String> labs, int seeds) {
     List<LabPart> parts = new ArrayList<>();
     for (Part part : testList.parts()) {
@@ -108,10 +108,11 @@ public final class DefaultPlan {
 
   private static PlannedTest plannedTest(String name, double points, int seeds) {
     String earlierPart = TestMetadata.prerequisitePart(name).orElse(null);
+    // The floor is the fraction of seeds that pass even if the part is unimplemented.
     return new PlannedTest(name, points, seeds, TestMetadata.floor(name), earlierPart);
   }
 
-  /** A test's number of seeds when the course's tests get {@code seeds}. */
+  /** A test's number of seeds when MIT's original tests get {@code seeds}. */
   static int scaledSeeds(String test, int seeds) {
     return TestList.isScenario(test) ? (int) Math.ceil(SCENARIO_SEED_SHARE * seeds) : seeds;
   }

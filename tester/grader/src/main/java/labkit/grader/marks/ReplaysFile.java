@@ -9,9 +9,9 @@ import java.util.Optional;
 import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
- * {@code OUT/ID/replays.json}: commands that let a student reproduce failures. They are kept apart
- * from the result because they are found later and do not affect the grade. There is an entry for
- * each failure that the grader has tried to reproduce.
+ * {@code replays.json} in a submission's results folder: commands that let a student reproduce
+ * failures. They are kept apart from the result because they are found later and do not affect the
+ * grade. There is an entry for each failure that the grader has tried to reproduce.
  */
 public record ReplaysFile(
     @SerializedName("submission") String submissionHash,
@@ -38,7 +38,6 @@ public record ReplaysFile(
     }
   }
 
-  /** Where the command's seed comes from. */
   public enum SeedSource {
     /** A seed that grading does not use, so students may see it, and that fails in the same way. */
     @SerializedName("public")
@@ -54,7 +53,6 @@ public record ReplaysFile(
         .findFirst();
   }
 
-  /** Whether the grader has already looked for a command that reproduces this failure. */
   public boolean wasSearched(String test, FailureGroup failure) {
     return replays.stream().anyMatch(replay -> replay.isFor(test, failure));
   }

@@ -19,10 +19,10 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
 
 /**
- * Writes the class report, {@code OUT/report.html}, and each student's feedback page, {@code
- * OUT/ID/feedback/index.html}.
+ * Writes the class report, {@code report.html}, and each student's feedback page, {@code
+ * ID/feedback/index.html}, to the results folder.
  *
- * <p>Each template sees only its view object. The view passes all text from a submission through
+ * <p>Each template sees only its view object. The view sanitizes all text from a submission with
  * {@link PlainText}, and the template engine escapes it as HTML.
  */
 public final class ClassReport {
@@ -47,9 +47,8 @@ public final class ClassReport {
     return templates;
   }
 
-  /** Writes all pages for the results stored in {@code out}. */
-  public static void write(Path out, TestList testList) throws IOException {
-    ClassResults all = ClassResults.read(out);
+  public static void write(Path resultsFolder, TestList testList) throws IOException {
+    ClassResults all = ClassResults.read(resultsFolder);
     MissingParts missingParts = new MissingParts(all, testList);
     ReplayCommands replays = new ReplayCommands(all, testList);
     for (SubmissionResult result : all.results()) {
@@ -58,7 +57,7 @@ public final class ClassReport {
           new FeedbackView(result, all.about(result), missingParts, replays),
           all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
     }
-    render("report.ftlh", new ClassView(all, missingParts, replays), out.resolve(NAME));
+    render("report.ftlh", new ClassView(all, missingParts, replays), resultsFolder.resolve(NAME));
   }
 
   private static void render(String template, Object view, Path file) throws IOException {

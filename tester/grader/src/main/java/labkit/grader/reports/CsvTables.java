@@ -41,7 +41,7 @@ final class CsvTables {
     List<String> parts = all.partNames();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     header.addAll(parts);
-    // The last four columns are hashes that identify what was graded, and how.
+    // The last four columns are hashes of the files, the kit, the plan and the secret seed key.
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
     List<List<Object>> rows = new ArrayList<>();
     all.results().forEach(result -> rows.add(gradeRow(result, parts)));
@@ -79,9 +79,8 @@ final class CsvTables {
   }
 
   /**
-   * One row per submission, with the student's name as submitted, what the grading plan allows or
-   * waives for this student, and any notes. Empty for results from kit versions that did not record
-   * these.
+   * One row per submission, with the student's name, what the grading plan allows or waives for
+   * this student, and any notes. Empty for results from kits that did not record these.
    */
   static String submissions(ClassResults all) throws IOException {
     List<List<Object>> rows = new ArrayList<>();
@@ -99,8 +98,8 @@ final class CsvTables {
   }
 
   /**
-   * One row per student, including each member of a group, with the identifiers that a gradebook
-   * uses. Empty unless an LMS export gave student numbers or email addresses.
+   * One row per student, including each member of a team, with the identifiers that a gradebook
+   * uses. Empty unless a learning management system exported student numbers or email addresses.
    */
   static String students(ClassResults all) throws IOException {
     List<String> header = List.of("id", "name", "number", "email", "status", "points", "of");
@@ -123,6 +122,7 @@ final class CsvTables {
 
   /** One row per submission and test. */
   static String tests(ClassResults all) throws IOException {
+    // low and high bound the pass rate with 95% confidence; credit is the share of points earned.
     String header =
         "id,test,part,passed,seeds,rate,low,high,credit,points,of,failures,first_wrong,reason";
     List<List<Object>> rows = new ArrayList<>();

@@ -67,7 +67,7 @@ final class FeedbackText {
         .toList();
   }
 
-  /** How a part's score was calculated; empty if it needs no explanation. */
+  /** How the score for a lab part, such as 3A, was calculated; empty if it needs no explanation. */
   static String explanation(PartResult part) {
     return PlainText.sanitizeLine(part.why(), MAX_EXPLANATION_LENGTH);
   }
@@ -102,17 +102,12 @@ final class FeedbackText {
     return sanitizeName(Objects.requireNonNullElse(result.kitVersion(), "not recorded"));
   }
 
-  /** A test's result in one line. */
   static String describeOutcome(TestResult test) {
     String passed = test.passed() + " of " + test.seeds() + " seeds passed";
     return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
 
-  /**
-   * A test's result, followed by the ways in which it failed.
-   *
-   * @param maxLength the limit for each failure message; 0 omits the failures
-   */
+  /** A test's result, then its failures, each cut to {@code maxLength}; 0 omits the failures. */
   static String describeDetails(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
     String score = PlainText.formatScore(test.points(), test.maxPoints());
@@ -151,7 +146,6 @@ final class FeedbackText {
         : firstViolation(failure, maxLength);
   }
 
-  /** Describes a kind of failure for a reader who does not know the kit. */
   static String describeKind(String kind) {
     return switch (kind) {
       case "FATAL" -> "a check in the test failed";

@@ -5,7 +5,7 @@ import java.nio.charset.StandardCharsets;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 
-/** How the class report links to a feedback page. The relative href is empty if there is none. */
+/** A link from the class report to a feedback page. The href is empty if there is no page. */
 public record SubmissionLink(String name, String href) {
 
   /** Relative to the submission's folder. */

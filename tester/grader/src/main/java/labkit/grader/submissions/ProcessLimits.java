@@ -6,8 +6,7 @@ import java.util.List;
  * Resource limits for a sandboxed process.
  *
  * @param heapMb the JVM's heap, which the command must also set with {@code -Xmx}
- * @param maxProcesses the maximum number of processes and threads, across all of the user's
- *     processes
+ * @param maxProcesses counts the processes and threads of the whole user account
  * @param maxFileMb the maximum size of any one file
  * @param temporaryMb the space for temporary files
  */

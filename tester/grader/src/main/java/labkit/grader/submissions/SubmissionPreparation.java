@@ -31,12 +31,12 @@ public final class SubmissionPreparation {
   private static final int MAX_MESSAGES = 20;
   private static final String RAFT = "raft";
 
-  /** Holds a hash of the labs and the list of allowed classes that a compilation used. */
+  /** Holds a hash of the lab names and the list of allowed classes that a compilation used. */
   private static final Path STAMP = Path.of("classes", "stamp");
 
   private final KitClasses kit;
   private final Sandbox sandbox;
-  private final Set<RaftImplementation> rafts;
+  private final Set<RaftImplementation> rafts; // each submission is built once per Raft
 
   public SubmissionPreparation(KitClasses kit, Sandbox sandbox, Set<RaftImplementation> rafts) {
     this.kit = kit;
@@ -44,7 +44,6 @@ public final class SubmissionPreparation {
     this.rafts = rafts;
   }
 
-  /** The arguments of {@link #prepare}, and the notes collected so far. */
   private record Job(
       Submission submission,
       Path folder,
@@ -98,7 +97,7 @@ public final class SubmissionPreparation {
     return hash.toString();
   }
 
-  /** Builds against one Raft: OWN (the student's) or GIVEN (the kit's). Empty on success. */
+  /** Builds against the OWN (student's) or GIVEN (kit's) Raft. Returns the rejection, if any. */
   private Optional<IntakeFile> compileAndVerify(Job job, RaftImplementation raft)
       throws IOException {
     Path classes = KitClasses.classesFolder(job.folder, raft);
@@ -155,7 +154,6 @@ public final class SubmissionPreparation {
             .isEmpty();
   }
 
-  /** A result that rejects the whole submission for these reasons; empty if there are none. */
   private Optional<IntakeFile> rejectIfAny(Job job, Status status, List<String> why) {
     return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
   }

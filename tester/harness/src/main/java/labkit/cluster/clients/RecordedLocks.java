@@ -14,8 +14,8 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 
 /**
- * Records calls to a test's locks. The test fails if two clients hold the same lock, if no waiting
- * client acquires a free lock, or if a release does not return.
+ * Records calls to Lab 2's distributed locks. The test fails if two clients hold the same lock, if
+ * no waiting client acquires a free lock, or if a release does not return.
  *
  * <p>Threading: thread-safe.
  */
@@ -39,13 +39,15 @@ public final class RecordedLocks {
   private static final class LockState {
     private int holder = -1; // -1 while the lock is free
     private final Set<Integer> waiting = new HashSet<>();
+
+    /** Since when clients have been waiting for the free lock; meaningful only while they are. */
     private long idleSince = System.nanoTime();
 
     /** When each client that is now in release() entered it. */
     private final Map<Integer, Long> releasingSince = new TreeMap<>();
   }
 
-  /** Starts monitoring the test's locks. */
+  /** Starts a thread that checks the timeouts until the test ends. */
   public RecordedLocks(TestRun run, DistributedLock.Factory factory) {
     this.run = run;
     this.factory = factory;

@@ -42,7 +42,6 @@ public final class ClusterControl {
     return !isTakenOver || controllingThreads.contains(Thread.currentThread());
   }
 
-  /** Throws {@link LostError} if the calling thread has lost control. */
   public void checkHeld() {
     if (!isHeldByCurrentThread()) {
       throw new LostError();

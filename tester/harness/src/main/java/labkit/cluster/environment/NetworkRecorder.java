@@ -36,6 +36,7 @@ public final class NetworkRecorder implements NetworkObserver {
       long rpc, Caller from, int to, String method, byte[] bytes, String endName, String server) {}
 
   /**
+   * @param inFlightRpcs for real-time deadlock detection; empty in a simulation
    * @param crashPoints told when a server sends or replies, so that a test can crash it just then
    * @param onFlood receives a message if a server floods a simulated network
    */
@@ -60,12 +61,10 @@ public final class NetworkRecorder implements NetworkObserver {
     requestWatcher = watcher;
   }
 
-  /** Registers the client or server that uses an endpoint. */
   public void addEndpoint(String endName, Caller caller) {
     callers.put(endName, caller);
   }
 
-  /** Registers the server ID for a network name. */
   public void addServer(String serverName, int server) {
     servers.put(serverName, server);
   }
@@ -138,7 +137,7 @@ public final class NetworkRecorder implements NetworkObserver {
     events.add(new Event.NetworkModeChanged(Event.NetworkMode.valueOf(mode.name()), isOn));
   }
 
-  /** Builds the event lazily, because most runs record nothing when many seeds are tried. */
+  /** Builds the event lazily, because the log is off for most runs of a multi-seed sweep. */
   private void record(Supplier<Event> event) {
     if (events.isOn()) {
       events.add(event.get());

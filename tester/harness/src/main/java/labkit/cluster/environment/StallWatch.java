@@ -73,7 +73,6 @@ public final class StallWatch implements AutoCloseable {
       asleepSince = System.nanoTime();
     }
 
-    /** Ends when interrupted. */
     private void sleepLoop() {
       try {
         while (true) {

@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  */
 final class AppliedLog {
 
-  private static final int MAX_SHOWN = 20; // characters of a command in a message
+  private static final int MAX_SHOWN_CHARS = 20;
 
   /** A command, and who applied it first. An owner is one lifetime of a server, until it stops. */
   private record Applied(Object command, int firstServer, ThreadOwner firstOwner) {
 
-    /** Says who applied this command first, for the message about a conflict with it. */
+    /** Describes the first apply, for a message about a conflicting one by this server. */
     String describeFirstApply(ThreadOwner owner, int server) {
       boolean hasRestarted = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
       return (hasRestarted ? "server %d had applied %s before a restart" : "server %d applied %s")
@@ -56,7 +56,7 @@ final class AppliedLog {
     submittedClasses.add(command.getClass());
   }
 
-  /** How many commands the test has submitted. No log can have more entries. */
+  /** How many commands the test has submitted. A higher index from start() fails the test. */
   int submittedCount() {
     return submittedCount.get();
   }
@@ -143,7 +143,8 @@ final class AppliedLog {
       return "an object of " + command.getClass();
     }
     String text = String.valueOf(command);
-    String shortened = text.length() <= MAX_SHOWN ? text : text.substring(0, MAX_SHOWN) + "...";
+    String shortened =
+        text.length() <= MAX_SHOWN_CHARS ? text : text.substring(0, MAX_SHOWN_CHARS) + "...";
     return command instanceof String ? '"' + shortened + '"' : shortened; // quotes show spaces
   }
 }

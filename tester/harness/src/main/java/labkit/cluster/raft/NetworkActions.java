@@ -76,7 +76,7 @@ public final class NetworkActions {
     }
   }
 
-  /** The sender and receiver of each request since the script's last action. */
+  /** The sender and receiver of each recent request, as the expectation that it satisfies. */
   private final Set<ExpectCalled> observedRequests = ConcurrentHashMap.newKeySet();
 
   private volatile Duration roundTrip = Duration.ZERO;
@@ -99,10 +99,10 @@ public final class NetworkActions {
         roundTrip = time.multipliedBy(2);
       }
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);
-      case InjectRpcFault disturb -> {
+      case InjectRpcFault fault -> {
         // Unrecognized RPCs are classified by whether their sender is the leader.
-        messageKinds.refreshRole(disturb.from());
-        addPendingFault(disturb);
+        messageKinds.refreshRole(fault.from());
+        addPendingFault(fault);
       }
       case ExpectHeld() -> {
         return firstPendingHold()
@@ -121,14 +121,15 @@ public final class NetworkActions {
     return Optional.empty();
   }
 
-  private synchronized void addPendingFault(InjectRpcFault disturb) {
-    pendingFaults.add(disturb);
+  private synchronized void addPendingFault(InjectRpcFault fault) {
+    pendingFaults.add(fault);
   }
 
   private synchronized Optional<InjectRpcFault> firstPendingHold() {
     return pendingFaults.stream().filter(NetworkActions::isHold).findFirst();
   }
 
+  /** Whether the fault keeps a reply or a copy of a request until the script delivers it. */
   private static boolean isHold(InjectRpcFault fault) {
     return fault.how() instanceof HoldReply || fault.how() instanceof HoldCopy;
   }
@@ -153,7 +154,6 @@ public final class NetworkActions {
     cluster.network().reliable(true);
   }
 
-  /** Whether this action is a fault that has not matched a request yet. */
   synchronized boolean isPending(Action action) {
     return action instanceof InjectRpcFault && pendingFaults.contains(action);
   }

@@ -18,10 +18,7 @@ import raft.RaftState;
 
 /**
  * The cluster for a Lab 3 test: Raft peers that each run a simple service, and the checks on them.
- * A failed check ends the test.
- *
- * <p>The commands that the servers apply are always compared with each other. See {@link
- * AppliedLog}.
+ * A failed check ends the test. {@link AppliedLog} compares the commands that the servers apply.
  *
  * <p>Threading: any thread may run checks and start commands, but only one thread at a time may
  * crash or disconnect servers.
@@ -49,7 +46,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       SnapshotPlan snapshotPlan,
       IntFunction<Duration> commandDelay) {
     super(size, net, factory, snapshotPlan, commandDelay);
-    Attacker.watch(this);
+    Attacker.watch(this); // lets a rerun inject a fault where an invariant was violated
     network().longDelays(true);
     servers().startAll();
   }
@@ -64,14 +61,13 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return withSnapshots(size, net, factory, SNAPSHOT_INTERVAL);
   }
 
-  /** The same, with a snapshot every {@code interval} commands. */
   public static RaftCluster withSnapshots(
-      int size, Cluster.Net net, RaftPeer.Factory factory, int interval) {
-    return withServices(size, net, factory, interval, _ -> true, _ -> Duration.ZERO);
+      int size, Cluster.Net net, RaftPeer.Factory factory, int snapshotInterval) {
+    return withServices(size, net, factory, snapshotInterval, _ -> true, _ -> Duration.ZERO);
   }
 
   /**
-   * The same, with services that behave differently on each server.
+   * Like {@link #withSnapshots}, but the service can behave differently on each server.
    *
    * @param takesSnapshots whether a given server currently takes snapshots
    * @param commandDelay how long a given server takes to execute a command
@@ -97,7 +93,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return withSlowService(size, net, factory, interval, 0, Duration.ZERO);
   }
 
-  /** The same, with one server whose service takes the given time for each command. */
+  /** Like {@link #withStaggeredSnapshots}, but one server takes this long for each command. */
   public static RaftCluster withSlowService(
       int size,
       Cluster.Net net,
@@ -133,7 +129,6 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return awaitOneLeader().server();
   }
 
-  /** Like {@link #checkOneLeader}, but also returns the leader's term. */
   public Leading awaitOneLeader() throws InterruptedException {
     for (int poll = 0; poll < MAX_LEADER_POLLS; poll++) {
       Thread.sleep(450 + random().nextInt(100)); // as in MIT's Go tests
@@ -240,10 +235,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return awaitCommitInTerm(index, expectedServers, Integer.MAX_VALUE).orElseThrow();
   }
 
-  /**
-   * Like {@link #awaitCommit}, but returns empty if any server reaches a later term, because the
-   * command may then be lost.
-   */
+  /** Like {@link #awaitCommit}, but empty once a later term begins, which may lose the command. */
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
     long pauseMs = 10;
@@ -264,7 +256,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return Optional.of(appliedLog.command(index));
   }
 
-  /** Waits until the given number of servers have applied an index. Returns false on timeout. */
+  /** Blocks until this many servers have applied an index. Returns false on timeout. */
   public boolean isApplied(int index, int servers, Duration timeout) throws InterruptedException {
     for (long deadline = System.nanoTime() + timeout.toNanos(); System.nanoTime() < deadline; ) {
       if (nCommitted(index) >= servers) {
@@ -278,11 +270,11 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   // ---- AttackTarget: the workload for targeted fault injection
 
   @Override
-  public void execute(int server, int commands, int servers, Duration time)
+  public void execute(int server, int commandCount, int replicaCount, Duration timeout)
       throws InterruptedException {
-    Optional<Started> last = startSome(server, commands);
+    Optional<Started> last = startSome(server, commandCount);
     if (last.isPresent()) {
-      isApplied(last.get().index(), servers, time);
+      isApplied(last.get().index(), replicaCount, timeout); // waits; a timeout is not a failure
     }
   }
 

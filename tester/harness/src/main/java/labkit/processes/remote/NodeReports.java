@@ -14,26 +14,26 @@ import labkit.processes.Reports;
 import trace.Probe;
 
 /**
- * Handles the reports and misbehavior of a node (a server's or clerk's process). The first fault
- * fails the test with a message that names the node, and later faults are ignored as consequences.
+ * Handles the reports and misbehavior of a node (a server's or clerk's process). An uncaught
+ * exception fails the test with that exception. Any other fault, such as an exit, fails it with a
+ * message that names the node, and later faults are then ignored as consequences.
  *
  * <p>Threading: any thread.
  */
 final class NodeReports implements Reports {
 
-  private final ThreadOwner owner;
+  private final ThreadOwner owner; // the server instance or test that the node belongs to
   private final String name;
   private final NodeProcess process;
   private final Consumer<Throwable> failTest;
-  private final Probe probe = Probe.installed().ofThisServer();
+  private final Probe probe = Probe.installed().ofThisServer(); // records the node's events
 
   /** Completes with the System.nanoTime() at which the node became ready. */
   final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
-  /** Whether the node is expected to exit, in which case faults are ignored. */
-  private volatile boolean isExitExpected;
+  private volatile boolean isExitExpected; // if so, faults are ignored
 
-  /** Used only by the thread that reads the frames. */
+  /** Used only by the thread that reads the node's messages. */
   private boolean hasPrintedUncaught;
 
   NodeReports(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failTest) {
@@ -125,8 +125,9 @@ final class NodeReports implements Reports {
     if (!isExitExpected && !owner.isGone()) {
       isExitExpected = true;
       String locations = owner.testRun().testThreadLocations();
-      String test = locations.isEmpty() ? "" : "; the test was" + locations;
-      failTest.accept(new CheckFailedError(name + " " + what + describeLastOutput() + test, stack));
+      String testSuffix = locations.isEmpty() ? "" : "; the test was" + locations;
+      failTest.accept(
+          new CheckFailedError(name + " " + what + describeLastOutput() + testSuffix, stack));
     }
     process.kill();
   }

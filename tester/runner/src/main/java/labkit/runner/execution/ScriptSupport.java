@@ -18,7 +18,7 @@ public final class ScriptSupport {
     if (!testClass.isAnnotationPresent(RunsScripts.class)) {
       throw new ScriptException(testClass.getName() + " does not support scripts");
     }
-    Script _ = Script.parse(file, grammarOf(testClass));
+    Script _ = Script.parse(file, grammarOf(testClass)); // throws for an unsupported action
   }
 
   public static Grammar grammarOf(Class<?> testClass) {

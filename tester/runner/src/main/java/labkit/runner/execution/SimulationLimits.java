@@ -34,12 +34,12 @@ final class SimulationLimits {
 
   private SimulationLimits() {}
 
-  /** The first reason why a class, or a class that it includes, cannot be simulated. */
+  /** The first reason why a class, or one in its {@link LabTest#with}, cannot be simulated. */
   static Optional<String> firstObstacle(Class<?> testClass) {
     List<LoadedTest> tests = TestFinder.load(testClass);
     return TestFinder.withIncluded(testClass).stream()
         .flatMap(
-            type -> Stream.concat(unsupportedAnnotations(type), unresolvedParameters(type, tests)))
+            type -> Stream.concat(unsupportedAnnotations(type), unsupportedParameters(type, tests)))
         .findFirst()
         .map(problem -> problem + USE_REAL_TIME)
         .or(() -> duplicateName(tests));
@@ -75,7 +75,7 @@ final class SimulationLimits {
   }
 
   /** Reports parameters, such as a {@code TestInfo}, because only JUnit can supply them. */
-  private static Stream<String> unresolvedParameters(Class<?> type, List<LoadedTest> all) {
+  private static Stream<String> unsupportedParameters(Class<?> type, List<LoadedTest> all) {
     List<Method> tests =
         all.stream().filter(test -> test.owner() == type).map(LoadedTest::method).toList();
     boolean needsArguments =

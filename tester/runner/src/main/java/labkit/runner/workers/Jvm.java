@@ -17,7 +17,7 @@ public final class Jvm {
     LAB,
     /** For the worker processes that run tests in real time. */
     RUN,
-    /** For servers that run as processes. */
+    /** For servers and clerks that run in their own processes. */
     NODE;
 
     public Path file() {

@@ -40,7 +40,7 @@ public record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
     return log().map(EventLog::explanation).orElse(List.of());
   }
 
-  /** Describes what the run threw, together with its first invariant violation. */
+  /** Describes what the run threw, together with the violation that best explains it. */
   public static Failure describeFailure(Throwable thrown) {
     return FailureText.of(thrown).explainedBy(explainingViolations());
   }

@@ -4,9 +4,10 @@ import java.util.concurrent.ScheduledFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements {@link Hooks}. The defaults here are for real (unsimulated) threads, and the simulator
- * overrides them. A method named {@code try...} that returns false leaves the work to the JDK. In a
- * simulation, each method runs on the thread concerned, and only one thread runs at a time.
+ * Handles the calls that rewritten code makes to {@link Hooks}. The defaults here are for real
+ * (unsimulated) threads, and the simulator overrides them. A method named {@code try...} that
+ * returns false leaves the work to the JDK. In a simulation, each method runs on the thread
+ * concerned, and only one thread runs at a time.
  */
 public abstract class HookHandler {
 
@@ -61,7 +62,7 @@ public abstract class HookHandler {
     monitor.wait(millis);
   }
 
-  /** Replaces {@link Object#notify}. Does nothing unless the caller holds the real monitor. */
+  /** Replaces {@link Object#notify}. By default, a caller without the monitor is ignored. */
   public void signal(Object monitor) {
     if (Thread.holdsLock(monitor)) {
       monitor.notify();
@@ -84,8 +85,7 @@ public abstract class HookHandler {
     return Thread.currentThread();
   }
 
-  /** Before a virtual thread starts. */
-  public void beforeStart(Thread thread) {}
+  public void beforeStart(Thread virtualThread) {}
 
   /** Starts a <em>twin</em>: a virtual thread that runs in place of a platform thread. */
   public boolean tryStartTwin(Thread platform) {
@@ -139,7 +139,7 @@ public abstract class HookHandler {
   /** Under {@code @SimulatedTest}, keeps a weak, soft or phantom reference from being cleared. */
   public void retainReferent(@Nullable Object referent) {}
 
-  /** A class's static initializer has finished. */
+  /** After a class's static initializer. */
   public void onInitialized(Class<?> type) {}
 
   /** In a simulation, throws because the named operation is unsupported. */

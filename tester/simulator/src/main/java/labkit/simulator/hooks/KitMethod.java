@@ -23,9 +23,7 @@ public enum KitMethod {
   ENCODE_MESSAGE("labrpc/Codec", "encode", "(Ljava/lang/Object;)[B"),
   ENCODE_JSON("labrpc/json/Json", "encode", "(Ljava/lang/Object;)[B");
 
-  /** The internal name of the declaring class. */
-  public final String owner;
-
+  public final String owner; // the internal name of the declaring class
   public final String method;
   public final String descriptor;
 
@@ -40,7 +38,7 @@ public enum KitMethod {
     return method.equals(ENCODE.method);
   }
 
-  /** Ignores parameter types. */
+  /** Whether this method has the given internal class name and name, whatever its parameters. */
   public boolean matches(String otherOwner, String otherMethod) {
     return owner.equals(otherOwner) && method.equals(otherMethod);
   }

@@ -51,17 +51,14 @@ public final class RaceDetector {
           ThreadState.class,
           VariableState.class);
 
-  /** This run's sequence number within the JVM. */
-  final int runNumber = ++runCount;
-
+  final int runNumber = ++runCount; // within this JVM
   final ShadowTable shadows = new ShadowTable(); // the detector's state for each object
   final AccessStacks stacks;
 
   /** Whether this run has created a view of a concurrent map. If not, lookups can be skipped. */
   boolean hasMapViews;
 
-  /** The length of the vector clocks. */
-  int slotCount;
+  int slotCount; // the length of the vector clocks
 
   /** Dead threads whose slots have not been reused yet, oldest first. */
   final Deque<ThreadState> deadThreads = new ArrayDeque<>();
@@ -188,8 +185,8 @@ public final class RaceDetector {
   }
 
   /**
-   * Releases the running thread's clock after it has constructed a server. Handlers acquire the
-   * result in {@link #onHandlerStart}.
+   * Call after constructing a server. Passing the result to {@link #onHandlerStart} or {@link
+   * #acquireConstruction} creates a happens-before edge from the construction.
    */
   public static SyncObject publishConstruction() {
     SyncObject sync = new SyncObject();

@@ -18,10 +18,7 @@ final class FieldInstrumenter {
   private final CodeBuilder code;
   private final FieldInstruction field;
   private final AccessSite site;
-
-  /** The first local variable that the method does not use. */
-  private final int freeSlot;
-
+  private final int freeSlot; // the first local variable that the method does not use
   private final TypeKind kind;
   private final boolean isStatic;
   private final boolean allowsStaleReads; // a racing read may return the previous value
@@ -82,13 +79,12 @@ final class FieldInstrumenter {
         && classes.isUserClass(field.owner().asInternalName());
   }
 
-  /** Does nothing for a static field. */
-  private CodeBuilder dupReceiver() {
+  private CodeBuilder dupReceiverIfAny() {
     return isStatic ? code : code.dup();
   }
 
   private void emitRead() {
-    ShadowFields.emitLoad(dupReceiver(), field);
+    ShadowFields.emitLoad(dupReceiverIfAny(), field);
     if (allowsStaleReads) {
       code.dup().astore(freeSlot);
     }
@@ -104,10 +100,10 @@ final class FieldInstrumenter {
   private void emitWrite() {
     int valueSlot = freeSlot + 1;
     code.storeLocal(kind, valueSlot);
-    ShadowFields.emitLoad(dupReceiver(), field);
+    ShadowFields.emitLoad(dupReceiverIfAny(), field);
     if (allowsStaleReads) {
       code.astore(freeSlot);
-      dupReceiver().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
+      dupReceiverIfAny().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
       HookEmitter.box(code, kind);
       HookEmitter.call(code.aload(freeSlot), "saveOldValue");
       code.aload(freeSlot);

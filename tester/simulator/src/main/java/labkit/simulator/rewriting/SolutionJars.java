@@ -28,11 +28,7 @@ final class SolutionJars {
   private static final String SOLUTION_JAR_LIST = "solution.jars";
 
   private final boolean isKitJarOnClassPath;
-
-  /** The kit's jars; empty unless kit.jar is on the class path. */
   private final Set<Path> kitJars;
-
-  /** The jars in {@code solution.jars}; empty if kit.jar is on the class path. */
   private final Set<Path> listedSolutionJars;
 
   /** {@code kitJar} is where the build puts kit.jar, with {@code solution.jars} next to it. */
