@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * Estimates the bytes reachable from an object. Measuring the heap instead would include the tests'
  * and the kit's own data.
  *
- * <p>The objects must not change during the estimate.
+ * <p>Among JDK objects, it looks inside only strings, collections, maps, arrays and
+ * AtomicReferences. The objects must not change during the estimate.
  */
 public final class ObjectSize {
 
@@ -49,7 +50,7 @@ public final class ObjectSize {
     }
   }
 
-  /** Whether an object belongs to the JVM, the kit or one of its libraries. */
+  /** Whether an object belongs to the kit or its libraries, or is a thread or a class loader. */
   private static boolean isOutsideSolution(Object object) {
     return switch (CodeOrigin.of(object.getClass().getName())) {
       case KIT, SIMULATED_KIT, LIBRARY -> true;

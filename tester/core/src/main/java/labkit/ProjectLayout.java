@@ -6,12 +6,12 @@ import java.nio.file.Path;
 public record ProjectLayout(Path root) {
 
   /**
-   * The project in the working directory. Its paths are relative, as messages show them. Read it
-   * where a process starts, and pass it down. For the running kit's own files, see {@link KitJar}.
+   * The project in the working directory. Its paths are relative, as messages show them. Only entry
+   * points should use this constant. For the running kit's own files, see {@link KitJar}.
    */
   public static final ProjectLayout CURRENT = new ProjectLayout(Path.of(""));
 
-  /** The default for the make variable SOLUTION, as users and replay commands spell it. */
+  /** The solution's source root, unless the make variable SOLUTION names another. */
   public static final String DEFAULT_SOLUTION = "src/main/java";
 
   /** The source root of the labs' interfaces and the default solution. */

@@ -43,7 +43,7 @@ public record ClusterData(
    *
    * @param vote the server that it voted for
    * @param snapshot the last index that its snapshot covers; 0 if it has no snapshot
-   * @param log the index in {@link ClusterData#logs} of the log's last segment
+   * @param log the index in {@link ClusterData#logs} of the log's last segment; -1 if it is empty
    * @param match a leader's matchIndex by follower; null for other roles
    */
   public record State(
@@ -77,7 +77,7 @@ public record ClusterData(
    * share their common prefixes. To save space, each segment is serialized as an array.
    *
    * @param term 0 if it is unknown
-   * @param previous the index in {@link ClusterData#logs} of the preceding segment
+   * @param previous the index in {@link ClusterData#logs} of the preceding segment; -1 if none
    */
   public record LinkedSegment(int first, int last, int term, int previous) {
 
@@ -91,7 +91,7 @@ public record ClusterData(
   /** The commands in a group's logs, from the event at which the group was created. */
   public record Commands(int group, int event, List<LogCommands.Entry> entries) {}
 
-  /** Which running servers of a group can reach each other. A single side means all of them. */
+  /** Which running servers of a group can reach each other. One side or none means all do. */
   public record Partition(int event, long atMicros, int group, List<List<Integer>> sides) {}
 
   /** The servers that a client can reach; null if it can reach all of them. */

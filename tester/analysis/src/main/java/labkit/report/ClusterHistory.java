@@ -31,7 +31,7 @@ final class ClusterHistory {
   private final Map<LinkedSegment, Integer> segmentIndexes = new LinkedHashMap<>();
 
   /** Caches {@link #segmentIndexes}, so that a long log is not traversed at every event. */
-  private final IdentityHashMap<LogSegment, Integer> alreadyLinked = new IdentityHashMap<>();
+  private final IdentityHashMap<LogSegment, Integer> indexByIdentity = new IdentityHashMap<>();
 
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> clientReaches = new ArrayList<>();
@@ -60,6 +60,7 @@ final class ClusterHistory {
   void update(RecordedEvent entry) {
     eventIndex++;
     steps.update(eventIndex, entry);
+    // laneServer() is the server, if any, in whose timeline row the event appears.
     entry.event().laneServer().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->
@@ -123,21 +124,21 @@ final class ClusterHistory {
     }
   }
 
-  /** Stores a log as a linked list that shares its prefix. Returns the last segment's index. */
+  /** Stores a log as a linked list that reuses known prefixes. Returns its last segment's index. */
   private int linkSegments(List<LogSegment> log) {
     int linkedCount = log.size();
-    while (linkedCount > 0 && !alreadyLinked.containsKey(log.get(linkedCount - 1))) {
+    while (linkedCount > 0 && !indexByIdentity.containsKey(log.get(linkedCount - 1))) {
       linkedCount--;
     }
     int index =
         linkedCount == 0
             ? ClusterData.NO_SEGMENT
-            : Objects.requireNonNull(alreadyLinked.get(log.get(linkedCount - 1)));
+            : Objects.requireNonNull(indexByIdentity.get(log.get(linkedCount - 1)));
     for (LogSegment segment : log.subList(linkedCount, log.size())) {
       LinkedSegment next =
           new LinkedSegment(segment.first(), segment.last(), segment.term(), index);
       index = segmentIndexes.computeIfAbsent(next, _ -> segmentIndexes.size());
-      alreadyLinked.put(segment, index);
+      indexByIdentity.put(segment, index);
     }
     return index;
   }

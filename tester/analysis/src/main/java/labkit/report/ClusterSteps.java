@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the moments that the cluster view's step buttons go to: script lines or notable events. */
 final class ClusterSteps {
 
-  /** Events that are closer together than this count as simultaneous. */
   private static final long SAME_INSTANT_MICROS = 500;
 
   private final Timeline timeline;
@@ -72,7 +71,7 @@ final class ClusterSteps {
       case Event.Crashed(int server) -> "S" + server + " crashes";
       case Event.SnapshotApplied(int server, int index) ->
           "S%d applies a snapshot through index %d".formatted(server, index);
-      // At time 0, the test only announces its title and the simulator's parameters.
+      // Event.Step is the test's narration. At time 0, it only gives the title and the schedule.
       case Event.Step _ when entry.micros() < SAME_INSTANT_MICROS -> null;
       // This change only reflects a crash, which has its own step.
       case Event.PartitionChanged _ when timeline.isPartitionEndedByCrash(entry) -> null;
@@ -86,6 +85,7 @@ final class ClusterSteps {
     };
   }
 
+  /** Also called when only the term has changed. */
   void onRoleChanged(int server, State now, @Nullable State before) {
     // An isolated server starts one election after another, so only the first gets a step.
     boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
@@ -102,9 +102,8 @@ final class ClusterSteps {
     notable.add(instantStep(eventIndex, atMicros, OneLine.of(text)));
   }
 
-  /** A step that takes no time and belongs to no script line. */
   private static Step instantStep(int eventIndex, long atMicros, String text) {
-    return new Step(eventIndex, atMicros, atMicros, 0, text);
+    return new Step(eventIndex, atMicros, atMicros, /* line= */ 0, text);
   }
 
   boolean isScript() {

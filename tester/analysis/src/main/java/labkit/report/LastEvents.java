@@ -70,7 +70,9 @@ final class LastEvents {
   /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
   private final Set<Integer> shards = new HashSet<>();
 
+  /** The details of an {@link Event.Conflict}: servers applied different commands at one index. */
   private final Optional<CommandConflict> conflict;
+
   private final Optional<RepeatedRejections.Streak> rejections;
 
   private LastEvents(Timeline timeline) {
@@ -82,7 +84,7 @@ final class LastEvents {
     chooseShards();
   }
 
-  /** Returns at most {@code maxLines} lines, ending with the failure. */
+  /** Returns at most {@code maxLines} lines from the events up to and including the failure. */
   static List<String> of(Timeline timeline, int maxLines) {
     LastEvents events = new LastEvents(timeline);
     List<Line> lines =
@@ -135,7 +137,7 @@ final class LastEvents {
     return line.or(() -> election.map(change -> line(Kind.ELECTION, "elections", entry, change)));
   }
 
-  /** Summarizes a series of identical rejections in one line, at the last of them. */
+  /** Summarizes the longest series of identical AppendEntries rejections, at the last of them. */
   private Optional<Line> repeatedRejectionLine(RecordedEvent entry, Event.Answered answered) {
     return rejections
         .filter(streak -> answered.rpc() == streak.rpcs().getLast().number())
@@ -157,7 +159,7 @@ final class LastEvents {
         .map(what -> line(Kind.MIGRATION, "shard migration steps", entry, what));
   }
 
-  /** The line, if any, for an event other than a reply. Warnings were already printed. */
+  /** The line, if any, for an event other than a reply. Warnings are printed elsewhere. */
   private Optional<Line> standardLine(RecordedEvent entry) {
     return switch (entry.event()) {
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
@@ -200,7 +202,6 @@ final class LastEvents {
     return new Line(kind, label, OneLine.of(log.line(entry, what), COLUMNS));
   }
 
-  // Keeps the first and the last line of each long series, and counts the others.
   private static List<Line> collapseSeries(List<Line> lines) {
     List<Line> collapsed = new ArrayList<>();
     for (int first = 0; first < lines.size(); ) {

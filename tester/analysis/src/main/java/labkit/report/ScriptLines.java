@@ -41,12 +41,16 @@ final class ScriptLines {
     add(nanos, line);
   }
 
-  /** Moves the election as early as possible, so that no other server times out first. */
+  /**
+   * Moves the election up to just after the last action, so that no other server times out first.
+   */
   void addElection(long nanos, String line) {
     add(Math.min(nanos, lastActionNanos(0) + WAIT_BEFORE_ELECTION_NANOS), line);
   }
 
-  /** Returns all lines, shortening the longest waits if the run exceeds a script's time limit. */
+  /**
+   * Ends the script at this time and returns its lines. Shortens the longest waits if necessary.
+   */
   List<String> linesUntil(long nanos) {
     add(nanos, ""); // a placeholder that produces the final wait
     long maxWaitMillis = MAX_TOTAL_MILLIS;

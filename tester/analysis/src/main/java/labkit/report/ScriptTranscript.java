@@ -12,8 +12,9 @@ import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
 
 /**
- * Formats a script's transcript: each line followed by its effects. Times are omitted, so that two
- * solutions that behave alike produce the same text.
+ * Formats a script's transcript: each line followed by its effects, labeled with their lane (such
+ * as S2, C0 or net). Times are omitted, so that two solutions that behave alike produce the same
+ * text.
  */
 public final class ScriptTranscript {
 
@@ -30,7 +31,7 @@ public final class ScriptTranscript {
     boolean hasScriptBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<String> change =
+      Optional<String> roleChange =
           log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
@@ -39,8 +40,8 @@ public final class ScriptTranscript {
         // A partition that ends by a crash is left out, since the script did not heal it.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
-      if (hasScriptBegun && change.isPresent()) {
-        lines.add(INDENT + formatter.laneName(event) + " " + change.get());
+      if (hasScriptBegun && roleChange.isPresent()) {
+        lines.add(INDENT + formatter.laneName(event) + " " + roleChange.get());
       }
     }
     if (hasScriptBegun) {

@@ -121,7 +121,7 @@ final class JsonScanner {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** Whether the name at [from, to) equals {@code normalized}, ignoring case and underscores. */
+  /** Whether [from, to), lowercased and without underscores, equals {@code normalized}. */
   boolean nameEquals(int from, int to, String normalized) {
     int matched = 0;
     for (int i = from; i < to; i++) {
@@ -155,7 +155,7 @@ final class JsonScanner {
     return to - from >= 4 && nameEquals(to - 4, to, "term");
   }
 
-  /** Parses the int at [from, to), allowing ".0". Returns -1 if it is invalid or negative. */
+  /** Parses up to nine digits at [from, to), allowing ".0". Returns -1 for anything else. */
   int parseInt(int from, int to) {
     int end = to - from > 2 && bytes[to - 2] == '.' && bytes[to - 1] == '0' ? to - 2 : to;
     if (end - from > MAX_DIGITS || end <= from) {

@@ -44,7 +44,7 @@ public record ServerState(
     return role == other.role && term == other.term;
   }
 
-  /** The last index in the server's snapshot: 0 if there is none, or negative if it is unknown. */
+  /** The last index in the server's snapshot: 0 if there is none, or -1 if it is unknown. */
   public int snapshotIndex() {
     return firstIndex < 0 ? MessageFields.UNKNOWN : firstIndex - 1;
   }

@@ -41,6 +41,7 @@ public final class OverlappingCalls {
   private static <I, O> List<Overlap> overlaps(List<Operation<I, O>> history) {
     List<Overlap> overlaps = new ArrayList<>();
     Map<Integer, Operation<I, O>> lastToEnd = new HashMap<>();
+    // call() and end() are positions in the order of all calls and returns.
     history.stream()
         .sorted(Comparator.comparingLong(Operation::call))
         .forEach(operation -> {

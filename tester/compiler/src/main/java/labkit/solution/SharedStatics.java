@@ -58,7 +58,7 @@ public final class SharedStatics {
     this.found = found;
   }
 
-  /** Finds the shared state in a folder of classes, sorted by location. */
+  /** Searches a folder of classes. The findings are sorted by location. */
   public static List<Finding> find(Path folder) throws IOException {
     Set<Finding> found = new TreeSet<>();
     SolutionClasses.readAll(folder).forEach(model -> new SharedStatics(model, found).check());
@@ -73,8 +73,7 @@ public final class SharedStatics {
         notes.add(VerifierCommand.NOTE_PREFIX + each.note());
       }
     }
-    // If there are too many notes, keep MAX_NOTES - 1 of them and add a count of the rest.
-    int more = notes.size() - MAX_NOTES + 1;
+    int more = notes.size() - MAX_NOTES + 1; // the count takes the place of the last note
     if (more > 1) {
       notes.subList(MAX_NOTES - 1, notes.size()).clear();
       notes.add(

@@ -14,7 +14,10 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** A folder's non-hidden Java files, as relative paths, and why any others are not allowed. */
+/**
+ * A folder's accepted Java files, as relative paths, and a message for each rejected path. Hidden
+ * and non-Java files are ignored.
+ */
 record SourceFolder(List<Path> files, List<String> rejections) {
 
   static SourceFolder read(Path folder) {
@@ -42,7 +45,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
     return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;
   }
 
-  /** Quotes a name and escapes its control characters. */
+  /** Also escapes control characters. */
   static String quoted(String name) {
     return "\""
         + Pattern.compile("\\p{Cc}")
@@ -71,7 +74,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
       if (isHidden(visited)) {
         return FileVisitResult.SKIP_SUBTREE;
       }
-      if (isEscapingLink(visited)) {
+      if (isBrokenOrOutsideLink(visited)) {
         reject(
             visited,
             "it is a symbolic link that points outside the folder; copy the files in instead");
@@ -88,7 +91,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
       Path file = folder.relativize(visited);
       if (!SourceNames.isSafePath(file.toString())) {
         reject(visited, "names may contain only letters, digits, _ and $");
-      } else if (isEscapingLink(visited)) {
+      } else if (isBrokenOrOutsideLink(visited)) {
         reject(
             visited,
             "it is a symbolic link that is broken or points outside the folder; replace it with a copy");
@@ -110,8 +113,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
       return FileVisitResult.CONTINUE;
     }
 
-    /** Whether the file is a symbolic link that is broken or points outside the folder. */
-    private boolean isEscapingLink(Path visited) {
+    private boolean isBrokenOrOutsideLink(Path visited) {
       try {
         return Files.isSymbolicLink(visited) && !visited.toRealPath().startsWith(realFolder);
       } catch (IOException _) {

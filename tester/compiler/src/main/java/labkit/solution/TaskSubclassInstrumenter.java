@@ -85,8 +85,8 @@ final class TaskSubclassInstrumenter {
 
   private void emitInstrumented(CodeBuilder code, CodeModel body) {
     if (isThreadGroup) {
-      code.aload(1)
-          .aload(2)
+      code.aload(1) // the thread
+          .aload(2) // the exception
           .invokestatic(TaskCall.WATCHED_TASKS, "uncaught", TAKES_THREAD_AND_THROWABLE);
       body.forEach(code::with);
     } else {

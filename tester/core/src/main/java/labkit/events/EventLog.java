@@ -11,12 +11,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Records the events of one test run. {@link RetainedEvents} decides which ones remain available
- * afterward.
- *
- * <p>Adding an event is cheap, because interpreting it is left to listeners and reports.
- *
- * <p>Threading: any thread.
+ * Records the events of one test run. Adding one is cheap, because interpreting it is left to
+ * listeners and reports. {@link RetainedEvents} decides which remain available. Thread-safe.
  */
 public final class EventLog {
 
@@ -63,12 +59,11 @@ public final class EventLog {
     isOn = traces != TraceLevel.NONE;
   }
 
-  /** Sets the factory for the listeners of future logs, which check events for violations. */
+  /** Sets the source of the listeners that check the events of future logs for violations. */
   public static void setListenerFactory(Supplier<EventListener> factory) {
     listenerFactory = factory;
   }
 
-  /** Whether a listener sees each event as it happens. */
   public boolean hasListener() {
     return listener != null;
   }
@@ -100,7 +95,7 @@ public final class EventLog {
     setFailureHarm(harm);
   }
 
-  /** Whether the test's failure demonstrates this kind of harm. */
+  /** Whether this is the harm that was passed to {@link #setFailureHarm}. */
   public boolean failureDemonstrates(Harm harm) {
     return causeRanker.failureDemonstrates(harm);
   }
@@ -138,7 +133,8 @@ public final class EventLog {
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
   /**
-   * Runs an action once, on the thread of the next matching violation. Replaces any earlier one.
+   * Runs an action once, in the thread that records the next matching violation. Replaces any
+   * earlier action.
    */
   public void onNextViolation(Predicate<Violation> filter, Runnable action) {
     callback = new ViolationCallback(filter, action);
@@ -152,7 +148,7 @@ public final class EventLog {
     }
   }
 
-  /** Stops recording: later events are ignored. */
+  /** Stops recording events. */
   public void turnOff() {
     isOn = false;
     if (listener != null) {
@@ -183,7 +179,7 @@ public final class EventLog {
     }
   }
 
-  /** The first warnings, in the order in which they were recorded. */
+  /** The first {@link #MAX_WARNINGS} warnings, in order. */
   public List<String> warnings() {
     return List.copyOf(warnings);
   }
@@ -219,7 +215,6 @@ public final class EventLog {
     work.accumulateAndGet(reportedWork, WorkDone::plus);
   }
 
-  /** The total work that the "Passed" lines have reported. */
   public WorkDone work() {
     return work.get();
   }
@@ -235,7 +230,6 @@ public final class EventLog {
     }
   }
 
-  /** Whether events are still being recorded. */
   public boolean isOn() {
     return isOn;
   }
@@ -285,7 +279,7 @@ public final class EventLog {
     }
   }
 
-  /** The number of events for which {@link Event#isProgress} was true. */
+  /** How many events so far were a sign of progress; see {@link Event#isProgress}. */
   public long progressCount() {
     return progressCount.get();
   }

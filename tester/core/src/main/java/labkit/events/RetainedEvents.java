@@ -31,9 +31,9 @@ final class RetainedEvents {
   private static final long NEVER = Long.MAX_VALUE;
 
   /**
-   * Only the first violation in each category pins events. Violations that do harm only after a
-   * crash get their own category, because a solution without persistence has them from the start,
-   * and they would keep a later, more serious violation from being pinned.
+   * Violations that do harm only after a crash get their own category, because a solution without
+   * persistence has them from the start, and they would keep a later, more serious one from being
+   * pinned.
    */
   private record Category(Violation.Certainty certainty, boolean isHarmfulOnlyInCrash) {
 
@@ -48,8 +48,8 @@ final class RetainedEvents {
   private final Map<Long, RecordedEvent> pinned = new LinkedHashMap<>();
   private final Set<Category> seenCategories = new HashSet<>();
 
-  /** When to pin next, as an event number. The delay captures what follows a violation too. */
-  private volatile long pinAtEvent = NEVER;
+  /** Later than the violation, so that what follows it is pinned too. */
+  private volatile long pinAtEventNumber = NEVER;
 
   /** Stores an event, given the violations that it revealed. */
   void add(RecordedEvent entry, List<Violation> violations) {
@@ -57,7 +57,7 @@ final class RetainedEvents {
     if (!violations.isEmpty()) {
       schedulePinning(entry.number(), violations);
     }
-    if (entry.number() >= pinAtEvent) {
+    if (entry.number() >= pinAtEventNumber) {
       pin();
     }
   }
@@ -72,12 +72,12 @@ final class RetainedEvents {
 
   private synchronized void schedulePinning(long number, List<Violation> violations) {
     if (seenCategories.addAll(violations.stream().map(Category::of).toList())) {
-      pinAtEvent = Math.min(pinAtEvent, number + EVENTS_AFTER_VIOLATION);
+      pinAtEventNumber = Math.min(pinAtEventNumber, number + EVENTS_AFTER_VIOLATION);
     }
   }
 
   private synchronized void pin() {
-    pinAtEvent = NEVER;
+    pinAtEventNumber = NEVER;
     buffers.values().stream()
         .flatMap(buffer -> buffer.latest(MAX_PINNED_PER_BUFFER).stream())
         .forEach(entry -> pinned.put(entry.number(), entry));

@@ -4,11 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 
-/**
- * Keeps the most recent events, up to a count and a total size.
- *
- * <p>Threading: any thread.
- */
+/** Keeps the most recent events, up to a count and a total size. Thread-safe. */
 final class RingBuffer {
 
   private final int maxEntries;

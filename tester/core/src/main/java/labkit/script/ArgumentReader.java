@@ -26,17 +26,13 @@ final class ArgumentReader {
   private static final String SIDE_SEPARATOR = "|";
 
   private final Iterator<String> words;
-  private final int servers;
-  private final int groups;
+  private final int serversInGroup0; // the only group, except in sharded labs
+  private final int shardGroups; // numbered from 1
 
-  /**
-   * @param servers the number of servers in group 0, which is the only group except in sharded labs
-   * @param groups the number of shard groups, which are numbered from 1
-   */
-  ArgumentReader(List<String> words, int servers, int groups) {
+  ArgumentReader(List<String> words, int serversInGroup0, int shardGroups) {
     this.words = words.iterator();
-    this.servers = servers;
-    this.groups = groups;
+    this.serversInGroup0 = serversInGroup0;
+    this.shardGroups = shardGroups;
   }
 
   String word() {
@@ -64,7 +60,6 @@ final class ArgumentReader {
     return numberIn(word(CLIENT, "'%s' is not a client; use C0 to C9"));
   }
 
-  /** The number in a name such as C0, G1 or S201. */
   private static int numberIn(String name) {
     return Integer.parseInt(name.substring(1));
   }
@@ -94,28 +89,30 @@ final class ArgumentReader {
       return numberIn(word);
     }
     String hint =
-        groups > 0
+        shardGroups > 0
             ? "use S100 to S102 for group 1, S200 to S202 for group 2, and so on"
-            : servers == 1 ? "the only server is S0" : "use S0 to S" + (servers - 1);
+            : serversInGroup0 == 1
+                ? "the only server is S0"
+                : "use S0 to S" + (serversInGroup0 - 1);
     throw new ScriptException("'%s' is not a server; %s".formatted(word, hint));
   }
 
   private boolean isServer(int number) {
     int group = number / IDS_PER_GROUP;
     return group == 0
-        ? number < servers
-        : group <= groups && number % IDS_PER_GROUP < SERVERS_PER_GROUP;
+        ? number < serversInGroup0
+        : group <= shardGroups && number % IDS_PER_GROUP < SERVERS_PER_GROUP;
   }
 
   int group() throws ScriptException {
     String word = word();
-    if (GROUP.matcher(word).matches() && numberIn(word) <= groups) {
+    if (GROUP.matcher(word).matches() && numberIn(word) <= shardGroups) {
       return numberIn(word);
     }
     String hint =
-        groups == 0
+        shardGroups == 0
             ? "create groups first, with a line such as 'groups 2'"
-            : "use G1 to G" + groups;
+            : "use G1 to G" + shardGroups;
     throw new ScriptException("'%s' is not a group; %s".formatted(word, hint));
   }
 
@@ -128,7 +125,7 @@ final class ArgumentReader {
     return all;
   }
 
-  /** Reads a partition, which must list every server of one group. */
+  /** Reads a partition, such as {@code S0 | S1 S2}, which must list every server of one group. */
   List<List<Integer>> sides() throws ScriptException {
     List<List<Integer>> sides = new ArrayList<>(List.of(new ArrayList<>()));
     while (words.hasNext()) {
@@ -142,7 +139,7 @@ final class ArgumentReader {
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
     requireDistinct(named);
     int groupStart = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
-    int groupEnd = groupStart + (groupStart == 0 ? servers : SERVERS_PER_GROUP);
+    int groupEnd = groupStart + (groupStart == 0 ? serversInGroup0 : SERVERS_PER_GROUP);
     for (int server = groupStart; server < groupEnd; server++) {
       if (!named.contains(server)) {
         throw new ScriptException(

@@ -14,6 +14,7 @@ import org.apache.commons.lang3.StringUtils;
  * A parsed scenario script, without its comments and blank lines.
  *
  * @param name the script's name in error messages
+ * @param servers how many servers to start, not counting those in shard groups
  */
 public record Script(String name, int servers, List<Line> lines) {
 
@@ -58,12 +59,11 @@ public record Script(String name, int servers, List<Line> lines) {
     return lines.stream().map(Line::action).filter(type::isInstance).map(type::cast).findFirst();
   }
 
-  /** Parses a script, allowing the actions of any lab. */
   public static Script parse(ScriptFile file) throws ScriptException {
     return parse(file, Grammar.ALL_LABS);
   }
 
-  /** Parses a script for one lab. Error messages start with the script's name and line number. */
+  /** The grammar says which actions the lab allows. Errors name the script and the line. */
   public static Script parse(ScriptFile file, Grammar grammar) throws ScriptException {
     List<Line> lines = new ArrayList<>();
     int servers = grammar.defaultServers();

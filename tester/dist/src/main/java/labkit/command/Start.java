@@ -11,7 +11,6 @@ public final class Start {
 
   private Start() {}
 
-  /** Starts {@code labkit.command.LabCommand}. */
   public static void main(String[] arguments) throws Exception {
     String version = System.getProperty("java.specification.version", "");
     String release = version.startsWith("1.") ? version.substring(2) : version;

@@ -15,7 +15,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Grades a class, resuming from any runs already stored in the results folder. */
+/** Grades students' submissions, resuming from any runs already stored in the results folder. */
 @Command(
     name = "run",
     description = {
@@ -70,7 +70,7 @@ final class RunCommand extends GraderCommand.Subcommand {
         "Searches seeds 1 to N for commands that let students reproduce their failures;",
         "default: ${DEFAULT-VALUE}. Use 0 to skip the search."
       })
-  private int publicSeeds;
+  private int publicSeedCount;
 
   @Override
   public Integer call() throws Exception {
@@ -78,8 +78,8 @@ final class RunCommand extends GraderCommand.Subcommand {
     ResultsFolder results = new ResultsFolder(out);
     List<String> allIds = submissions.ids(project(), results);
     List<String> ids = selectedIds(allIds);
-    // Check the format of only these submissions' run journals, because a batch system may run many
-    // graders at once.
+    // A journal holds one submission's stored runs. Check only the selected submissions' journals,
+    // because a batch system may run many graders at once.
     results.requireSupportedFormats(/* includingJournals= */ false);
     for (String id : ids) {
       results.requireSupportedRuns(id);
@@ -88,7 +88,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.chooseParallelRuns(settings.plan());
     if (Boolean.getBoolean("grader.recordCaches")) { // set by build/grade
-      JvmCaches.recordInBackground(System.getenv());
+      JvmCaches.recordInBackground(System.getenv()); // speeds up later JVM starts
     }
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
     results.writeReports(settings.testList());
@@ -96,8 +96,8 @@ final class RunCommand extends GraderCommand.Subcommand {
       return GraderCommand.EXIT_INCOMPLETE;
     }
     int status = summary.get().exitStatus();
-    if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
-      PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
+    if (status != GraderCommand.EXIT_INCOMPLETE && publicSeedCount > 0) {
+      PublicSeedSearch.run(settings, chosen, publicSeedCount, jobs);
       results.writeReports(settings.testList());
     }
     results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);

@@ -40,7 +40,6 @@ public final class SeedKey {
     this.key = key.clone();
   }
 
-  /** A newly created key file is readable only by its owner. */
   public static SeedKey readOrCreate(Path file) throws IOException {
     if (Files.notExists(file)) {
       create(file);
@@ -78,12 +77,13 @@ public final class SeedKey {
     return new ShortHash().add("key").add(key).toString();
   }
 
-  /** A test's k-th seed, counting from 1. */
-  public long seed(String plan, String test, int k) {
+  /** Derives one of a test's seeds, which are numbered from 1. */
+  public long seed(String planName, String test, int number) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);
       mac.init(new SecretKeySpec(key, ALGORITHM));
-      byte[] digest = mac.doFinal((plan + "/" + test + "/" + k).getBytes(StandardCharsets.UTF_8));
+      byte[] digest =
+          mac.doFinal((planName + "/" + test + "/" + number).getBytes(StandardCharsets.UTF_8));
       return FIRST_SEED + (ByteBuffer.wrap(digest).getLong() & SEED_MASK);
     } catch (GeneralSecurityException e) {
       throw new IllegalStateException("every JDK supports " + ALGORITHM, e);

@@ -29,13 +29,13 @@ final class SubmissionsOption {
    * The submissions' ids; throws if there are none. Earlier kits derived ids differently, so a
    * student who has results under an old id keeps that id.
    */
-  List<String> ids(ProjectLayout project, ResultsFolder out) throws IOException {
+  List<String> ids(ProjectLayout project, ResultsFolder results) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }
     List<String> all;
     try {
-      all = Submission.ids(project, folder, out::hasSubmission);
+      all = Submission.ids(project, folder, results::hasSubmission);
     } catch (NotDirectoryException _) {
       throw new UsageException(folder + " is neither a folder nor a zip");
     }
@@ -46,14 +46,14 @@ final class SubmissionsOption {
   }
 
   /**
-   * Reads these submissions, keeping the packages that the plan's labs need and adding those that
-   * students got precompiled.
+   * Reads these submissions, keeping the packages that the plan's labs need and adding the given
+   * packages: those that students got precompiled.
    */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
     KitClasses kit = settings.kit();
-    ResultsFolder out = settings.resultsFolder();
+    ResultsFolder results = settings.resultsFolder();
     Map<String, Submission> all =
-        Submission.readAll(kit.project(), folder, out::hasSubmission, settings.labs()).stream()
+        Submission.readAll(kit.project(), folder, results::hasSubmission, settings.labs()).stream()
             .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();

@@ -12,9 +12,7 @@ import labkit.events.OperationText;
 
 /**
  * Records the client operations of a key/value test for both the linearizability checker and the
- * timeline, using the same operation numbers and times for each.
- *
- * <p>Threading: thread-safe.
+ * timeline, using the same operation numbers and times for each. Thread-safe.
  */
 public final class KvHistoryRecorder {
 
@@ -23,10 +21,9 @@ public final class KvHistoryRecorder {
 
   public KvHistoryRecorder(TestRun run) {
     events = run.events();
-    history = new History<>(events::nowNanos, 0);
+    history = new History<>(events::nowNanos, /* startNanos= */ 0);
   }
 
-  /** Records the start of a client's operation. */
   public Call call(int client, KvInput input) {
     History<KvInput, KvOutput>.Call call = history.call(client, input);
     if (events.isOn()) {
@@ -39,7 +36,6 @@ public final class KvHistoryRecorder {
     return history.operations();
   }
 
-  /** Adds a violation that the checker found to the run's events. */
   public void recordViolation(CheckResult.Illegal illegal) {
     events.add(
         new Event.NotLinearizable(illegal.form(), illegal.explanation(), illegal.operations()));

@@ -28,11 +28,10 @@ final class ServerProbe extends Probe {
   private final EventLog events;
   private final Set<String> topics;
 
-  /** The bound instance, or null to use the calling thread's. */
   private final @Nullable ServerInstance instance;
 
-  /** The size of the last persisted state, if this probe belongs to a Persister. */
-  private volatile int stateBytes;
+  /** Meaningful only if this probe belongs to a Persister. */
+  private volatile int lastStateBytes;
 
   /** The source line at which Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
   private @Nullable CodePosition lastSendPosition;
@@ -106,8 +105,8 @@ final class ServerProbe extends Probe {
 
   @Override
   public void saved(int raftBytes, int snapshotBytes, boolean isNewSnapshot, byte[] written) {
-    boolean hasStateShrunk = raftBytes < stateBytes;
-    stateBytes = raftBytes;
+    boolean hasStateShrunk = raftBytes < lastStateBytes;
+    lastStateBytes = raftBytes;
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
       MessageJson prefix =
@@ -123,7 +122,7 @@ final class ServerProbe extends Probe {
               snapshotBytes,
               isNewSnapshot,
               mayBeNewSnapshot
-                  ? snapshotIndexInProgress(snapshotBytes == 0)
+                  ? indexOfSnapshotBeingSaved(snapshotBytes == 0)
                   : Event.Saved.NO_SNAPSHOT_INDEX,
               prefix));
     }
@@ -137,16 +136,16 @@ final class ServerProbe extends Probe {
   }
 
   /**
-   * Finding the index takes a stack walk, so it is skipped unless events are being kept or the
+   * The snapshot's last log index, if this save is part of the service's call to snapshot().
+   * Detecting that call takes a stack walk, so it is skipped unless events are being kept or the
    * snapshot is empty, which the monitors check.
    */
-  private int snapshotIndexInProgress(boolean isEmpty) {
-    return (isEmpty || events.retainsEvents()) && owner() instanceof ServerInstance server
+  private int indexOfSnapshotBeingSaved(boolean isSnapshotEmpty) {
+    return (isSnapshotEmpty || events.retainsEvents()) && owner() instanceof ServerInstance server
         ? server.progress.snapshotIndexInProgress()
         : Event.Saved.NO_SNAPSHOT_INDEX;
   }
 
-  /** Adds an event, unless the server has crashed or the test has ended. */
   private void add(Event event) {
     if (!isGone()) {
       events.add(event);
@@ -160,12 +159,14 @@ final class ServerProbe extends Probe {
     }
   }
 
+  /** Lets the test crash the server at this moment. */
   private void offerCrashPoint(Moment moment) {
     if (owner() instanceof ServerInstance instance && !instance.isGone()) {
       instance.testRun().crashPoints().onMoment(moment, instance.server());
     }
   }
 
+  /** Whether the server has stopped or the test has ended, or the thread belongs to neither. */
   private boolean isGone() {
     @Nullable ThreadOwner owner = owner();
     return owner == null || owner.isGone();

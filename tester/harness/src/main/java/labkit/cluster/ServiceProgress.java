@@ -9,11 +9,7 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 
-/**
- * Tracks the last ApplyMsg that a service received, and hence what its snapshots cover.
- *
- * <p>Threading: any thread.
- */
+/** Tracks the last ApplyMsg that a service received, which its snapshots cover. Thread-safe. */
 final class ServiceProgress {
 
   private static final Map<String, Boolean> IS_RAFT_BY_CLASS_NAME = new ConcurrentHashMap<>();
@@ -38,9 +34,9 @@ final class ServiceProgress {
   }
 
   /**
-   * If the service is calling Raft's snapshot() right now, returns the snapshot's last index, and
-   * otherwise {@link Event.Saved#NO_SNAPSHOT_INDEX}. The receiving thread is busy with that call,
-   * so the snapshot reflects exactly the last message.
+   * If the thread that received the last message is in Raft's snapshot(), the snapshot reflects
+   * exactly that message, so this returns its index. Returns {@link Event.Saved#NO_SNAPSHOT_INDEX}
+   * otherwise, or if that thread cannot be inspected.
    */
   int snapshotIndexInProgress() {
     Received received = last;
@@ -54,9 +50,9 @@ final class ServiceProgress {
     return thread == Thread.currentThread() || !Simulation.isRunning();
   }
 
-  private static boolean isInSnapshot(Thread service) {
+  private static boolean isInSnapshot(Thread thread) {
     // Another thread's stack trace offers only names, not Class or Method objects.
-    return Arrays.stream(service.getStackTrace())
+    return Arrays.stream(thread.getStackTrace())
         .anyMatch(
             frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));
   }

@@ -20,7 +20,6 @@ final class SimulatedInstance extends ServerInstance {
 
   final SimulatedHost host;
 
-  /** The test's calls that have not returned yet. */
   private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isPaused;
@@ -47,7 +46,10 @@ final class SimulatedInstance extends ServerInstance {
     }
   }
 
-  /** Runs the call on one of this server's threads, so that a crash stops it too. */
+  /**
+   * Runs the test's call on one of this server's threads, so that a crash stops it too. Returns
+   * empty if the server is paused or crashes.
+   */
   @Override
   <T> Optional<T> ask(Supplier<T> code) {
     if (isPaused) {

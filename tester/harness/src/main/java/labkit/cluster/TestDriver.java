@@ -25,12 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class TestDriver {
 
   private final TestRun test;
-  private final boolean isVirtual = Simulation.isRunning();
-  private final long startNanos = isVirtual ? 0 : System.nanoTime();
+  private final boolean isSimulated = Simulation.isRunning();
+  private final long startNanos = isSimulated ? 0 : System.nanoTime();
 
   /** The RPCs in flight. Empty in a simulation, which tracks them itself. */
   final Optional<InFlightRpcs> inFlightRpcs =
-      isVirtual ? Optional.empty() : Optional.of(new InFlightRpcs());
+      isSimulated ? Optional.empty() : Optional.of(new InFlightRpcs());
 
   TestDriver(TestRun test) {
     this.test = test;
@@ -38,11 +38,11 @@ final class TestDriver {
 
   /** Nanoseconds since the test began, unaffected by any simulated server's clock skew. */
   long nanosSinceStart() {
-    return isVirtual ? Simulation.nanosSinceStart() : System.nanoTime() - startNanos;
+    return isSimulated ? Simulation.nanosSinceStart() : System.nanoTime() - startNanos;
   }
 
   Random random(long seed) {
-    return isVirtual ? Simulation.perThreadRandom() : new Random(seed);
+    return isSimulated ? Simulation.perThreadRandom() : new Random(seed);
   }
 
   /**
@@ -50,12 +50,12 @@ final class TestDriver {
    * it. In real time, both do nothing.
    */
   Supplier<Runnable> serverPauser() {
-    return isVirtual ? SimulatedHost::suspendCurrentHost : () -> () -> {};
+    return isSimulated ? SimulatedHost::suspendCurrentHost : () -> () -> {};
   }
 
   /** Shields the code, and any threads that it starts, from a crash of the calling server. */
   <T extends @Nullable Object> T callShieldedFromCrash(Supplier<T> code) {
-    return isVirtual ? SimulatedHost.runOffHost(code) : code.get();
+    return isSimulated ? SimulatedHost.runOffHost(code) : code.get();
   }
 
   /**
@@ -63,7 +63,7 @@ final class TestDriver {
    * rerun with fewer faults shows the same failure.
    */
   void beginFailureOutput() {
-    if (isVirtual) {
+    if (isSimulated) {
       TestOutput.beginExplanation();
     }
   }
@@ -71,7 +71,7 @@ final class TestDriver {
   /** Describes why a simulation is stuck, if it is, and marks that as the failure's cause. */
   Optional<String> blameDeadlockIfAny() {
     Optional<String> found =
-        isVirtual
+        isSimulated
             ? Simulation.noProgressCause().map(why -> why.summary().text())
             : Optional.empty();
     found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
@@ -80,18 +80,14 @@ final class TestDriver {
 
   /** The simulator's warnings about deadlocks, busy loops and races, whatever the verdict is. */
   List<Event.Warned> warnings() {
-    return isVirtual
+    return isSimulated
         ? Stream.concat(Simulation.warnings().stream(), DataRaces.warnings().stream()).toList()
         : List.of();
   }
 
-  /**
-   * Runs the test's body and cleans up.
-   *
-   * @throws Throwable the first failure
-   */
+  /** Runs the test's body, cleans up, and throws the first failure, if any. */
   void run(Body body) throws Throwable {
-    if (isVirtual) {
+    if (isSimulated) {
       runSimulated(body);
     } else {
       runInRealTime(body);
@@ -155,7 +151,7 @@ final class TestDriver {
     return DataRaces.found().orElse(null);
   }
 
-  /** Waits for the verdict, and returns the failure or null. */
+  /** Waits for the test to pass or fail. Returns null if it passed. */
   private @Nullable Throwable awaitVerdict(Thread bodyThread) {
     return test.verdict.await(test.settings().limit(), () -> timeoutFailure(bodyThread));
   }
@@ -164,8 +160,8 @@ final class TestDriver {
   private Throwable timeoutFailure(Thread bodyThread) {
     StackTraceElement[] frames = bodyThread.getStackTrace();
     beginFailureOutput();
-    Optional<String> deadlock = blameDeadlockIfAny();
-    Optional<String> blockedOn = deadlock.or(test.events()::describeBlockedClient);
+    Optional<String> stuckReason = blameDeadlockIfAny();
+    Optional<String> blockedOn = stuckReason.or(test.events()::describeBlockedClient);
     if (blockedOn.isEmpty()) {
       test.events().setFailureHarm(Harm.TIME); // nothing is stuck, so blame slowness
     }
@@ -185,7 +181,10 @@ final class TestDriver {
     return CheckFailedError.outOfTime(String.join("\n", lines), frames);
   }
 
-  /** Prints which exceptions the solution may have swallowed; multi-seed runs count these lines. */
+  /**
+   * Prints the exceptions that the solution may have swallowed, and records them as warnings, which
+   * multi-seed runs count.
+   */
   private void printSwallowedExceptions(@Nullable Throwable failure) {
     for (String note : test.hiddenExceptions.notes(failure)) {
       test.events().warn(note);

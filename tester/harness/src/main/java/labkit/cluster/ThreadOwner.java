@@ -22,7 +22,6 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** The most recently started test, which is held responsible for threads with no owner. */
   static volatile @Nullable TestRun latestTest;
 
-  /** Returns the calling thread's owner, or throws NullPointerException if it has none. */
   public static ThreadOwner current() {
     return Objects.requireNonNull(OWNER.get(), "this thread belongs to no test");
   }
@@ -39,7 +38,6 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return Caller.TESTER;
   }
 
-  /** The test to which this owner belongs. */
   public abstract TestRun testRun();
 
   /** Whether this owner has ended, in which case anything that its threads still do is ignored. */
@@ -71,9 +69,8 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   void onThreadStart() {}
 
   /**
-   * Runs code on the current thread, so that any threads that it starts belong to this owner.
-   * Afterward, clears any interrupt that the code left behind, which would break the test's next
-   * wait.
+   * Runs code on the current thread, and makes any threads that it starts belong to this owner.
+   * Then clears any interrupt that the code left behind, which would break the test's next wait.
    */
   final <T> T callOwningNewThreads(Supplier<T> code) {
     ThreadOwner previousOwner = OWNER.get();
@@ -82,7 +79,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
       return code.get();
     } finally {
       OWNER.set(previousOwner);
-      if (!testRun().isDecided()) { // otherwise the interrupt is meant to end the test
+      if (!testRun().isDecided()) { // after a pass or failure, the interrupt ends the test
         Thread.interrupted();
       }
     }

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fails the test when an exception kills a thread of the code under test, as a panic would in Go.
- * The thread's work is lost, so any later failure would only be a consequence.
+ * The thread's work is lost, so any later failure would only be a consequence. Threads of crashed
+ * servers and finished tests are ignored.
  */
 record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     implements Thread.UncaughtExceptionHandler {
@@ -35,7 +36,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
       }
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
-      if (!run.isDecided()) {
+      if (!run.isDecided()) { // it has neither passed nor failed yet
         run.driver.beginFailureOutput();
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());

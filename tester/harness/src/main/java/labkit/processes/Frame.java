@@ -12,7 +12,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One message between the test's process and a node, a server's or clerk's process. On the wire:
+ * One message between the test's process and a node (a server's or clerk's process). On the wire:
  * the length of what follows (4 bytes), the kind (1 byte), the call ID (4 bytes), and each part
  * after its length (4 bytes; -1 if the part is null). Numbers are big-endian.
  *
@@ -34,10 +34,10 @@ public record Frame(Kind kind, int callId, List<byte @Nullable []> parts) {
   }
 
   public static final int MAX_BYTES = 16 << 20;
-  private static final int HEADER_BYTES = 5;
+  private static final int HEADER_BYTES = 5; // the kind and the call ID
   private static final int BUFFER_BYTES = 1 << 16;
 
-  /** Serializes the frame, or throws IllegalArgumentException if it exceeds {@link #MAX_BYTES}. */
+  /** Throws IllegalArgumentException if the frame exceeds {@link #MAX_BYTES}. */
   public byte[] toBytes() {
     long length = HEADER_BYTES;
     for (byte[] part : parts) {

@@ -62,7 +62,6 @@ public final class NodeCommand {
           "--enable-final-field-mutation=ALL-UNNAMED",
           "-ea");
 
-  /** Gson is the library that the kit's codec uses. */
   private static final String GSON_JAR = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
   /** The JVM's ahead-of-time cache of loaded classes, which {@link #main} creates. */
@@ -70,7 +69,7 @@ public final class NodeCommand {
 
   private NodeCommand() {}
 
-  /** A node's command with these extra JVM flags, unless a replacement command is set. */
+  /** A node's command, unless {@link #write} replaced it. Extra flags turn off the AOT cache. */
   static List<String> withFlags(List<String> moreFlags) {
     if (OVERRIDE_FILE != null) {
       return read(Path.of(OVERRIDE_FILE));
@@ -80,7 +79,7 @@ public final class NodeCommand {
         flags, orderForStartup(System.getProperty("java.class.path")), NodeMain.class);
   }
 
-  /** A node's command for the grader, which keeps every core busy. */
+  /** A node's command for the grader. It preloads no classes, since grading leaves no core idle. */
   public static List<String> withClassPath(String classPath) {
     List<String> flags = new ArrayList<>(cacheFlags());
     flags.add("-D" + ClassPreloader.OFF_PROPERTY + "=true");
@@ -109,7 +108,7 @@ public final class NodeCommand {
   }
 
   /**
-   * Puts the kit and its codec first, followed by the code under test. Other libraries are then
+   * Puts the kit and Gson (its codec) first, then the code under test. Other libraries are then
    * opened only on a miss, which cuts startup time by a fifth.
    */
   private static List<String> orderForStartup(String classPath) {
@@ -128,9 +127,7 @@ public final class NodeCommand {
   }
 
   /**
-   * Records the classes that a node loads in an AOT cache, so that later nodes start faster.
-   *
-   * @param arguments the JVM options that record the cache
+   * Runs a node with these JVM options to record an AOT cache, so that later nodes start faster.
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     List<String> entries =

@@ -2,7 +2,7 @@ package labkit.processes;
 
 import labkit.RemoteThrowable;
 
-/** What a {@link Node} (a child JVM) reports to the test, by calling remote object 0. */
+/** What a {@link Node} (a child JVM) reports to the test's process through remote calls. */
 public interface Reports {
 
   /** The node has started and accepts calls. */
@@ -11,7 +11,7 @@ public interface Reports {
   /** An uncaught exception has killed a thread of the code under test. */
   void threadDied(String thread, RemoteThrowable thrown);
 
-  /** The code under test has made a {@code call} such as System.exit, at {@code stack}. */
+  /** The code under test has made a {@code call} such as System.exit. The stack shows where. */
   void exitCalled(String call, RemoteThrowable stack);
 
   /** The code under test is starting a process. The result is unused, but makes the call wait. */

@@ -12,8 +12,8 @@ import labkit.simulator.Simulation;
 import labkit.simulator.Simulation.Body;
 
 /**
- * The {@link Harness} for projects without the labkit-harness module. It uses no libraries, so that
- * nothing can clash with the project's own.
+ * Supervises simulated tests and describes their failures in projects without the labkit-harness
+ * module. It uses no libraries, so that nothing can clash with the project's own.
  */
 final class PlainHarness implements Harness {
 

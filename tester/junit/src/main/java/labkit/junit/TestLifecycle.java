@@ -71,7 +71,7 @@ final class TestLifecycle {
     } else if (failures.isEmpty()) {
       runTest(depth);
     }
-    invokeAll(level.afterAll, depth);
+    invokeDespiteFailures(level.afterAll, depth);
   }
 
   private void runTest(int innermost) {
@@ -82,7 +82,7 @@ final class TestLifecycle {
       }
       invokeUntilFailure(List.of(test), innermost);
       for (int depth = innermost; depth >= 0; depth--) {
-        invokeAll(levels.get(depth).afterEach, depth);
+        invokeDespiteFailures(levels.get(depth).afterEach, depth);
       }
     }
   }
@@ -91,8 +91,7 @@ final class TestLifecycle {
     methods.stream().takeWhile(_ -> failures.isEmpty()).forEach(it -> invoke(it, depth));
   }
 
-  /** Runs every method, even after a failure, as teardown requires. */
-  private void invokeAll(List<Method> methods, int depth) {
+  private void invokeDespiteFailures(List<Method> methods, int depth) {
     methods.forEach(method -> invoke(method, depth));
   }
 

@@ -47,7 +47,7 @@ final class Watch {
   void run() throws IOException, InterruptedException {
     try {
       while (true) {
-        files.takeSnapshot();
+        files.takeSnapshot(); // the baseline for detecting the next change
         try {
           runRound();
         } catch (SolutionRejectedException e) { // for example a file whose name is not allowed
@@ -70,9 +70,9 @@ final class Watch {
     if (next == null) {
       next = prepare(labRun.newBuild());
     }
-    String problems = compileAndCollectErrors(next.build);
-    if (!problems.isEmpty()) {
-      screen.showCompileErrors(problems);
+    String errors = compileAndCollectErrors(next.build);
+    if (!errors.isEmpty()) {
+      screen.showCompileErrors(errors);
       return;
     }
     Thread thread = Thread.ofPlatform().name("watch-round").start(next.round::run);

@@ -10,7 +10,8 @@ import labkit.ProjectLayout;
  * @param program how the user invoked the kit, for the commands that rerun a failure
  * @param classPath the class path of the worker processes that run the tests
  * @param isTerminal whether stderr is a terminal that can redraw a progress line
- * @param isRealTimeOnly whether the tests cannot be simulated, as with {@code FOLDER=}
+ * @param isRealTimeOnly whether simulation is ruled out, because the make variable FOLDER names
+ *     real input files to run the solution on
  * @param debugPort where a server that runs as a process waits for a debugger; 0 for none
  * @param workerOptions extra JVM options for the worker, such as a debugger's
  */

@@ -41,7 +41,7 @@ final class XmlReport {
   private final Path firstFile;
   private final Suite suite;
   private final long firstSeed;
-  private final String host = host();
+  private final String hostName = hostName();
 
   // The current repetition.
   private long seed;
@@ -78,7 +78,7 @@ final class XmlReport {
     return file.resolveSibling(name.substring(0, dot) + "-" + number + name.substring(dot));
   }
 
-  private static String host() {
+  private static String hostName() {
     try {
       return InetAddress.getLocalHost().getHostName();
     } catch (UnknownHostException _) {
@@ -116,7 +116,7 @@ final class XmlReport {
         " time=\"%s\" hostname=\"%s\" timestamp=\"%s\">\n<properties>"
             .formatted(
                 seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()),
-                escaped(host),
+                escaped(hostName),
                 DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime)));
     PROPERTIES.forEach(name -> xml.append(property(name, System.getProperty(name, ""))));
     xml.append(property("lab.seed", Long.toString(seed))).append("</properties>");
@@ -161,6 +161,7 @@ final class XmlReport {
     return switch (result.kind()) {
       case PASSED -> "";
       case SKIPPED -> "skipped";
+      // PANIC is an uncaught exception, as opposed to a failed check.
       case FAILED -> result.requireFailure().kind() == Failure.Kind.PANIC ? "error" : "failure";
       case WORKER_EXITED -> "error";
     };

@@ -67,7 +67,6 @@ final class BlockedExecutors {
     String location = frames.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
     String queued = taskCount == 1 ? "1 task is" : taskCount + " tasks are";
     String text = " is blocked at %s, while %s queued on its executor".formatted(location, queued);
-    // "In demand" means that tasks are queued while all of the executor's threads are blocked.
     return Stream.of(
         WarningCollector.warning(Event.Warning.EXECUTOR_IN_DEMAND, first.asServerThread(), text));
   }

@@ -1,6 +1,6 @@
 package labkit.simulator;
 
-/** Pseudorandom numbers that do not depend on the order in which they are drawn. */
+/** Derives pseudorandom numbers from hashes, so they do not depend on the order of draws. */
 final class HashRandom {
 
   private static final long GOLDEN_GAMMA = 0x9E37_79B9_7F4A_7C15L;

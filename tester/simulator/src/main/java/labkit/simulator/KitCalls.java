@@ -52,8 +52,8 @@ final class KitCalls {
         waitForLatency();
       }
       case SERVE_DUPLICATE -> beginServing();
-      case HANDLE -> scheduler.log.logData((byte[]) argument);
-      case DELIVER -> {
+      case HANDLE -> scheduler.log.logData((byte[]) argument); // the request
+      case DELIVER -> { // the reply
         scheduler.log.logData((byte[]) argument);
         waitForLatency();
       }
@@ -68,7 +68,7 @@ final class KitCalls {
   }
 
   private void beginServing() {
-    if (thread.host != null) {
+    if (thread.host != null) { // its simulated machine; null for the test's own threads
       RaceDetector.onHandlerStart(thread.host.constructionSync());
     }
   }
@@ -106,7 +106,6 @@ final class KitCalls {
     return lastRpcEndNanos;
   }
 
-  /** The RPC that the thread is serving, if any. */
   @Nullable Object servedRpc() {
     return servedRpc;
   }
@@ -116,7 +115,6 @@ final class KitCalls {
     return Objects.toString(servedRpc == null ? lastAwaitedRpc : servedRpc, "");
   }
 
-  /** The RPC whose reply the thread is waiting for, if any. */
   @Nullable Object awaitedRpc() {
     return isInNetwork ? lastAwaitedRpc : null;
   }

@@ -21,7 +21,7 @@ import labkit.simulator.hooks.ThreadDescriptor;
 /**
  * A data race, explained for a student.
  *
- * @param variable the variable's name, without an element index
+ * @param variable the variable's name without an element index, or its type if it has no name
  * @param summary one line with the variable and both source locations, the same for every seed
  * @param place the source location of the access that is most likely at fault
  * @param lines the full report
@@ -42,21 +42,21 @@ public record RaceReport(
     Side culprit = blamesFirst ? race.first() : race.second();
     Side other = blamesFirst ? race.second() : race.first();
     Diagnosis diagnosis = diagnose(race, culprit, other);
-    String server =
+    String commonServer =
         thread(culprit).server().equals(thread(other).server()) ? serverSuffix(culprit) : "";
-    String title = "data race: " + fullName(race) + server + " " + diagnosis.problem;
+    String title = "data race: " + fullName(race) + commonServer + " " + diagnosis.problem;
 
     List<String> lines = new ArrayList<>(List.of(title));
     int width = Math.max(location(culprit).length(), location(other).length());
     lines.addAll(accessLines(culprit, width));
     lines.addAll(accessLines(other, width));
     boolean isCollection = !race.containerType().isEmpty() && race.index() < 0;
-    String harm =
+    String effect =
         isCollection
             ? "see the object in the middle of an update"
             : "keep seeing a stale value indefinitely";
     lines.add(
-        "  Neither access happens-before the other. In real time, a thread may " + harm + ".");
+        "  Neither access happens-before the other. In real time, a thread may " + effect + ".");
     lines.add("  " + diagnosis.fix);
     race.first().stack().ifPresent(first -> lines.add(timingLine(race, first.nanos())));
 
@@ -198,7 +198,6 @@ public record RaceReport(
     return side.locks().isEmpty() ? "no lock" : "holds " + String.join(" and ", side.locks());
   }
 
-  /** Translates the synthetic names of lambdas, constructors and static initializers. */
   private static String methodLabel(String name) {
     if (name.startsWith("lambda$")) {
       return "lambda in " + name.substring("lambda$".length(), name.lastIndexOf('$'));

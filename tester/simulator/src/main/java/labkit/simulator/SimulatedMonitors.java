@@ -76,7 +76,7 @@ final class SimulatedMonitors {
     return monitor != null && monitor.owner == scheduler.running();
   }
 
-  /** Implements {@link Object#wait}. A timeout of zero means forever. */
+  /** Implements wait(). A timeout of zero means forever. */
   void await(Object object, long nanos) throws InterruptedException {
     Monitor monitor = requireOwned(object);
     if (Thread.interrupted()) {
@@ -124,6 +124,7 @@ final class SimulatedMonitors {
     List<Waiter> candidates = unnotifiedWaiters(object);
     int count = candidates.size();
     if (count > 0) {
+      // The 0 (the longest waiter) is used if this choice is turned off to simplify a failure.
       wake(candidates.get(Simulation.choose(ChoiceKind.WAKE, 0, random -> random.nextInt(count))));
     }
   }

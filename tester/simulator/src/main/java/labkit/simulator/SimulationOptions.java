@@ -9,7 +9,7 @@ import labkit.simulator.ScheduleParameters.FaultProfile;
  * @param faults the faults to inject regardless of the seed
  * @param faultProfile how harsh the seed's faults and delays may get
  * @param allowed which of the seed's faults and delays may happen; narrowed to simplify a failure
- * @param recordingLevel how much to record about those that happen
+ * @param recordingLevel how much to record about each injected fault or delay
  * @param preemption where threads may be preempted when race detection is on
  */
 public record SimulationOptions(
@@ -26,7 +26,7 @@ public record SimulationOptions(
     BEFORE_UNLOCKED_ACCESS
   }
 
-  /** The options for the course's tests. */
+  /** The options for the labs' standard tests. */
   public static final SimulationOptions DEFAULT = new SimulationOptions(Set.of());
 
   public SimulationOptions {

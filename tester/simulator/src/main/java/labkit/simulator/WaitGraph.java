@@ -43,7 +43,6 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
       this.text = text;
     }
 
-    /** Whether this is something that a thread holds. */
     public boolean isLock() {
       return this == LOCK || this == MONITOR;
     }
@@ -104,7 +103,9 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         details);
   }
 
-  /** Groups the waits by the thread being waited for, leaving out waits for a reply. */
+  /**
+   * Groups the waits by the thread being waited for, leaving out waits for a reply or for oneself.
+   */
   public Map<T, List<Wait<T>>> waitsByHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {

@@ -26,10 +26,9 @@ final class WarningCollector {
   private final Scheduler scheduler;
   private final Map<SimulatedThread, Event.Warned> busyLoops = new LinkedHashMap<>();
 
-  /** One warning per source location. */
+  /** Includes locks held across a send to the ApplyChannel. Repeated warnings are kept once. */
   private final Set<Event.Warned> locksAcrossRpcs = new LinkedHashSet<>();
 
-  /** Messages about the first few unsupported calls, including their source locations. */
   private final Set<String> unsupportedCalls = new LinkedHashSet<>();
 
   private long nextCheckNanos;
@@ -76,7 +75,7 @@ final class WarningCollector {
    */
   void onUnpark(SimulatedThread waker, SimulatedThread woken) {
     if (waker != woken
-        && woken.host == waker.host
+        && woken.host == waker.host // the same simulated machine
         && waker.kitCalls.lastRpcEndNanos() >= woken.lastRanNanos()
         && woken.isWaitingForResult()
         && holdsUserLock(woken)) {
@@ -88,7 +87,7 @@ final class WarningCollector {
   }
 
   private static boolean holdsUserLock(SimulatedThread thread) {
-    return thread.host != null && thread.heldLocks.hasUserLock();
+    return thread.host != null && thread.heldLocks.hasUserLock(); // test threads have no host
   }
 
   private void recordLockHeldAcross(String call) {

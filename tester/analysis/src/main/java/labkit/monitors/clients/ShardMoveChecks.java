@@ -18,7 +18,9 @@ final class ShardMoveChecks {
 
   private ShardMoveChecks() {}
 
-  /** Each configuration assigns a shard to one group, and the data comes from its last owner. */
+  /**
+   * A configuration assigns a shard to only one group, and the data must come from its last owner.
+   */
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     return shard
@@ -33,7 +35,9 @@ final class ShardMoveChecks {
         .or(() -> checkSingleAssignment(shard, install));
   }
 
-  /** A controller must fetch a shard from the group that owns it. */
+  /**
+   * A controller must fetch a shard from its owner, which the last freeze or install determines.
+   */
   static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep lastMove) {
     if (lastMove.kind() != ShardStep.Kind.INSTALL) {
       return Optional.empty();

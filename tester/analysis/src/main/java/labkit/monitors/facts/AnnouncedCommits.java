@@ -16,7 +16,7 @@ public final class AnnouncedCommits {
   private final Map<Integer, Announcement> byTerm = new HashMap<>();
   private Announcement newest = NONE;
 
-  /** The highest index and the highest leaderCommit that the follower accepted in a term. */
+  /** The highest entry index and the highest leaderCommit in the requests accepted in one term. */
   public record Announcement(int term, int lastIndex, int leaderCommit) {
 
     /** An unreadable index counts as infinite, so that it never causes a false violation. */

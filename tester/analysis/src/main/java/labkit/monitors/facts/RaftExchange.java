@@ -38,19 +38,19 @@ public final class RaftExchange extends RaftMessage {
   /** Whether the request could change the receiver's log, even if its format is unrecognized. */
   final boolean mayCarryEntries;
 
-  /** Whether this is an AppendEntries without log fields, as in Lab 3A. */
+  /** Whether this is an AppendEntries with only a term and a leader ID, as in Lab 3A. */
   final boolean lacksLogFields;
 
-  /** How many times the sender had booted. {@link #receiverIncarnation} is the receiver's count. */
+  /** How many times the sender had started when it sent the request. */
   int senderIncarnation = NETWORK_DUPLICATE;
 
   int overwrittenIndex = -1;
   int changedCommandIndex = -1;
 
-  // ---- Set on delivery. The getters document most of these fields.
+  // ---- Set on delivery. Fields without a comment are documented at their getters.
 
   long deliveryEventNumber = -1;
-  int receiverIncarnation;
+  int receiverIncarnation; // how many times the receiver had started
   int receiverSaveCountAtDelivery;
   int receiverMaxRepliedTerm;
 

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The violations reported so far, how long each lasted, and whether a crash made it harmful. A
- * violation is either certain or only suspected.
+ * monitor (an invariant check) reports each as either certain ({@code SURE}) or only suspected.
  *
  * <p>Unless its monitor says how long it lasts, a suspected violation ends once the servers
  * involved have caught up and applied an entry that is newer than the violation. A certain
@@ -23,7 +23,7 @@ final class ViolationLog {
 
   /**
    * Each rule keeps its earliest violations and its latest. To make room, it drops the newest one
-   * that needs a crash to do harm, or else the newest of all.
+   * that would do damage only in a crash, or else the newest of all.
    */
   private static final int MAX_PER_RULE = 3;
 
@@ -53,7 +53,7 @@ final class ViolationLog {
     }
 
     private boolean isOngoing() {
-      if (evidence.condition != null) {
+      if (evidence.condition != null) { // the monitor says how long it lasts
         return evidence.condition.getAsBoolean();
       }
       int maxApplied = facts.maxApplied();
@@ -131,7 +131,7 @@ final class ViolationLog {
     }
   }
 
-  /** Restarting without the unpersisted state turns potential harm into real harm. */
+  /** Restarting without the unpersisted state turns a risk of data loss into actual loss. */
   void onServerStarted(int server) {
     for (Entry entry : entries) {
       if (entry.needsCrashToHarm() && Objects.equals(entry.crashedServer, server)) {

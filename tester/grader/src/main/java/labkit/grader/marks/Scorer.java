@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 /**
  * Computes a submission's result from its journal of test runs, according to a grading plan.
  *
- * @param kitHash the hash of the kit that ran the tests
  * @param keyHash the hash of the secret key from which the seeds are derived
  * @param kitVersion the version of the kit that ran the tests; null if unknown
  */
@@ -164,7 +163,8 @@ public record Scorer(
       return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
     }
     Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ALPHA);
-    // In a part with a failure multiplier, PartScorer deducts the floors from the total instead.
+    // withFailures multiplies a lab part's points if any run fails. If it is set, PartScorer
+    // deducts the floors (see credit) from the part's total instead.
     double floor = part.withFailures() == null ? test.floor() : 0;
     double credit = credit(passed, seeds, floor);
     return new TestResult(

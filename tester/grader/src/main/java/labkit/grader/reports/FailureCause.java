@@ -23,8 +23,7 @@ record FailureCause(List<Occurrence> occurrences) {
   /**
    * One way in which one submission failed one test.
    *
-   * @param replayCommand a replay command that the student may see; empty if the failure is known
-   *     only for a secret grading seed
+   * @param replayCommand empty if only a secret grading seed is known to cause the failure
    */
   record Occurrence(
       SubmissionResult result, TestResult test, FailureGroup failure, String replayCommand) {}

@@ -77,9 +77,9 @@ final class JUnitXml {
     out.writeEndDocument();
   }
 
-  private void startTestCase(String group, String name) throws XMLStreamException {
+  private void startTestCase(String className, String name) throws XMLStreamException {
     out.writeStartElement("testcase");
-    writeAttribute("classname", group);
+    writeAttribute("classname", className);
     writeAttribute("name", name);
     writeAttribute("time", seconds(0));
   }

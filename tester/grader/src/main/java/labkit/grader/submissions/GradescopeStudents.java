@@ -9,10 +9,7 @@ import java.util.regex.Pattern;
 import labkit.SourceText;
 import labkit.grader.marks.StudentsFile.Student;
 
-/**
- * Parses {@code submission_metadata.yml} from a Gradescope export, which lists the students behind
- * each submission folder.
- */
+/** Parses the file in a Gradescope export that lists each submission's students. */
 final class GradescopeStudents {
 
   static final String FILE = "submission_metadata.yml";
@@ -33,6 +30,7 @@ final class GradescopeStudents {
 
   private GradescopeStudents() {}
 
+  /** Returns the students by the name of their submission's folder. */
   static Map<String, List<Student>> parse(byte[] file) {
     Map<String, List<Student>> byFolder = new LinkedHashMap<>();
     List<Student> students = new ArrayList<>();
@@ -69,7 +67,7 @@ final class GradescopeStudents {
     };
   }
 
-  /** Undoes YAML's quoting and character escapes. */
+  /** Undoes YAML's quoting and hexadecimal escapes. Other escapes only lose their backslash. */
   private static String unquote(String value) {
     if (value.startsWith("'") && value.endsWith("'") && value.length() > 1) {
       return value.substring(1, value.length() - 1).replace("''", "'");

@@ -14,9 +14,9 @@ import java.util.stream.Stream;
  *
  * @param studentKey identifies the student within the class
  * @param name the student's name as the LMS spells it
- * @param number the student number; may be empty
+ * @param number the number or anonymous code by which the LMS knows the student; may be empty
  * @param attempt the upload's time, as a string that sorts chronologically; empty if the LMS
- *     exports only the last attempt
+ *     exports only the last attempt, or if the date cannot be parsed
  * @param file the file's original name; empty for a folder
  * @param isReceipt true for an LMS receipt or a text entry, rather than an uploaded file
  */
@@ -40,7 +40,7 @@ record LmsFileName(
 
   /**
    * {@code doejane_LATE_12345_67890_lab4-1.zip}, or {@code LATE_anon_x2Ya9_67890_lab4.zip} with
-   * anonymous grading.
+   * anonymous grading. The lookahead keeps a date from being taken for the student's number.
    */
   private static final Pattern CANVAS =
       Pattern.compile(
@@ -77,7 +77,10 @@ record LmsFileName(
     return new LmsFileName(newKey, newName, number, attempt, file, isReceipt, isLate);
   }
 
-  /** Returns empty if the name follows no LMS's pattern. See also {@link #isCanvasExport}. */
+  /**
+   * Returns empty if the name follows no LMS's pattern. Canvas's pattern is ambiguous, so it counts
+   * only if {@code isCanvas}; see {@link #isCanvasExport}.
+   */
   static Optional<LmsFileName> parse(String name, boolean isCanvas) {
     Matcher match = MOODLE.matcher(name);
     if (match.matches()) {

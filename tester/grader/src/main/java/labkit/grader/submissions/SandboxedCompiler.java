@@ -62,8 +62,8 @@ public final class SandboxedCompiler {
       Result result =
           javac.run(
               arguments(javac.folder(), quotedSources(sourceCopy, excludedPackages), output),
-              List.of(),
-              sourceCopy); // the prefix to strip from paths in error messages
+              /* readOnly= */ List.of(),
+              /* strippedPath= */ sourceCopy); // removed from paths in error messages
       return switch (result.status()) {
         case 0 -> copyClasses(output, classes);
         case 1 -> Optional.of(result.output());
@@ -94,7 +94,7 @@ public final class SandboxedCompiler {
     return arguments;
   }
 
-  /** The Java files in a folder, quoted for an argument file. */
+  /** The Java files outside the excluded top-level packages, quoted for an argument file. */
   private static List<String> quotedSources(Path folder, Set<String> excludedPackages)
       throws IOException {
     return FileTree.files(folder).stream()

@@ -13,6 +13,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
  * @param name as the instructor or the learning management system (LMS) wrote it
+ * @param isFolder also true for a link, so that it is rejected with a reason rather than ignored
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
  * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
  *     a zip. It orders a student's attempts if the file names contain no time.
@@ -39,19 +40,14 @@ record SubmissionEntry(
           } else if (path.isEmpty()) {
             ArchiveReader.read(name, () -> Files.newByteChannel(file), content, "");
           } else {
-            content.add(path, kind, 0, () -> Files.newInputStream(file));
+            content.add(path, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
           }
         };
     long time = Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toMillis();
-    // Treat a link as a folder, so that it is refused with a reason and not silently ignored.
     return new SubmissionEntry(name, kind != Kind.FILE, file, "%020d".formatted(time), reader);
   }
 
-  /**
-   * An entry in a zip.
-   *
-   * @param files the entry itself or the files below it, keyed by paths that start with its name
-   */
+  /** An entry in a zip. {@code files} is the entry or the files below it, by path in the zip. */
   static SubmissionEntry of(
       String name, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files) {
     boolean isFolder = !files.containsKey(name);

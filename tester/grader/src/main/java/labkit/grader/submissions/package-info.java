@@ -1,5 +1,5 @@
 /**
- * Reads a class's submissions, then compiles and verifies each one in a sandbox. Archives are read
+ * Reads students' submissions, then compiles and verifies each one in a sandbox. Archives are read
  * in memory and within size limits, and only source files with safe names are accepted.
  *
  * <p>Start with {@link labkit.grader.submissions.Submission}, which is read in four steps: {@code

@@ -18,24 +18,21 @@ public final class HighTerms {
   private HighTerms() {}
 
   /**
-   * Raises the terms of a fully connected group by delaying every reply, including votes, so that
-   * each election fails. Servers with slow elections or with pre-vote may not get that far.
-   *
-   * @param highestTerm returns the highest term that any server knows
-   * @return whether a server reached a term above 127
+   * Raises the terms of a fully connected group by delaying every reply, so that each election
+   * fails. Returns whether a term exceeded 127, which slow elections or pre-vote may prevent.
    */
   public static boolean reach(ServerGroup servers, IntSupplier highestTerm)
       throws InterruptedException {
-    holdReplies(servers, VOTE_DELAY);
+    delayAllReplies(servers, VOTE_DELAY);
     long deadline = System.nanoTime() + TIMEOUT.toNanos();
     while (highestTerm.getAsInt() < TARGET_TERM && System.nanoTime() < deadline) {
       Thread.sleep(RaftCluster.ELECTION_TIMEOUT);
     }
-    holdReplies(servers, Duration.ZERO);
+    delayAllReplies(servers, Duration.ZERO);
     return highestTerm.getAsInt() > MAX_CACHED_INTEGER;
   }
 
-  private static void holdReplies(ServerGroup servers, Duration howLong) {
+  private static void delayAllReplies(ServerGroup servers, Duration howLong) {
     for (int from : servers.all()) {
       servers.all().forEach(to -> servers.holdReplies(from, to, howLong));
     }

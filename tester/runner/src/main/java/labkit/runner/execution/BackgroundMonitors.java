@@ -77,7 +77,7 @@ final class BackgroundMonitors implements EventListener {
     return query(monitors::describeBlockedClient).flatMap(description -> description);
   }
 
-  /** Queries the monitors once they have caught up with the events; empty on timeout. */
+  /** Queries the monitors once they have caught up with the events; empty on timeout or error. */
   private <T> Optional<T> query(Callable<T> query) {
     try {
       if (executor.isShutdown()) {
@@ -89,7 +89,7 @@ final class BackgroundMonitors implements EventListener {
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.empty();
-    } catch (Exception _) { // the query failed or timed out
+    } catch (Exception _) {
       return Optional.empty();
     }
   }

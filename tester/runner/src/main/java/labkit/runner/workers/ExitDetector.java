@@ -7,10 +7,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/**
- * Intercepts {@code System.exit} and signals before they end the process. It cannot detect {@code
- * Runtime.halt}.
- */
+/** Reports {@code System.exit} and signals before they end the process. Misses Runtime.halt. */
 public final class ExitDetector extends Handler {
 
   /** Called on the exiting thread. The process ends when the method returns. */
@@ -51,8 +48,8 @@ public final class ExitDetector extends Handler {
   }
 
   @Override
-  public void publish(LogRecord call) {
-    Throwable stack = call.getThrown();
+  public void publish(LogRecord record) {
+    Throwable stack = record.getThrown();
     if (stack == null) {
       return;
     }

@@ -9,7 +9,8 @@ import labkit.simulator.Injection;
  * Describes an injected fault or delay to students.
  *
  * @param affectsMessage whether it happens to a message rather than a thread or server
- * @param template contains {ns}, {ms} or {%} for the chosen value, depending on that value's unit
+ * @param template may contain {ns}, {ms} or {%} for the injected value, named after that value's
+ *     unit; times are always shown in ms
  * @param plural the name for several of this kind, such as "lost replies"
  */
 record InjectionText(boolean affectsMessage, String template, String plural) {
@@ -51,7 +52,7 @@ record InjectionText(boolean affectsMessage, String template, String plural) {
     return new InjectionText(true, text, plural);
   }
 
-  /** One line with the time, subject, effect and location. */
+  /** One line with the time, effect and subject. The chooser is the affected thread or server. */
   static String describe(Injection injection, UnaryOperator<String> describeRpc) {
     InjectionText text = of(injection.kind());
     String effect =

@@ -7,8 +7,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Splits a stream into whole lines, so that different threads' output does not interleave. Overlong
- * lines are emitted in pieces. Thread-safe.
+ * Passes a stream on in whole lines, so that other output cannot land in the middle of a line.
+ * Overlong lines are emitted in pieces. Thread-safe.
  */
 final class LineStream extends OutputStream {
 
@@ -23,8 +23,7 @@ final class LineStream extends OutputStream {
   }
 
   /**
-   * Each print call becomes a single {@code write}. The stream ignores {@code close()}, so that a
-   * solution cannot close System.out for everyone.
+   * The result ignores {@code close()}, so that a solution cannot close System.out for everyone.
    */
   PrintStream toPrintStream() {
     return new PrintStream(this, false, StandardCharsets.UTF_8) {

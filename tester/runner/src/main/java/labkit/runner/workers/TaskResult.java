@@ -38,12 +38,12 @@ public record TaskResult(
   }
 
   /**
-   * What to print besides the failure. A run that did not fail has at most {@code fileLines}.
+   * What to print besides the failure. Unless the run failed, only {@code fileLines} is set.
    *
    * @param notes the kit's notes on a simulated run, printed above the failure
-   * @param minimized null if the needed faults were not sought, or the failure did not recur
+   * @param minimized null if the kit did not try to simplify the failure, or it did not recur
    * @param serverStateLines the servers' state and the last events, printed below the failure
-   * @param fileLines lines that say where the timeline is
+   * @param fileLines messages that give the path of the timeline file
    * @param wasSlowedByLoad whether it failed because the CPU was busy, which simulation cannot
    *     reproduce
    * @param mayBeCausedByLoad whether a correct solution that is starved of CPU could have failed in
@@ -85,7 +85,7 @@ public record TaskResult(
    *
    * @param lines the explanation to print
    * @param seed the seed of the run that shows the failure
-   * @param only the value of the {@code ONLY=} option for that run; empty to inject everything
+   * @param only the injections to keep, as the make variable ONLY takes them; empty for all
    */
   public record MinimizedFailure(List<String> lines, long seed, String only) {
 
@@ -112,8 +112,8 @@ public record TaskResult(
     return new TaskResult(task, kind, skipReason, failure, nanos, hash, warnings, work, newDetails);
   }
 
-  public TaskResult failedWith(Failure other) {
-    return new TaskResult(task, Kind.FAILED, null, other, nanos, hash, warnings, work, details);
+  public TaskResult failedWith(Failure cause) {
+    return new TaskResult(task, Kind.FAILED, null, cause, nanos, hash, warnings, work, details);
   }
 
   public boolean isFailure() {
@@ -132,7 +132,6 @@ public record TaskResult(
     return Duration.ofNanos(nanos);
   }
 
-  /** Why it failed; throws if it did not. */
   public Failure requireFailure() {
     return Objects.requireNonNull(failure, "it has not failed");
   }

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param failure a failure outside any test
  * @param activity progress text for the user while the worker analyzes a failure, such as
  *     "rerunning it to record a full trace"
- * @param initializerOrder the reply to {@link Worker#initializerOrder}
+ * @param initializerOrder the classes under test, in the order in which simulated runs repeat their
+ *     static initializers
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,
@@ -73,9 +74,9 @@ record WorkerMessage(
   static @Nullable WorkerMessage parse(String json) {
     try {
       WorkerMessage message = GSON.fromJson(json, WorkerMessage.class);
-      boolean isComplete =
+      boolean isValid =
           message != null && (message.result == null || message.result.isWellFormed());
-      return isComplete ? message : null;
+      return isValid ? message : null;
     } catch (RuntimeException _) { // Gson and the record constructors throw various exceptions
       return null;
     }

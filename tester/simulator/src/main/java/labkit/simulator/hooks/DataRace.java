@@ -7,7 +7,7 @@ import java.util.Optional;
  * Two accesses to one variable, at least one of them a write, that are not ordered by
  * happens-before.
  *
- * @param variable the variable's name, such as {@code Raft.log}, or empty
+ * @param variable the variable's name, such as {@code Raft.log}; empty if it is unknown
  * @param containerType the simple class name of the array or collection; empty for a field
  * @param index the element's index, or -1 if the variable is not an indexed element
  */
@@ -29,7 +29,7 @@ public record DataRace(String variable, String containerType, int index, Side fi
     }
   }
 
-  /** Identifies a race by its field and its two source locations, in either order. */
+  /** Races with the same field and source locations, in either order, are duplicates. */
   public record Key(String field, String firstPlace, String secondPlace) {
 
     static Key of(Access first, Access second) {
@@ -40,7 +40,6 @@ public record DataRace(String variable, String containerType, int index, Side fi
     }
   }
 
-  /** The key by which races are deduplicated. */
   public Key key() {
     return Key.of(first.access, second.access);
   }

@@ -13,8 +13,7 @@ public final class HeldLocks {
 
   final ThreadDescriptor owner; // the thread
 
-  /** In acquisition order, most recent last. */
-  private final List<Object> locks = new ArrayList<>(2);
+  private final List<Object> locks = new ArrayList<>(2); // most recently acquired last
 
   private @Nullable AccessContext cachedContext;
 

@@ -74,7 +74,7 @@ public final class JdkInternals {
   private static final Field LOCKED_OBJECT =
       field(loadClass("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
 
-  private static final Field HOLDER = field(Thread.class, "holder");
+  private static final Field THREAD_FIELD_HOLDER = field(Thread.class, "holder");
   private static final Field TASK = field(loadClass("java.lang.Thread$FieldHolder"), "task");
   private static final Class<?> POOL_WORKER =
       loadClass("java.util.concurrent.ThreadPoolExecutor$Worker");
@@ -99,6 +99,7 @@ public final class JdkInternals {
     return call(() -> (Executor) SCHEDULER.get(thread));
   }
 
+  /** Both threads then use the same map, so only one of them should ever run. */
   public static void copyInheritableLocals(Thread to, Thread from) {
     set(INHERITABLE_LOCALS, to, get(INHERITABLE_LOCALS, from));
   }
@@ -115,7 +116,7 @@ public final class JdkInternals {
 
   /** The pool that a platform thread works for, if any. */
   public static Optional<ThreadPoolExecutor> executorOf(Thread platform) {
-    Object task = call(() -> TASK.get(HOLDER.get(platform)));
+    Object task = call(() -> TASK.get(THREAD_FIELD_HOLDER.get(platform)));
     return POOL_WORKER.isInstance(task)
         ? Optional.of(call(() -> (ThreadPoolExecutor) EXECUTOR_OF_WORKER.get(task)))
         : Optional.empty();

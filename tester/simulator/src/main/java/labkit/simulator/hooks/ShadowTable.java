@@ -6,7 +6,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Maps objects to their {@link ShadowState}.
+ * Maps objects to their {@link ShadowState}, the race detector's data about them.
  *
  * <p>Each object gets an ID, which indexes this table and is stored in the object's header (its
  * mark word) in place of the identity hash. If the program later asks for the hash, the hash
@@ -18,7 +18,7 @@ final class ShadowTable {
   private static final int INITIAL_CAPACITY = 1 << 12;
   private static final int FIRST_PRUNE_ID = 1 << 16;
 
-  /** Not 1, which is the identity hash that the JVM gives every object; see IdentityHashes. */
+  /** Skips 0 (no hash) and 1, the hash that this JVM gives every object; see IdentityHashes. */
   static final int FIRST_ID = 2;
 
   /** All Class objects share this bucket, whether or not they have a hash yet. */
@@ -116,7 +116,7 @@ final class ShadowTable {
     }
   }
 
-  /** Also clears the IDs of objects that outlive the run, such as constants and lambdas. */
+  /** Also removes the IDs from objects that outlive the run, such as constants and lambdas. */
   void clear() {
     for (ShadowState entry : byId) {
       Object object = entry == null ? null : entry.get();
@@ -128,7 +128,7 @@ final class ShadowTable {
     byHash.clear();
   }
 
-  /** The first field in which the object was stored; empty if unknown. */
+  /** The name of the first field in which the object was stored; empty if unknown. */
   String nameOf(Object object) {
     ShadowState entry = find(object);
     return entry == null || entry.name == null ? "" : entry.name;

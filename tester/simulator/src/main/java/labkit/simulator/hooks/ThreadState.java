@@ -8,12 +8,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ThreadState {
 
-  /** From high bits to low, an {@link #epoch} holds the run's number, a slot and a time. */
+  /**
+   * From high bits to low, an {@link #epoch} holds the run's number, a slot and a time. The run's
+   * number ensures that accesses left over from earlier runs never match.
+   */
   private static final int SLOT_SHIFT = 32;
 
-  /** The run's number ensures that accesses left over from earlier runs never match. */
   private static final int RUN_SHIFT = 52;
-
   private static final int SLOT_MASK = (1 << (RUN_SHIFT - SLOT_SHIFT)) - 1;
 
   final HeldLocks heldLocks;
@@ -34,6 +35,8 @@ public final class ThreadState {
   private boolean hasUnreleasedWork;
 
   private boolean isDead;
+
+  /** Released by each thread that interrupts this one. */
   private @Nullable SyncObject interrupts;
 
   /** While positive, the thread's synchronization creates no happens-before edges. */
@@ -42,8 +45,7 @@ public final class ThreadState {
   /** While positive, the thread is in a static initializer, whose accesses cannot race. */
   int initializerDepth;
 
-  /** Whether the thread is in an optimistic read of a StampedLock. */
-  boolean isInOptimisticRead;
+  boolean isInOptimisticRead; // of a StampedLock
 
   /** The concurrent map (or view of one) that the thread is reading, if any. */
   @Nullable Object currentMap;
@@ -77,7 +79,7 @@ public final class ThreadState {
   }
 
   boolean isOtherThread(long otherEpoch) {
-    return otherEpoch != 0 && slotOf(otherEpoch) != slot;
+    return otherEpoch != 0 && slotOf(otherEpoch) != slot; // 0 means no access
   }
 
   Access newAccess(Access.Kind kind, int siteId) {

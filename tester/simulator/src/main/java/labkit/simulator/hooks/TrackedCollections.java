@@ -79,7 +79,9 @@ final class TrackedCollections {
     return object.getClass().getClassLoader() == null;
   }
 
-  /** Whether this is a simple value, whose hashCode() and equals() are safe to call. */
+  /**
+   * Whether this is a JDK value type or an enum, whose hashCode() and equals() are safe to call.
+   */
   static boolean isJdkValue(Object key) {
     return key instanceof String
         || key instanceof Number && isJdkObject(key)
@@ -91,7 +93,6 @@ final class TrackedCollections {
 
   // ---- Synchronized collections
 
-  /** Whether the object came from a method such as {@code Collections.synchronizedList}. */
   static boolean isSynchronizedWrapper(Object object) {
     return IS_WRAPPER.get(object.getClass());
   }

@@ -22,7 +22,10 @@ import java.util.stream.Stream;
 import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
-/** Looks up supertypes and fields by parsing class files, without loading any class. */
+/**
+ * Looks up supertypes and fields by parsing class files, without loading any class. A class is
+ * <em>simulated</em> if the simulator rewrites it; see {@link CodeUnderTest}.
+ */
 final class ClassFiles {
 
   /** What we need from a class file. {@code fields} maps name plus descriptor to access flags. */
@@ -34,8 +37,7 @@ final class ClassFiles {
 
   private static final ClassInfo UNKNOWN = new ClassInfo(false, null, List.of(), Map.of());
 
-  /** Keyed by internal name. */
-  private static final Map<String, ClassInfo> CACHE = new HashMap<>();
+  private static final Map<String, ClassInfo> BY_INTERNAL_NAME = new HashMap<>();
 
   private final ClassLoader loader;
 
@@ -44,11 +46,11 @@ final class ClassFiles {
   }
 
   private ClassInfo info(String name) {
-    synchronized (CACHE) {
-      ClassInfo cached = CACHE.get(name);
+    synchronized (BY_INTERNAL_NAME) {
+      ClassInfo cached = BY_INTERNAL_NAME.get(name);
       if (cached == null) {
         cached = read(name);
-        CACHE.put(name, cached);
+        BY_INTERNAL_NAME.put(name, cached);
       }
       return cached;
     }
@@ -89,7 +91,7 @@ final class ClassFiles {
     ClassHierarchyResolver resolver =
         ClassHierarchyResolver.ofResourceParsing(loader)
             .orElse(ClassHierarchyResolver.defaultResolver());
-    if (Standalone.isOn()) { // libraries refer to optional dependencies that may be absent
+    if (Standalone.isOn()) { // a @SimulatedTest's libraries may lack optional dependencies
       resolver = resolver.orElse(_ -> ClassHierarchyInfo.ofClass(ConstantDescs.CD_Object));
     }
     return ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
@@ -97,8 +99,8 @@ final class ClassFiles {
 
   /**
    * Whether this loader's classes are reinitialized on first use in each run, as they are in
-   * standalone mode ({@code @SimulatedTest}). A custom loader's classes need no reset, because the
-   * loader itself is created during a run.
+   * standalone mode ({@code @SimulatedTest} in any project). A custom loader's classes need no
+   * reset, because the loader itself is created during a run.
    */
   boolean resetsStaticsOnFirstUse() {
     return Standalone.isOn() && loader.equals(ClassLoader.getSystemClassLoader());
@@ -143,7 +145,6 @@ final class ClassFiles {
     return descriptor.substring(1, descriptor.length() - 1);
   }
 
-  /** Whether the class is rewritten for simulation; see {@link CodeUnderTest}. */
   boolean isSimulated(String internalName) {
     return info(internalName).isSimulated;
   }
@@ -163,7 +164,6 @@ final class ClassFiles {
     return flags.isPresent() && canRace(flags.getAsInt()) ? flags : OptionalInt.empty();
   }
 
-  /** Whether a field can race: it is neither final nor compiler-generated. */
   static boolean canRace(int flags) {
     return (flags & (ClassFile.ACC_FINAL | ClassFile.ACC_SYNTHETIC)) == 0;
   }

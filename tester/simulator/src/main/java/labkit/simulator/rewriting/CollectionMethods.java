@@ -145,12 +145,12 @@ final class CollectionMethods {
         : VIEW_METHODS.contains(method);
   }
 
-  /** Whether the call returns an element. That may be a map entry, which is a view of its map. */
+  /** Whether this is an iterator's next(), which may return a map entry: a view of its map. */
   static boolean returnsElement(String owner, String method) {
     return isIterator(owner) && method.equals("next");
   }
 
-  /** Whether a call involves a collection's elements. */
+  /** Whether a call may involve a collection's elements. */
   static boolean isCollectionCall(String owner, String method) {
     return isCollection(owner) || isStream(owner) || (isEntry(owner) && method.equals("setValue"));
   }
@@ -166,7 +166,6 @@ final class CollectionMethods {
             && !owner.startsWith("java/util/Optional"));
   }
 
-  /** Whether the static type shows that the object is a concurrent map. */
   static boolean isConcurrentMap(String owner) {
     return owner.equals("java/util/concurrent/ConcurrentHashMap")
         || owner.equals("java/util/concurrent/ConcurrentMap")
