@@ -23,7 +23,6 @@ public record RemoteThrowable(
   private static final int MAX_FRAMES = 200;
   private static final int MAX_TEXT_LENGTH = 20_000;
 
-  /** One line of a stack trace. */
   public record Frame(String className, String method, @Nullable String file, int line) {
 
     public Frame {
@@ -65,10 +64,8 @@ public record RemoteThrowable(
   }
 
   /**
-   * Makes a solution's throwable safe to print. The solution may have overridden its methods to
-   * throw, or to return null or megabytes.
-   *
-   * @return the same object if it behaves, and otherwise a copy
+   * Returns the throwable, or a copy if it misbehaves: a solution may have overridden its methods
+   * to throw, or to return null or megabytes.
    */
   public static Throwable safeToPrint(Throwable thrown) {
     return isWellBehaved(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();

@@ -17,7 +17,9 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
-/** The monitors (checks of invariants and progress) that run for each Raft group. */
+/**
+ * The monitors (checks of invariants and progress) for a group of servers, with or without Raft.
+ */
 final class AllMonitors {
 
   private AllMonitors() {}
@@ -25,11 +27,12 @@ final class AllMonitors {
   /**
    * {@link AppliedOperations} comes first, so that it is up to date when other monitors consult it.
    * Otherwise, the order only breaks ties: list the monitor with the better explanation first. To
-   * add an invariant to a class that has a {@code createMonitors} method, list it there instead.
+   * add an invariant to a class that has a {@code createMonitors} method, list it there instead. A
+   * monitor needs a {@link RuleId} constant only if other code treats its violations specially.
    */
   static List<Monitor> create(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
-    RequestNumbers requestIds = new RequestNumbers();
+    RequestNumbers requestIds = new RequestNumbers(); // the clerks' deduplication IDs
     List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules()));
     all.addAll(VoteRules.createMonitors());
     all.addAll(LogRules.createMonitors());
@@ -46,10 +49,11 @@ final class AllMonitors {
             new LockRules(),
             new JobRules(),
             new RequestSuspicions.LeaderRefuses(),
-            new BacktrackingSuspicions.RefusedAgain(),
+            new BacktrackingSuspicions.RefusedAgain(), // a follower keeps rejecting one request
             new LeaderSuspicions.HeartbeatPace(),
-            new ServerSuspicions.RepeatedTasks(),
-            new ServerSuspicions.FailedLookups(),
+            new ServerSuspicions.RepeatedTasks(), // a periodic task has died
+            new ServerSuspicions.FailedLookups(), // an index is outside the log
+            // A server's log or snapshot differs after a restart.
             new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS)));
     // These monitors depend on timing, and would blame a server that was merely paused.
     if (pace == MonitorRunner.Pace.STEADY) {
@@ -90,7 +94,7 @@ final class AllMonitors {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
         reportViolation(Evidence.of(ViolationKind.CUSTOM, headline))
             .involving(servers.toArray(Integer[]::new))
-            .lastsWhile(() -> true);
+            .lastsWhile(() -> true); // violations that last until a failure are blamed first
       }
     }
   }

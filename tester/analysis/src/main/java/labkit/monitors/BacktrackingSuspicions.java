@@ -115,10 +115,8 @@ final class BacktrackingSuspicions {
     private static final long SLOW_RETRY_NANOS = 25_000_000;
 
     /**
-     * Consecutive slow backtracking steps.
-     *
-     * @param rejected the last rejected request
-     * @param rejectedNanos when the leader got that rejection, or -1 if it has retried since
+     * Consecutive slow backtracking steps, with the last rejected request. {@code rejectedNanos} is
+     * when the leader got that rejection, or -1 if it has retried since.
      */
     private record Steps(RaftExchange rejected, long rejectedNanos, int count, long sinceNanos) {}
 

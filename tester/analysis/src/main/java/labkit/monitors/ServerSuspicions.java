@@ -170,11 +170,9 @@ final class ServerSuspicions {
   }
 
   /**
-   * A restart changes a server's state: its log grows without any new entries, or it does not
-   * resume after its snapshot.
-   *
-   * <p>A crashed leader's log is not checked, because it may have persisted entries that it never
-   * sent.
+   * A restart changes a server's state: its log grows without any new entries, it loses a snapshot
+   * that it acknowledged, or it does not resume after its snapshot. A crashed leader's log is not
+   * checked, because it may have persisted entries that it never sent.
    */
   static final class KeptOverRestarts extends Monitor
       implements Listener.RequestSent,
@@ -194,7 +192,9 @@ final class ServerSuspicions {
         int maxLastIndex, boolean hasLed, int snapshotIndex, int leaderRpcCount) {}
 
     private final Map<Integer, StateAtCrash> stateAtCrash = new HashMap<>();
-    private final Map<Integer, Integer> maxLogLength = new HashMap<>();
+
+    /** By server, the highest index that its log may hold, judging by its RPCs. */
+    private final Map<Integer, Integer> highestIndex = new HashMap<>();
 
     /** By server, the last InstallSnapshot that it acknowledged and had to install. */
     private final Map<Integer, RaftExchange> lastInstalled = new HashMap<>();
@@ -202,7 +202,7 @@ final class ServerSuspicions {
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isFromLeader()) {
-        maxLogLength.merge(to.id, rpc.lastCoveredIndex(), Math::max);
+        highestIndex.merge(to.id, rpc.lastCoveredIndex(), Math::max);
       }
     }
 
@@ -234,7 +234,7 @@ final class ServerSuspicions {
         int maxLastIndex =
             snapshotBound < 0
                 ? Integer.MAX_VALUE
-                : Math.max(snapshotBound, maxLogLength.getOrDefault(id, 0));
+                : Math.max(snapshotBound, highestIndex.getOrDefault(id, 0));
         stateAtCrash.put(
             id, new StateAtCrash(maxLastIndex, hasLed, savedIndex, server.leaderRpcsReceived()));
       }
@@ -243,7 +243,7 @@ final class ServerSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isAppend()) {
-        maxLogLength.merge(from.id, rpc.lastCoveredIndex(), Math::max);
+        highestIndex.merge(from.id, rpc.lastCoveredIndex(), Math::max);
         return;
       }
       if (!rpc.isRequestVote() || rpc.lastIndex < 0) {
@@ -263,7 +263,7 @@ final class ServerSuspicions {
                 "no leader has sent it entries since the restart, so check whether it restores entries that it had deleted")
             .harms(Harm.DATA_OVER_RESTART);
       }
-      maxLogLength.put(from.id, rpc.lastIndex);
+      highestIndex.put(from.id, rpc.lastIndex);
     }
 
     @Override

@@ -40,10 +40,8 @@ final class SnapshotRules {
     private final Map<Integer, SavedLog> lastSavedLogs = new HashMap<>();
 
     /**
-     * What a server last persisted.
-     *
-     * @param snapshotIndex the last index in the snapshot that was on disk at the time
-     * @param wasTrimmedEarly whether the log probably shrank without a new snapshot
+     * The last index in a server's saved snapshot, and whether its latest save probably shrank the
+     * log without a new snapshot.
      */
     private record SavedLog(int snapshotIndex, boolean wasTrimmedEarly) {}
 
@@ -78,7 +76,7 @@ final class SnapshotRules {
             .because(
                 "a crash between the two saves would lose those entries; persist both atomically")
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> true); // never ends
+            .lastsWhile(() -> true); // violations that last until a failure are blamed first
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
       if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && shrinkBytes > 0)) {

@@ -19,8 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The first thing that went wrong in a run, as the timeline highlights it: an invariant violation,
  * a deadlock or an exception.
  *
- * @param sinceNanos when it began
- * @param detectedNanos when it was detected, which is later for a liveness problem
+ * @param detectedNanos later than {@code sinceNanos}, its beginning, for a liveness problem
  * @param isSure whether it is certainly a bug, rather than only suspicious
  * @param label a short description for the servers' lanes (timeline rows); empty for a deadlock
  * @param evidence the supporting details; may be empty
@@ -51,11 +50,11 @@ record FirstProblem(
             .filter(entry ->
                 entry.event().laneServer().filter(violation.servers()::contains).isPresent())
             .toList();
-    List<Integer> active =
+    List<Integer> actors =
         simultaneous.stream().flatMap(entry -> entry.event().laneServer().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
-      // An uncertain violation is detected by a timeout, so most RPCs at that time are unrelated.
+      // A suspicion is often raised by a timeout, in which case the RPCs then are unrelated.
       rpcOf(timeline, entry.event())
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
@@ -69,7 +68,7 @@ record FirstProblem(
         violation.isSure(),
         prefix + violation.headline(),
         violation.evidence(),
-        (active.isEmpty() ? violation.servers() : active).stream().distinct().toList(),
+        (actors.isEmpty() ? violation.servers() : actors).stream().distinct().toList(),
         violation.kind().isAboutSharding() ? violation.shard() : null,
         messages);
   }
@@ -162,7 +161,7 @@ record FirstProblem(
         });
   }
 
-  /** A server's first uncaught exception and, if a handler threw it, the handler's request. */
+  /** The first uncaught exception on any server and, if a handler threw it, its request. */
   static Optional<FirstProblem> fromException(Timeline timeline) {
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw(int server, String exception)) {

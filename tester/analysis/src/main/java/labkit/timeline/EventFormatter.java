@@ -69,7 +69,7 @@ public final class EventFormatter {
     };
   }
 
-  /** Like {@link #describe(Event, Optional)}, but tells a healed partition from a crashed side. */
+  /** Like {@link #describe(Event, Optional)}, but says so if a crash is what ended a partition. */
   public String describeInContext(RecordedEvent entry, Optional<ServerState> stateAfter) {
     return entry.event() instanceof Event.PartitionChanged(List<List<Integer>> sides)
             && timeline.isPartitionEndedByCrash(entry)
@@ -77,16 +77,11 @@ public final class EventFormatter {
         : describe(entry.event(), stateAfter);
   }
 
-  /** Describes an event without using its server's state. */
   public String describe(Event event) {
     return describe(event, Optional.empty());
   }
 
-  /**
-   * Describes an event, without its time and lane.
-   *
-   * @param stateAfter the server's state after the event; empty if the event has no server
-   */
+  /** Describes an event, without its time and lane, using its server's state after it if given. */
   public String describe(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());

@@ -20,7 +20,7 @@ public final class SavedSnapshot {
 
   private int index;
 
-  /** An upper bound on {@link #index}, used while that is unknown. */
+  /** Used only while {@link #index} is unknown. */
   private int maxIndex;
 
   private int stateBytes = UNKNOWN;

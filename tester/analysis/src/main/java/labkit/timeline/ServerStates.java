@@ -46,12 +46,11 @@ public final class ServerStates {
     builders.put(id, new ServerStateBuilder(id, role, areLogLengthsKnown, snapshotIndexBySize));
   }
 
-  /** The IDs of all servers, in order. */
   public List<Integer> ids() {
     return timeline.servers();
   }
 
-  /** The IDs of the servers whose groups have not been removed. */
+  /** The servers whose groups have not been removed. */
   public List<Integer> remainingIds() {
     return ids().stream().filter(id -> !removedGroups.contains(ServerId.groupOf(id))).toList();
   }
@@ -68,7 +67,7 @@ public final class ServerStates {
    * The entries of a server's log that follow its snapshot, as segments of equal terms. If the end
    * of the snapshot is unknown, this includes only the entries that are certainly in the log. If a
    * segment is the same object as in an earlier result, so are all segments before it, which lets
-   * callers skip unchanged prefixes.
+   * callers skip unchanged prefixes. Empty unless {@link #areLogsReadable}.
    */
   public List<LogSegment> log(int server) {
     return areLogsReadable ? builderOf(server).log() : List.of();

@@ -25,7 +25,8 @@ import labkit.events.Violation;
  *
  * @param entries the recorded events; these are entries of the event log, not of a Raft log
  * @param operations the client operations by their number, in call order
- * @param servers the IDs of all servers, in order
+ * @param servers the IDs of all servers, in order. An event's {@code laneServer()} is one of them:
+ *     the server in whose row the HTML timeline shows it.
  * @param partitionsEndedByCrash the event numbers for {@link #isPartitionEndedByCrash}
  */
 public record Timeline(
@@ -76,7 +77,6 @@ public record Timeline(
     return entries.isEmpty() ? 0 : entries.getLast().micros();
   }
 
-  /** The first event that marks the test as failed. */
   public Optional<RecordedEvent> failure() {
     return entries.stream().filter(entry -> isFailure(entry.event())).findFirst();
   }
@@ -132,8 +132,8 @@ public record Timeline(
   }
 
   /**
-   * The groups that run no Raft. None of their servers receives a Raft RPC, persists state or
-   * applies a command, and they serve clients, have one server, or run a program that returns.
+   * The groups known to run no Raft. Such a group shows no sign of a log (no Raft RPC, save or
+   * applied command), and it serves clients, has only one server, or has a server that exited.
    */
   Set<Integer> groupsWithoutLog() {
     Set<Integer> candidates = new HashSet<>();

@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ChainProof {
 
-  private static final int MAX_REJECTED_PUTS = 4;
+  private static final int MAX_PUTS_SHOWN = 4;
 
   private ChainProof() {}
 
@@ -43,7 +43,7 @@ final class ChainProof {
         "version %d existed by %s"
             .formatted(chain.firstProvenVersion().number, proof.returnTime(evidence));
     addStep(proof, existed, evidence);
-    int skipped = Math.max(0, rejectedPuts.size() - MAX_REJECTED_PUTS);
+    int skipped = Math.max(0, rejectedPuts.size() - MAX_PUTS_SHOWN);
     if (skipped > 0) {
       proof.lines.add("  ... and so on through %d more rejected Puts;".formatted(skipped));
     }
@@ -93,6 +93,7 @@ final class ChainProof {
   }
 
   private static void addContradiction(Proof proof, Version version) {
+    // The version was created after this operation was called.
     KeyOperation witness = version.earliestCreationWitness();
     if (witness == null) {
       proof.lines.add(

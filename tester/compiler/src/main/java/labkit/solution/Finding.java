@@ -16,7 +16,6 @@ import java.util.Comparator;
 public record Finding(String file, int line, Rule rule, Kind kind, String sourceName)
     implements Comparable<Finding> {
 
-  /** The construct that was found. */
   public enum Kind {
     /** A use or declaration of a class or member. */
     CLASS_OR_MEMBER,
@@ -36,7 +35,6 @@ public record Finding(String file, int line, Rule rule, Kind kind, String source
     this(file, line, rule, Kind.CLASS_OR_MEMBER, name);
   }
 
-  /** How messages refer to the construct. */
   String description() {
     return switch (kind) {
       case CLASS_OR_MEMBER -> sourceName;

@@ -62,7 +62,6 @@ public final class TaskInstrumenter {
     }
   }
 
-  /** Whether a file in the class folder is a class that does not belong to the kit. */
   static boolean isSolutionClass(String relativePath, char separator) {
     String name = relativePath.replace(separator, '.');
     return name.endsWith(".class")

@@ -23,7 +23,7 @@ public final class FloodDetector {
   private final Consumer<String> onFlood;
   private final Map<Integer, Sender> senders = new HashMap<>();
   private long currentSecond = -1;
-  private int clientRequests;
+  private int clientRequests; // in the current second
   private int appliedAtStartOfSecond;
 
   /** One server's messages in the current second. */

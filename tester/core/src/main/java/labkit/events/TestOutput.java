@@ -43,7 +43,7 @@ public final class TestOutput {
     isExplaining = true;
   }
 
-  /** The held-back lines that explain the last failure. */
+  /** The lines that explain the last failure; see {@link #beginExplanation}. */
   public static List<String> explanation() {
     return List.copyOf(explanation);
   }

@@ -36,22 +36,20 @@ public sealed interface Action {
   record SetNetwork(boolean isReliable) implements OfNetwork {}
 
   /**
-   * Injects a fault into the next matching RPC.
-   *
-   * @param method the RPC's name in the paper or in the solution, such as {@code AppendEntries}
+   * Injects a fault into the next matching RPC. The method has its name from the paper or from the
+   * solution, such as {@code AppendEntries}.
    */
   record InjectRpcFault(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
   /** Every {@link HoldReply} and {@link HoldCopy} has intercepted its message. */
   record ExpectHeld() implements OfNetwork {}
 
-  /** Releases all held messages. */
+  /** Releases the messages that {@link HoldReply} and {@link HoldCopy} have held. */
   record DeliverHeld() implements OfNetwork {}
 
   /** {@code from} has sent server {@code to} a request since the script's last action. */
   record ExpectCalled(Party from, int to) implements OfNetwork {}
 
-  /** A client or server that sends requests. */
   record Party(boolean isClient, int number) {}
 
   /** A fault that affects one RPC. */
@@ -87,7 +85,6 @@ public sealed interface Action {
     }
   }
 
-  /** Ends the partition. */
   record Heal() implements OfServers, OfGroups {}
 
   record Crash(List<Integer> servers) implements OfServers, OfGroups {
@@ -111,7 +108,6 @@ public sealed interface Action {
   /** Arranges for this server to be the next to start an election. */
   record Campaign(int server) implements OfServers, OfGroups {}
 
-  /** Makes a server the leader. */
   record Elect(int server) implements OfServers, OfGroups {}
 
   record ExpectLeader(int server, boolean shouldLead) implements OfServers, OfGroups {}
@@ -145,7 +141,6 @@ public sealed interface Action {
   /** The submit() call for a command has reached this state. */
   record ExpectSubmit(int server, String command, Submitted what) implements OfRsm {}
 
-  /** The state of a submit() call. */
   enum Submitted {
     ANSWERED,
     /** The server was not the leader, or lost its leadership. */

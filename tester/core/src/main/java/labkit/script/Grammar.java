@@ -51,7 +51,7 @@ public record Grammar(String lab, List<Syntax> syntaxes) {
             .toList());
   }
 
-  /** The number of servers if the script does not set it. */
+  /** The number of servers if the script does not set it; 1 in a lab whose scripts cannot. */
   int defaultServers() {
     boolean isConfigurable =
         syntaxes.stream().anyMatch(syntax -> syntax.exampleAction() instanceof Action.Servers);

@@ -96,9 +96,9 @@ final class SlurmCommand extends GraderCommand.Subcommand {
             "CPUS", cpus,
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
-    // Store the plan now, because a job that grades one submission keeps any stored plan.
     DefaultFiles.hideFromGit(out);
     results.updateRoster(ids);
+    // Store the plan now, because a job that grades one submission keeps any stored plan.
     results.initialize(
         plan, new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash()));
     System.out.println("sh " + write(out, ids, settings));

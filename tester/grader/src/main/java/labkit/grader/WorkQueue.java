@@ -57,7 +57,6 @@ final class WorkQueue {
     /** Helps with a test that other threads are working on; empty if they need no help. */
     Optional<Job> helpWithTest();
 
-    /** Whether all of the submission's runs have completed. */
     boolean isDone();
 
     /** The total time of its failed runs. An endless loop or a long sleep can take minutes. */

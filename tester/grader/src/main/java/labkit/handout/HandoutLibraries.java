@@ -52,17 +52,17 @@ final class HandoutLibraries {
 
   private final ProjectLayout project;
   private final Path folder;
-  private final Set<String> packages;
+  private final Set<String> labPackages;
   private final List<Path> libraries;
 
   /** The kit's jar and the precompiled packages, which IDEs need in addition to the libraries. */
   private final List<Path> kitJars = new ArrayList<>();
 
   /** The kit's jar will include the scenario scripts of only these lab packages. */
-  HandoutLibraries(ProjectLayout project, Path folder, Set<String> packages) {
+  HandoutLibraries(ProjectLayout project, Path folder, Set<String> labPackages) {
     this.project = project;
     this.folder = folder;
-    this.packages = packages;
+    this.labPackages = labPackages;
     kitJars.add(folder.resolve("kit.jar"));
     libraries =
         KitJar.classPath().stream()
@@ -81,10 +81,8 @@ final class HandoutLibraries {
   }
 
   /**
-   * Writes the jars, and their third-party notices beside the folder.
-   *
-   * @param classesRoot has a subfolder of classes for each precompiled package
-   * @param precompiled the packages that students receive precompiled
+   * Writes the jars, and their third-party notices beside the folder. Each package that students
+   * receive precompiled has a subfolder of classes in {@code classesRoot}.
    */
   void write(Path classesRoot, Set<String> precompiled) throws IOException {
     Files.createDirectories(folder);
@@ -120,7 +118,7 @@ final class HandoutLibraries {
 
   private boolean isForStudents(String name) {
     if (name.startsWith("scripts/")) {
-      return packages.stream().anyMatch(each -> name.startsWith("scripts/" + each + "/"));
+      return labPackages.stream().anyMatch(each -> name.startsWith("scripts/" + each + "/"));
     }
     return INSTRUCTOR_ONLY.stream().noneMatch(name::startsWith);
   }

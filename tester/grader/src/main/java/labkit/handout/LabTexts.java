@@ -45,7 +45,8 @@ record LabTexts(
         "@first-test-class", labs.getFirst().testClass());
   }
 
-  static String replacePackageTable(String rules, List<Lab> all) {
+  /** Rewrites the table of each lab's packages in the Markdown page of submission rules. */
+  static String replacePackageTable(String page, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     for (Lab lab : all) {
       // Skip a variant that tests another lab's package but needs more packages than that lab.
@@ -56,10 +57,10 @@ record LabTexts(
     StringBuilder rows = new StringBuilder();
     packages.forEach((part, names) ->
         rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", names))));
-    return PACKAGE_TABLE.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
+    return PACKAGE_TABLE.matcher(page).replaceFirst(Matcher.quoteReplacement(rows.toString()));
   }
 
-  /** Leaves out the torture tests, which hunt for rare bugs across many seeds. */
+  /** The README's make commands, without the torture tests, which hunt for rare bugs. */
   private List<String> commands() {
     List<String> commands = new ArrayList<>();
     labs.stream()
@@ -132,7 +133,6 @@ record LabTexts(
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 
-  /** The lab's title, and a link to its page if it has one. */
   private String heading(String part) throws IOException {
     Path page = LabPages.pageOf(part);
     if (!Files.exists(folder.resolve(page))) {

@@ -44,8 +44,7 @@ final class HiddenExceptions {
     }
   }
 
-  /** Groups exceptions by class and source location, ignoring their messages and threads. */
-  private record GroupingKey(Class<?> thrown, String location) {}
+  private record GroupingKey(Class<?> exceptionClass, String throwSite) {}
 
   private record Note(String firstText, int count) {
 
@@ -97,9 +96,8 @@ final class HiddenExceptions {
   }
 
   /**
-   * Returns a few notes about failed tasks, and about calls that the failure does not mention.
-   *
-   * @param failure null if the test passed, in which case only certainly invalid calls are noted
+   * Returns a few notes about failed tasks, and about calls that the failure does not mention. If
+   * the test passed ({@code failure} is null), notes only invalid and unsupported calls.
    */
   synchronized List<String> notes(@Nullable Throwable failure) {
     List<String> notes = new ArrayList<>();

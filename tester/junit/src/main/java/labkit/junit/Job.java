@@ -11,6 +11,7 @@ import java.util.Properties;
  * @param hasInheritedNestedClass whether one of those classes comes from a superclass
  * @param seeds how many consecutive seeds to run
  * @param detectsRaces whether a data race fails the test
+ * @param limitSeconds the virtual time after which a seed fails
  * @param properties the system properties of JUnit's JVM
  */
 record Job(

@@ -21,7 +21,7 @@ import org.opentest4j.TestAbortedException;
 final class SeedSweep {
 
   private final Job job;
-  private final Duration limit;
+  private final Duration limit; // per seed, in virtual time
   private final TestLifecycle test;
   private final Harness harness;
 
@@ -72,8 +72,8 @@ final class SeedSweep {
   }
 
   /** The verdict for a simulation that is stuck in real time, with the stack trace of the hang. */
-  Verdict hangVerdict(Throwable where) {
-    return failed(List.of(String.valueOf(where.getMessage())), where, /* isJvmReusable= */ false);
+  Verdict hangVerdict(Throwable hang) {
+    return failed(List.of(String.valueOf(hang.getMessage())), hang, /* isJvmReusable= */ false);
   }
 
   private Outcome runQuietly(long seed) {
@@ -105,7 +105,8 @@ final class SeedSweep {
   private Verdict summarize() {
     unsupportedCalls.forEach(call -> JvmState.printUnmuted("note: " + call));
     if (passed == 0 && failedAssumption != null) {
-      return new Verdict(new TestAbortedException(failedAssumption.getMessage()), true);
+      return new Verdict(
+          new TestAbortedException(failedAssumption.getMessage()), /* isJvmReusable= */ true);
     }
     JvmState.printUnmuted(
         "%s: %s passed%s (run hash %016x)"

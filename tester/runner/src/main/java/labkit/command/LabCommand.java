@@ -78,7 +78,8 @@ public final class LabCommand {
     // WSL 2 relays only IPv4 sockets to Windows, so the playground must use IPv4. The JDK reads
     // this property once, when the first file or socket channel is opened, so set it first.
     System.setProperty("java.net.preferIPv4Stack", "true");
-    Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac may speak the user's language
+    // Only for formatting, so that javac's messages stay in the user's language.
+    Locale.setDefault(Locale.Category.FORMAT, Locale.US);
     if (List.of(arguments).contains("--version") || List.of(arguments).contains("-version")) {
       System.out.println("Raft lab kit " + KitVersion.number() + ", Java " + Runtime.version());
       return;

@@ -100,7 +100,7 @@ record FlagRules(Flags flags) {
   }
 
   /** Throws a {@link UsageException} for the first invalid value or combination. */
-  void check(boolean hasSeedFlag) {
+  void check(boolean isSeedGiven) {
     rejectIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
     rejectIf(flags.timeout.isNegative(), "-timeout must not be negative");
     rejectIf(
@@ -136,7 +136,7 @@ record FlagRules(Flags flags) {
         flags.visFile != null && Files.isDirectory(flags.visFile),
         "-vis-file: " + flags.visFile + " is a folder; specify a file");
     if (flags.isSweep()) {
-      rejectIf(hasSeedFlag, "-seed and -seeds cannot be used together");
+      rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
       rejectIf(
           flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
       rejectIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");

@@ -178,7 +178,6 @@ public final class Flags {
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
   }
 
-  /** The names of the variables that set flags. */
   public static Set<String> variableNames() {
     return Stream.of(Variable.values())
         .filter(variable -> variable.flag != null || variable == Variable.RUN)
@@ -211,7 +210,6 @@ public final class Flags {
     return option.type() == boolean.class;
   }
 
-  /** Parses a command line, with no variables set. */
   static Flags parse(String... arguments) {
     return parse(Map.of(), List.of(arguments), Launch.DIRECT);
   }
@@ -351,12 +349,11 @@ public final class Flags {
         scripts);
   }
 
-  /** Whether real-time tests run concurrently. */
   boolean isParallel() {
     return wantsParallel() && whyNotParallel().isEmpty();
   }
 
-  /** Whether -j asks for parallel real-time tests. A FOLDER= run, real time only, ignores it. */
+  /** Whether -j asks for parallel real-time tests. A run on input files (FOLDER=) ignores -j. */
   private boolean wantsParallel() {
     return !sim && !launch.isRealTimeOnly() && jobs != null && jobs > 1;
   }
@@ -376,7 +373,7 @@ public final class Flags {
     return processes == Which.NONE ? REAL_TIME_TESTS_PER_CORE * cores : cores;
   }
 
-  /** The most workers that may run at once. */
+  /** The most worker processes, which run the tests, that may exist at once. */
   int maxWorkers() {
     int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
     if (isParallel()) {

@@ -27,7 +27,7 @@ final class ParallelPool implements TestPool {
   private final Flags flags;
   private final PerRunReport reporter;
   private final List<String> workerCommand;
-  private final WorkerSlot first;
+  private final WorkerSlot firstSlot;
 
   // Guarded by this. Lock order: this, then the reporter.
   private final OrderedOutput output;
@@ -51,12 +51,12 @@ final class ParallelPool implements TestPool {
     Path timesFile = flags.launch.project().target().resolve("test-times.properties");
     times = new TestTimes(timesFile, flags.packageName());
     idle.add(new PoolWorker());
-    first = idle.getFirst().slot;
+    firstSlot = idle.getFirst().slot;
   }
 
   @Override
   public WorkerSlot firstSlot() {
-    return first;
+    return firstSlot;
   }
 
   @Override
@@ -91,13 +91,13 @@ final class ParallelPool implements TestPool {
     return load.tryAdmit(busy.size());
   }
 
-  private void start(StartOrder.Entry entry, long total) {
+  private void start(StartOrder.Entry entry, long runCount) {
     PoolWorker worker = idle.isEmpty() ? new PoolWorker() : idle.removeLast();
     PendingRun pending = new PendingRun(entry.index(), entry.run());
     worker.pending = pending;
     worker.runsAlone = entry.runsAlone();
     busy.add(worker);
-    if (total == 1) { // a single run has no other output to interleave with
+    if (runCount == 1) { // a single run has no other output to interleave with
       output.printLive(pending);
     }
     Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(worker, pending));
@@ -173,14 +173,14 @@ final class ParallelPool implements TestPool {
     notifyAll();
   }
 
-  private void showProgress(long total, double seconds) {
-    if (!isStopped && total > 1) {
+  private void showProgress(long runCount, double seconds) {
+    if (!isStopped && runCount > 1) {
       reporter.showProgress(
           String.format(
               Locale.ROOT,
               "%d of %d tests done%s, %d running%s (%.0f s)",
               finishedRuns,
-              total,
+              runCount,
               failedRuns == 0 ? "" : ", " + failedRuns + " failed",
               busy.size(),
               load.isHoldingBack() ? ", limited by CPU load" : "",

@@ -116,7 +116,6 @@ final class WorkerSlot implements AutoCloseable {
     return running != null;
   }
 
-  /** Lets the worker exit normally, and waits for it. */
   void awaitExit() throws InterruptedException {
     Objects.requireNonNull(worker).awaitExit();
   }

@@ -14,11 +14,12 @@ import java.util.Locale;
  *
  * @param policy how the next runnable thread is picked
  * @param messageNanos the typical message latency
- * @param stepsPerTimeSlice the mean number of steps between preemptions
+ * @param stepsPerTimeSlice the mean number of steps between preemptions, once a thread has run for
+ *     a while
  * @param stepsPerStall the mean number of steps between stalls, in which a preempted thread does
  *     not run for a while; infinite if there are none
  * @param longestStallNanos the cap on a stall; shorter stalls are more likely
- * @param faults a bit set of the injected {@link Fault}s, by ordinal
+ * @param faults a bit set of the {@link Fault}s that the seed selects, by ordinal
  */
 public record ScheduleParameters(
     SchedulingPolicy policy,
@@ -132,7 +133,7 @@ public record ScheduleParameters(
     boolean hasStalls = Dimension.HAS_STALLS.sample(seed) < 0.5;
     double stepsPerStall =
         hasStalls
-            ? meanStall(latency, longestStall) / stallNanosPerStep(seed, latency)
+            ? meanStall(latency, longestStall) / meanStallNanosPerStep(seed, latency)
             : Double.POSITIVE_INFINITY;
     double stepsPerSlice =
         HashRandom.logUniform(Dimension.TIME_SLICE.sample(seed), MIN_SLICE_STEPS, MAX_SLICE_STEPS);
@@ -154,15 +155,17 @@ public record ScheduleParameters(
     return (longest - shortest) / StrictMath.log(longest / shortest);
   }
 
-  /** The mean stall time per step. */
-  private static double stallNanosPerStep(long seed, double latency) {
+  private static double meanStallNanosPerStep(long seed, double latency) {
     double budget =
         (OPERATION_LIMIT_NANOS - MESSAGES_PER_OPERATION * latency) / STEPS_PER_OPERATION;
     return Math.max(budget, MIN_STALL_NANOS_PER_STEP)
         * HashRandom.logUniform(Dimension.STALL_RATE.sample(seed), MIN_STALL_BUDGET_SHARE, 1);
   }
 
-  /** The factor by which a thread's mean time slice grows after each slice, up to its cap. */
+  /**
+   * A thread's mean time slice starts at one step, so that short-lived threads get preempted too.
+   * It grows by this factor with each slice, up to {@link #stepsPerTimeSlice}.
+   */
   double sliceGrowth() {
     return policy == SchedulingPolicy.EVENT_PRIORITIES ? 1.1 : 1.5;
   }

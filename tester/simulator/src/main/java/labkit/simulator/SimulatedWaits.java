@@ -64,6 +64,7 @@ final class SimulatedWaits {
         : new Wait<>(thread, Resource.OTHER, null, null);
   }
 
+  /** The thread that receives from this channel, if it is busy with something else. */
   private @Nullable SimulatedThread busyReceiverOf(Object channel) {
     return threads
         .alive()

@@ -19,9 +19,9 @@ final class ControllerRules {
   private ControllerRules() {}
 
   /**
-   * A new controller can finish a configuration change only if the old controller stored the
-   * configuration first. Lab 5A does not require this, so an omission is reported only once a
-   * controller attempts a recovery.
+   * A new controller can finish a configuration change only if the old one stored the configuration
+   * first. Lab 5A does not require this, so an omission is reported only once a controller attempts
+   * a recovery.
    */
   static final class StoredBeforeMoves extends Monitor implements Listener.AnyEvent {
 
@@ -62,7 +62,8 @@ final class ControllerRules {
     }
 
     private void onRecovery(Move move) {
-      // If the solution has custom RPCs, a new controller might ask the groups about the change.
+      // The change is lost unless this or a later configuration has been stored since, or the
+      // solution has custom RPCs with which a new controller might ask the groups about it.
       if (!configs.hasAnyKeyReached(move.configNum) && !customRequests.hasAny()) {
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.configNum))

@@ -52,8 +52,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   static final class Put {
-    final String text;
-    Event.@Nullable Answer answer;
+    final String text; // as formatted by OperationText
+    Event.@Nullable Answer answer; // null until the Put returns
     private boolean isExecuted;
 
     private Put(String text) {

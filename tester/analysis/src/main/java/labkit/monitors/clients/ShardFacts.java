@@ -23,7 +23,6 @@ final class ShardFacts {
   /** The value of {@link #refusedSinceNanos} while some group serves the shard. */
   static final long NOT_REFUSED = -1;
 
-  /** Where and when something happened. */
   record Moment(int server, long eventNumber, long nanos) {
 
     /** Creates evidence located at this server and time. */
@@ -46,7 +45,7 @@ final class ShardFacts {
 
   record ConfirmedPut(KvOperation put, int group, long eventNumber) {}
 
-  final int number;
+  final int number; // of the shard
 
   final List<StepRecord> confirmedSteps = new ArrayList<>();
 
@@ -121,7 +120,7 @@ final class ShardFacts {
     return confirmedSteps.stream().filter(it -> it.step.group() == group);
   }
 
-  /** The last move: the latest confirmed freeze or install, which determines the owner. */
+  /** The last move: the newest configuration's last confirmed freeze or install. */
   Optional<StepRecord> lastMove() {
     return lastMove(confirmedSteps.stream());
   }
@@ -217,7 +216,7 @@ final class ShardFacts {
         .isPresent();
   }
 
-  /** Whether the group confirmed the Put after it had frozen the shard for this install. */
+  /** Whether the group that confirmed the Put had already frozen the shard for this install. */
   boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
     return freezesFor(install)
         .anyMatch(it -> it.step.group() == put.group && it.at.eventNumber < put.eventNumber);

@@ -31,9 +31,8 @@ final class JournalLine {
   }
 
   /**
-   * Parses a line. The location, a file and line number, is only for messages.
-   *
-   * @throws ParseException if the line is corrupt; the message says how
+   * Parses a line, or throws a {@link ParseException} that says how it is corrupt. The location, a
+   * file and line number, is only for messages.
    */
   static CompletedRun parse(String location, String line)
       throws ParseException, UnknownFormatException {

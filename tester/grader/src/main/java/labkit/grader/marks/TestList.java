@@ -40,11 +40,11 @@ public final class TestList {
     Set<Found<Path>> found =
         testsByLab.values().stream().flatMap(List::stream).collect(Collectors.toSet());
     Set<Found<Path>> seen = new HashSet<>();
-    // A test belongs to the first lab that runs its declaring class, or else a subclass.
+    // A test belongs to the first lab that runs its declaring class or, if none does, a subclass.
     testsByLab.forEach((lab, tests) -> {
       for (Found<Path> test : tests) {
-        Found<Path> original = new Found<>(test.declaredIn(), test.declaredIn(), test.name());
-        if ((test.equals(original) || !found.contains(original)) && seen.add(original)) {
+        Found<Path> declared = new Found<>(test.declaredIn(), test.declaredIn(), test.name());
+        if ((test.equals(declared) || !found.contains(declared)) && seen.add(declared)) {
           all.add(new Entry(test.name(), test.declaredIn(), lab));
         }
       }
@@ -103,7 +103,6 @@ public final class TestList {
     return byName.containsKey(test);
   }
 
-  /** The lab of a test, which must exist. */
   public Lab lab(String test) {
     return entry(test).lab();
   }
@@ -119,7 +118,6 @@ public final class TestList {
         labs.stream().filter(lab -> labNumbers.contains(lab.part())).toList());
   }
 
-  /** The part of a test, which must exist. */
   public Part part(String test) {
     return entry(test).part();
   }
@@ -142,8 +140,8 @@ public final class TestList {
   }
 
   /**
-   * Whether a test is a script, contract or torture test. Unlike the course's tests, these set up
-   * one particular situation, and a run is skipped if the solution never gets there.
+   * Whether a test sets up one particular situation, unlike the course's tests: a script, contract
+   * or torture test. A run is skipped if the solution never gets into that situation.
    */
   public static boolean isScenario(String test) {
     return isScriptOrContractTest(test) || test.startsWith("TestTorture");
@@ -159,17 +157,13 @@ public final class TestList {
     return TestMetadata.prerequisitePart(test).filter(part::equals).isPresent();
   }
 
-  /**
-   * The command that replays a run.
-   *
-   * @param variables extra make variables, each followed by a space, such as {@code "RAFT=dir "}
-   */
+  /** The command that replays a run. Each extra make variable ends with a space: "RAFT=dir ". */
   public String replayCommand(String variables, String test, long seed) {
     return "make %sSIM=1 SEED=%d RUN=\"-run '^%s$'\" %s"
         .formatted(variables, seed, test, lab(test).name());
   }
 
-  /** Why a plan cannot use this test name; empty if it can. */
+  /** Why a grading plan cannot use this test name; empty if it can. */
   public Optional<String> problemWithName(String name) {
     List<Path> files =
         all.stream().filter(test -> test.name().equals(name)).map(Entry::file).toList();

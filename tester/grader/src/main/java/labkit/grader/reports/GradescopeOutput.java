@@ -73,8 +73,9 @@ final class GradescopeOutput {
     data.put("submission", result.submissionHash());
     data.put("kit", result.kitHash());
     data.put("plan", result.plan().label());
-    data.put("key", result.keyHash());
+    data.put("key", result.keyHash()); // of the secret that determines the seeds
     data.put("isolation", result.isolation().name());
+    // Whether the tests still pass with each server in its own process.
     data.put("audit", result.audit().verdict().name());
     data.put("status", result.status().name());
     return data;

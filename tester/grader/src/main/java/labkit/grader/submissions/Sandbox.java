@@ -16,11 +16,12 @@ import labkit.KitJar;
 import labkit.grader.marks.Isolation;
 
 /**
- * Runs processes in isolation, one at a time. A process can read the JDK and the kit, and write to
- * its own folder. Sandboxes are independent of each other.
+ * Runs processes in isolation. A process can read the JDK and the kit, and write to its own folder.
+ * Sandboxes are independent of each other, but {@link #terminate} may kill every process in one.
  *
  * <p>A process's working directory mirrors the kit's folder, so relative paths work as they do
- * outside. Anything it writes under {@code target/} is discarded when it exits.
+ * outside. Anything it writes under {@code target/} is discarded when it exits. {@link None}
+ * provides none of this.
  */
 public abstract sealed class Sandbox implements AutoCloseable
     permits BubblewrapSandbox, OtherUserSandbox, Sandbox.None {
@@ -86,9 +87,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   /**
-   * Opens a sandbox and checks that it works.
-   *
-   * @throws MachineException if this machine does not support the isolation level
+   * Opens a sandbox; throws {@link MachineException} if this machine does not support the level.
    */
   public static Sandbox open(Isolation isolation) throws MachineException, IOException {
     return switch (isolation) {

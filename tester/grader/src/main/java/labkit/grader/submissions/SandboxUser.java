@@ -21,7 +21,7 @@ import labkit.grader.marks.Isolation;
  */
 final class SandboxUser implements AutoCloseable {
 
-  /** The first sandbox id. The sandbox ids lie outside the ranges that systemd assigns. */
+  /** The sandbox ids lie outside the ranges that systemd assigns. */
   private static final int FIRST_UID = 60_720;
 
   private static final int UID_COUNT = 400;
@@ -55,7 +55,10 @@ final class SandboxUser implements AutoCloseable {
     return (Integer) Files.getAttribute(path, "unix:uid");
   }
 
-  /** Reserves a free user id until it is closed or this process exits. Requires root. */
+  /**
+   * Reserves a free user id until it is closed or this process exits. Requires root. The isolation
+   * level is only for the error message.
+   */
   static SandboxUser acquire(Isolation isolation) throws MachineException, IOException {
     Files.createDirectories(
         LOCK_FOLDER,

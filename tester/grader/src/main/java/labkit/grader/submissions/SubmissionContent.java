@@ -56,8 +56,8 @@ final class SubmissionContent {
   private int entryCount;
 
   /** Messages list the labs' packages in the order of this set. */
-  SubmissionContent(Set<String> packages) {
-    this.labPackages = packages;
+  SubmissionContent(Set<String> labPackages) {
+    this.labPackages = labPackages;
   }
 
   /**
@@ -91,7 +91,7 @@ final class SubmissionContent {
 
   // ---- Adding
 
-  /** Adds a folder without following links. */
+  /** Adds a folder's files, with the prefix before each relative path. Does not follow links. */
   void addFolder(Path folder, String prefix) throws IOException {
     try (Stream<Path> files = Files.list(folder)) {
       for (Path file : files.toList()) {
@@ -109,11 +109,11 @@ final class SubmissionContent {
     }
   }
 
-  /** Adds an entry. The entry is opened only if it is a source or an archive. */
+  /** Adds an entry of a folder or archive, which is read only if it is a source or an archive. */
   void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     if (++entryCount > MAX_ENTRIES) {
-      throw tooManyEntries(MAX_ENTRIES);
+      throw tooManyFiles(MAX_ENTRIES);
     }
     boolean isSource = path.endsWith(".java");
     if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
@@ -144,7 +144,7 @@ final class SubmissionContent {
     }
   }
 
-  /** Whether the entry is named like a lab package, so that a link in its place gets refused. */
+  /** Whether the entry is named like a lab package, so that a link in its place is rejected. */
   private boolean isLabPackage(String path) {
     return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
@@ -152,7 +152,7 @@ final class SubmissionContent {
   private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     if (sources.size() >= MAX_SOURCES) {
-      throw tooManyEntries(MAX_SOURCES);
+      throw tooManyFiles(MAX_SOURCES);
     }
     if (sources.containsKey(path)) {
       throw new SubmissionRejectedException("contains " + quoted(path) + " twice");
@@ -181,7 +181,7 @@ final class SubmissionContent {
     }
   }
 
-  private static SubmissionRejectedException tooManyEntries(int max) {
+  private static SubmissionRejectedException tooManyFiles(int max) {
     return new SubmissionRejectedException(
         "has more than %d entries; submit only the source files".formatted(max));
   }
@@ -203,10 +203,7 @@ final class SubmissionContent {
     return this;
   }
 
-  /**
-   * Adds a nested archive's contents. If it is unreadable, the submission is not refused, because
-   * another archive may be fine.
-   */
+  /** An unreadable archive does not get the submission rejected, as another one may be fine. */
   private void open(String path, byte[] packed) {
     String prefix = path + "/";
     try {

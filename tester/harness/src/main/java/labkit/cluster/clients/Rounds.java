@@ -13,7 +13,7 @@ import labkit.cluster.TestRun;
  */
 public final class Rounds {
 
-  /** Half of the time limit. The rest is for the round in progress and the final checks. */
+  /** The other half of the time limit is for the round in progress and the final checks. */
   private static final Duration BUDGET = RunSettings.LIMIT.dividedBy(2);
 
   private Rounds() {}

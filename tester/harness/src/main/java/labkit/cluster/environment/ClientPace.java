@@ -21,14 +21,13 @@ public final class ClientPace {
   private long turnStartNanos = System.nanoTime();
   private int putsThisTurn;
 
-  /** Creates the pace for one of the given number of clients. */
-  public ClientPace(int clients) {
-    this(clients, PUTS_PER_SECOND);
+  public ClientPace(int clientCount) {
+    this(clientCount, PUTS_PER_SECOND);
   }
 
-  /** The same with a custom combined rate, for long-running tests. */
-  public ClientPace(int clients, int putsPerSecond) {
-    turnIntervalNanos = clients * PUTS_PER_TURN * TimeUnit.SECONDS.toNanos(1) / putsPerSecond;
+  /** For one of several clients with a custom combined rate, as in long-running tests. */
+  public ClientPace(int clientCount, int putsPerSecond) {
+    turnIntervalNanos = clientCount * PUTS_PER_TURN * TimeUnit.SECONDS.toNanos(1) / putsPerSecond;
   }
 
   /** Call before each Put. Sleeps if this turn's burst is used up. */

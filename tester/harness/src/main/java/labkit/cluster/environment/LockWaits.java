@@ -41,7 +41,6 @@ final class LockWaits {
     this.rpcs = rpcs;
   }
 
-  /** Builds the wait-for graph of the threads that are waiting without a timeout. */
   static WaitGraph<OwnedThread> graphOf(
       Collection<OwnedThread> threads, Optional<InFlightRpcs> rpcs) {
     LockWaits finder = new LockWaits(threads, rpcs);

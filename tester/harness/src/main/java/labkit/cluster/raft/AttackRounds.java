@@ -17,15 +17,13 @@ public class AttackRounds extends ClusterActions {
   static final Duration AGREEMENT_TIME = Duration.ofMillis(400);
   private static final Duration HEARTBEAT_INTERVAL = Duration.ofMillis(150);
 
-  public AttackRounds(AttackTarget target, Duration time) {
-    super(target, time);
+  public AttackRounds(AttackTarget target, Duration timeBudget) {
+    super(target, timeBudget);
   }
 
   /**
-   * Waits for a moment at which a crash may expose a bug, and runs the action then. By default,
-   * that is a random one of the server's next three saves or replies.
-   *
-   * @return whether the moment arrived; if not, the action was not called
+   * Waits for a moment at which a crash may expose a bug, by default one of the server's next three
+   * saves or replies, and runs the action then. Returns false, without running it, on a timeout.
    */
   boolean awaitCrashPoint(int server, Duration timeout, CrashPoints.Action action)
       throws InterruptedException {
@@ -50,7 +48,7 @@ public class AttackRounds extends ClusterActions {
 
   /**
    * Splits the others into halves that reach only this server, so that its vote decides the
-   * election. The server crashes after voting, and is then asked again.
+   * election. In most rounds, the server crashes and restarts meanwhile, and may vote again.
    */
   final void attackVote(int server) throws InterruptedException {
     int leader = awaitLeader();
@@ -164,11 +162,11 @@ public class AttackRounds extends ClusterActions {
     if (!makeLeader(server, others)) {
       return;
     }
-    int extraHolders = servers().size() / 2 - 1;
-    List<Integer> holders = new ArrayList<>(others.subList(0, extraHolders));
-    holders.add(server);
-    List<Integer> rest = others.subList(extraHolders, others.size());
-    servers().partition(holders, rest);
+    int minorityPeers = servers().size() / 2 - 1;
+    List<Integer> minority = new ArrayList<>(others.subList(0, minorityPeers));
+    minority.add(server);
+    List<Integer> rest = others.subList(minorityPeers, others.size());
+    servers().partition(minority, rest);
     submitInBackground(server, between(1, 4));
     int newLeader = awaitLeaderAmong(rest);
     submitAndWait(newLeader, between(1, 3), rest.size());

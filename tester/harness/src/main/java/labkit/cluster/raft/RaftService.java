@@ -33,16 +33,12 @@ final class RaftService {
   private final int me;
   private final AppliedLog appliedLog;
   private final RaftPeer raft;
-  private final Duration commandDelay;
+  private final Duration timePerCommand;
   private final ThreadOwner owner = ThreadOwner.current();
 
   private volatile int termOfSnapshot; // of the last one that Raft delivered; 0 if none
 
-  /**
-   * Starts a Raft peer and its service. Call this on one of the server's threads.
-   *
-   * @param commandDelay how long the service takes per command
-   */
+  /** Starts a Raft peer and its service. Call this on one of the server's threads. */
   RaftService(
       RaftPeer.Factory factory,
       List<ClientEnd> peers,
@@ -50,9 +46,9 @@ final class RaftService {
       Persister disk,
       AppliedLog appliedLog,
       SnapshotPlan plan,
-      Duration commandDelay) {
+      Duration timePerCommand) {
     this.me = me;
-    this.commandDelay = commandDelay;
+    this.timePerCommand = timePerCommand;
     this.appliedLog = appliedLog;
     appliedLog.onRestart(me);
     byte[] snapshot = disk.readSnapshot();
@@ -88,7 +84,7 @@ final class RaftService {
     }
   }
 
-  /** Takes a snapshot of everything applied so far, and returns its last index. */
+  /** Takes a snapshot of everything applied so far, and returns its last index (0 if none). */
   int takeSnapshot() {
     int index = appliedLog.lastApplied(me);
     if (index > 0) {
@@ -106,8 +102,8 @@ final class RaftService {
   private void apply(ApplyMsg message, SnapshotPlan plan) throws InterruptedException {
     switch (message) {
       case ApplyMsg.Command(Object command, int index) -> {
-        if (commandDelay.isPositive()) {
-          Thread.sleep(commandDelay);
+        if (timePerCommand.isPositive()) {
+          Thread.sleep(timePerCommand);
         }
         appliedLog.checkAndRecordCommand(owner, me, index, command);
         if (plan.isDue(me, index)) {

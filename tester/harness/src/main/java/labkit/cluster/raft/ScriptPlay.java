@@ -31,11 +31,7 @@ public final class ScriptPlay {
   @FunctionalInterface
   public interface Performer {
 
-    /**
-     * Performs a line's action, or checks its expectation.
-     *
-     * @return a description of what went wrong, which ends the test, or empty on success
-     */
+    /** Performs an action or checks a condition. Returns what went wrong; empty on success. */
     Optional<String> perform(Action action) throws InterruptedException;
   }
 
@@ -55,7 +51,6 @@ public final class ScriptPlay {
     this.script = script;
   }
 
-  /** Returns the current test's script, ready to run. */
   public static ScriptPlay current() {
     Optional<ScriptFile> file = TestRun.current().settings().script();
     if (file.isEmpty()) {
@@ -74,9 +69,8 @@ public final class ScriptPlay {
   }
 
   /**
-   * Runs all lines. A failed check ends the test.
-   *
-   * @param performer executes every action other than settings, timing and network actions
+   * Runs the lines, and stops at the first failure that the script does not tolerate. The performer
+   * gets every action other than settings, timing and network actions.
    */
   public void run(NetworkActions network, Performer performer) throws InterruptedException {
     Performer anyAction =
@@ -98,7 +92,7 @@ public final class ScriptPlay {
         failOrSkip(line, problem.get(), network, anyAction);
         return;
       }
-      problem.ifPresent(run::step);
+      problem.ifPresent(run::step); // records the tolerated problem as a test step
     }
     for (Line line : script.lines()) {
       if (!line.mayFail() && network.isPending(line.action())) {
@@ -192,7 +186,7 @@ public final class ScriptPlay {
       }
       run.prefixFailures("");
     }
-    // Marks the run as skipped.
+    // Reports count such a run as skipped.
     run.events().markNotApplicable("could not set up %s: %s".formatted(locationOf(line), problem));
   }
 

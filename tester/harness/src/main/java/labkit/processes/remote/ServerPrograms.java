@@ -63,12 +63,12 @@ public final class ServerPrograms {
     return proxy(factory, (_, method, arguments) -> start(factory, serialized, method, arguments));
   }
 
-  private static <F> F proxy(Class<F> contract, InvocationHandler handler) {
-    return contract.cast(
-        Proxy.newProxyInstance(contract.getClassLoader(), new Class<?>[] {contract}, handler));
+  private static <F> F proxy(Class<F> factory, InvocationHandler handler) {
+    return factory.cast(
+        Proxy.newProxyInstance(factory.getClassLoader(), new Class<?>[] {factory}, handler));
   }
 
-  /** Starts a process for the calling thread's server instance. */
+  /** Calls the factory's method in a separate process, for the calling thread's server. */
   private static Object start(
       Class<?> factory, byte[] serialized, Method method, Object @Nullable [] arguments)
       throws Throwable {
@@ -112,8 +112,8 @@ public final class ServerPrograms {
   // ---- Clients
 
   /**
-   * Returns a client factory: {@code local} itself, or one that uses separate processes if the
-   * servers do. {@link Which} says which servers and clerks get their own process.
+   * Returns {@code local}, unless the servers run in separate processes. Then the clients share one
+   * more process, or with {@link Which#ALL} get one each.
    */
   public static <F> F clients(Class<F> factory, F local) {
     if (mode().which() != Which.ALL) {
@@ -137,7 +137,7 @@ public final class ServerPrograms {
     RemoteNode node = new RemoteNode(run, name, NodePool.shared().take(), run::fail);
     run.atEnd(node::killProcess);
     node.awaitReady();
-    return node.load(factory, FROM_TEST_CLASS, List.of(), false);
+    return node.load(factory, FROM_TEST_CLASS, List.of(), /* shouldReportAppliedCommands= */ false);
   }
 
   /**

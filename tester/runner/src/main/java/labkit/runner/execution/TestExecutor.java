@@ -8,8 +8,8 @@ public interface TestExecutor {
   TestOutcome execute(String test, RunSettings settings);
 
   /**
-   * Whether the test runs one of the kit's scripts that lacks the line {@code skip if unreachable}.
-   * Such a test fails, rather than being skipped, if its scenario cannot be set up.
+   * Whether the test runs a bundled scenario script that lacks the line {@code skip if
+   * unreachable}. Such a test fails, rather than being skipped, if its scenario cannot be set up.
    */
   default boolean playsStrictScript(String test) {
     return false;

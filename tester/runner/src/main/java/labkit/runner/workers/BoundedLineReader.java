@@ -18,7 +18,7 @@ final class BoundedLineReader {
     this.maxBytes = maxBytes;
   }
 
-  /** The next line without its terminator; null at the end of the stream. */
+  /** The next line without its line feed; null at the end of the stream. */
   @Nullable String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(256);
     int read = in.read();

@@ -56,6 +56,7 @@ public final class InjectionList {
     }
   }
 
+  /** Parses a kind of fault or delay, such as {@code lost-reply}. */
   private static ChoiceKind parseKind(String word) {
     Map<String, ChoiceKind> kinds = new LinkedHashMap<>();
     for (ChoiceKind kind : ChoiceKind.values()) {

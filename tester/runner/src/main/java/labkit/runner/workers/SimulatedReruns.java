@@ -83,12 +83,12 @@ record SimulatedReruns(
    *
    * @return what the rerun threw, or {@code thrown} if the rerun diverged
    */
-  Throwable rerunWithTraces(TestOutcome first, Throwable thrown) {
+  Throwable rerunWithTraces(TestOutcome firstRun, Throwable thrown) {
     LatestRun before = LatestRun.save();
     Simulation.Outcome run =
         executor.rerun(task.test(), setup.settings(task, TraceLevel.FULL), options());
     Optional<Throwable> again = failureExtractor.apply(run);
-    if (Objects.equals(first.hash(), run.hash())) {
+    if (Objects.equals(firstRun.hash(), run.hash())) {
       return again.orElse(thrown);
     }
     before.restore();
@@ -113,12 +113,10 @@ record SimulatedReruns(
   }
 
   /**
-   * Reruns a test that passed despite a definite invariant violation, and injects a fault at the
-   * server at that moment. The test fails only if clients then see a wrong result, because a
-   * correct solution may work differently than the monitor expects.
-   *
-   * @param violations from {@link #attackableViolations}
-   * @return a note about the outcome
+   * Reruns a test that passed despite {@link #attackableViolations}, with a fault injected at the
+   * violating server at that moment, and returns a note about the outcome. The test fails only if
+   * safety is then visibly violated, because a correct solution may work differently than the
+   * monitor expects.
    */
   String attack(List<Violation> violations, TaskReport report) {
     LatestRun before = LatestRun.save();
@@ -144,8 +142,8 @@ record SimulatedReruns(
   }
 
   /**
-   * The attacks to try, starting with the first violation of each invariant. In a cluster with
-   * several Raft groups, only the first group's servers are attacked.
+   * The attacks to try, starting with the first violation of each invariant. The server crashes in
+   * one attack and keeps running in the next. Only the first Raft group's servers are attacked.
    */
   private static List<AttackPlan> attacks(List<Violation> violations) {
     Set<RuleId> seenRules = new HashSet<>();
@@ -157,7 +155,7 @@ record SimulatedReruns(
         .forEach(violation -> (seenRules.add(violation.rule()) ? first : later).add(violation));
     return Stream.concat(first.stream(), later.stream())
         .flatMap(violation ->
-            Stream.of(AttackPlan.Next.values()).map(next -> new AttackPlan(violation, next)))
+            Stream.of(AttackPlan.Next.values()).map(fate -> new AttackPlan(violation, fate)))
         .limit(MAX_ATTACKS)
         .toList();
   }
@@ -165,10 +163,10 @@ record SimulatedReruns(
   // ---- Minimization
 
   /** Finds the fewest injected faults and delays, or script lines, that still cause the failure. */
-  void minimize(Minimization search, TaskReport report) {
+  void minimize(Minimization effort, TaskReport report) {
     LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
-    if (search == Minimization.THOROUGH && script.isPresent()) {
+    if (effort == Minimization.THOROUGH && script.isPresent()) {
       new ScriptMinimizer(this::groupingKeyOf)
           .minimize(script.get())
           .map(lines -> new MinimizedFailure(lines, task.seed(), ""))
@@ -176,8 +174,9 @@ record SimulatedReruns(
       before.restore();
       return;
     }
-    Budget budget = search == Minimization.THOROUGH ? Budget.THOROUGH : Budget.QUICK;
+    Budget budget = effort == Minimization.THOROUGH ? Budget.THOROUGH : Budget.QUICK;
     FailureExplanation explanation = FailureMinimizer.minimize(this::rerun, task.seed(), budget);
+    // only() is the ONLY= value that limits the injected faults and delays; empty allows them all.
     boolean hasSimplerRun = !explanation.only().isEmpty() || explanation.seed() != task.seed();
     if (!hasSimplerRun) {
       before.restore();
@@ -185,7 +184,7 @@ record SimulatedReruns(
       return;
     }
     Optional<SimilarRun> similarRun = similarRun(explanation);
-    Optional<Throwable> thrown = rerunInFull(explanation.seed(), explanation.only());
+    Optional<Throwable> thrown = rerunWithFullTraces(explanation.seed(), explanation.only());
     if (thrown.isEmpty()) {
       before.restore();
       return;
@@ -199,7 +198,7 @@ record SimulatedReruns(
     report.setMinimized(describeMinimization(explanation), similarRun);
   }
 
-  /** Runs a script; empty if it passes. */
+  /** Runs a script, and returns a key that similar failures share; empty if it passes. */
   private Optional<String> groupingKeyOf(ScriptFile script) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), TraceLevel.MONITORS_ONLY).with(Optional.of(script));
@@ -207,7 +206,7 @@ record SimulatedReruns(
         .map(thrown -> LatestRun.describeFailure(thrown).groupingKey());
   }
 
-  private Optional<Throwable> rerunInFull(long seed, String onlyFaults) {
+  private Optional<Throwable> rerunWithFullTraces(long seed, String onlyFaults) {
     return failureOf(
         new RunSettings(seed, Set.of(), TraceLevel.FULL).with(setup.script(task.test())),
         onlyFaults.isEmpty()
@@ -226,7 +225,7 @@ record SimulatedReruns(
     List<Injection> allButLast =
         explanation.injections().subList(0, explanation.injections().size() - 1);
     String only = allButLast.isEmpty() ? InjectionList.NONE : InjectionList.format(allButLast);
-    return rerunInFull(explanation.seed(), only).isPresent()
+    return rerunWithFullTraces(explanation.seed(), only).isPresent()
         ? Optional.empty()
         : RecordedRun.latest()
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));

@@ -83,7 +83,7 @@ final class TaskReport {
     this.similarRun = similarRun;
   }
 
-  /** Also writes the timeline, if this kind of result gets one. */
+  /** Builds the result, and writes the timeline if the result gets one. */
   TaskResult result(TestOutcome outcome) {
     Kind kind = Kind.SKIPPED;
     Details details = Details.NONE;
@@ -134,9 +134,9 @@ final class TaskReport {
    * machine, whereas the timeline can take much longer.
    */
   List<String> immediateLines(Failure cause) {
-    SavedFailure original = saved;
-    if (original != null) {
-      return original.failure.linesWithSeed(task.seed());
+    SavedFailure known = saved;
+    if (known != null) {
+      return known.failure.linesWithSeed(task.seed());
     }
     if (cause.kind() != Failure.Kind.STOPPED) {
       return List.of();
@@ -168,10 +168,10 @@ final class TaskReport {
 
   /** The result of a stopped task, with the details of the saved failure if there is one. */
   TaskResult abort(Worker.Stop stop) {
-    SavedFailure original = saved;
-    if (original != null) {
-      original.run.restore();
-      return abortedResult(stop.reason(), Result.FAILED, original.failure, original.run.notes());
+    SavedFailure known = saved;
+    if (known != null) {
+      known.run.restore();
+      return abortedResult(stop.reason(), Result.FAILED, known.failure, known.run.notes());
     }
     Failure cause = describeStop(stop, toString());
     Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
@@ -197,12 +197,13 @@ final class TaskReport {
 
   // ---- Artifacts of the latest run
 
-  private List<String> serverStateLines(List<String> printed) {
+  private List<String> serverStateLines(List<String> failureLines) {
     return setup.traces() == TraceLevel.FULL
-        ? setup.artifacts().serverStateLines(printed.size())
+        ? setup.artifacts().serverStateLines(failureLines.size())
         : List.of();
   }
 
+  /** Writes the timeline, if this result gets one, and returns lines that say where it is. */
   private List<String> writeArtifacts(Result result, String reason, List<String> lines) {
     return setup.artifacts().write(summary(result, reason, lines, replay()), Optional.empty());
   }

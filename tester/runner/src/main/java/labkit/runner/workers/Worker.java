@@ -66,6 +66,7 @@ public final class Worker implements AutoCloseable {
   /** A line of JSON with at most one field set. With none, it asks for the initializer order. */
   record Request(@Nullable Task task, @Nullable Stop stop, @Nullable Switch switchTo) {}
 
+  /** See {@link #trySwitchTo}. */
   record Switch(WorkerSetup setup, List<String> freshOrder) {}
 
   record Stop(Failure reason, boolean wantsThreadDump) {}
@@ -76,7 +77,7 @@ public final class Worker implements AutoCloseable {
   private static final int MAX_STRAY_LINES = 5;
   private static final int MAX_STRAY_LINE_LENGTH = 400;
   private static final Duration NO_LIMIT = Duration.ofDays(365);
-  private static final Duration DEATH_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_STATUS_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
 
   /** The exit statuses after SIGHUP, SIGINT and SIGTERM, which reach the whole process group. */
@@ -110,10 +111,8 @@ public final class Worker implements AutoCloseable {
   private String activity = "";
 
   /**
-   * Waits until the worker is ready for a task.
-   *
-   * @param process a started process, with stderr redirected to stdout
-   * @param timeout how long the worker may be silent before it is killed
+   * Waits until the worker is ready for a task. The process must have stderr redirected to stdout,
+   * and is killed if it stays silent for longer than the timeout.
    */
   public Worker(Process process, WorkerSetup setup, Listener listener, Duration timeout)
       throws NotStartedException {
@@ -335,7 +334,7 @@ public final class Worker implements AutoCloseable {
 
   private int awaitExitStatus() {
     try {
-      if (!process.waitFor(DEATH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+      if (!process.waitFor(EXIT_STATUS_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
         process.destroyForcibly(); // it closed its output but kept running
       }
       return process.waitFor();
@@ -344,7 +343,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Closes the worker's input, which makes it exit, and waits for it. */
+  /** Closes the worker's input, which makes it exit, and waits up to a minute for that. */
   public void awaitExit() throws InterruptedException {
     try {
       process.getOutputStream().close();

@@ -8,9 +8,10 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Happens-before hooks around calls to concurrent maps: a put happens-before later gets of the same
- * key. {@code object} is the call's receiver, which may be a map, a view of one, or neither. The
- * map's own volatile fields are ignored, because some maps use plain reads and fences, and because
- * different keys must not synchronize with each other.
+ * key, so a write <em>releases</em> its key and a read <em>acquires</em> it. {@code object} is the
+ * call's receiver, which may be a map, a view of one, or neither. The map's own volatile fields are
+ * ignored, because some maps use plain reads and fences, and because different keys must not
+ * synchronize with each other.
  */
 public final class MapHooks {
 

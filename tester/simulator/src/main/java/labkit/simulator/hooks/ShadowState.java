@@ -20,7 +20,7 @@ final class ShadowState extends WeakReference<Object> {
   @Nullable String name;
 
   /**
-   * The backing collection, if the object is a view such as an iterator or key set. A strong
+   * The backing collection of a view, such as an iterator or key set; otherwise null. A strong
    * reference would keep collections in memory after the solution has dropped them.
    */
   private @Nullable WeakReference<Object> backing;
@@ -37,7 +37,6 @@ final class ShadowState extends WeakReference<Object> {
     super(object);
   }
 
-  /** Null if the object is not a view. */
   @Nullable Object backingCollection() {
     return backing == null ? null : backing.get();
   }

@@ -42,7 +42,6 @@ public final class CodeUnderTest {
     return loader != null && loader.getResource(internalName + ".class") == null;
   }
 
-  /** Whether a class was loaded from kit.jar. */
   public static boolean isInKit(@Nullable ProtectionDomain domain) {
     return location(domain).endsWith("/" + SolutionJars.KIT_JAR);
   }
@@ -115,7 +114,9 @@ public final class CodeUnderTest {
     }
   }
 
-  /** Whether this is a simulated kit class, whose methods are never preempted. */
+  /**
+   * Whether this is kit code that takes part in a run, such as the network. It is not preempted.
+   */
   static boolean isSimulatedKit(String internalName) {
     return CodeOrigin.ofInternalName(internalName) == CodeOrigin.SIMULATED_KIT;
   }

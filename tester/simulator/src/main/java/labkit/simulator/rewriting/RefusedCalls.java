@@ -73,7 +73,10 @@ final class RefusedCalls {
       java/lang/System load loadLibrary console getProperties
       """;
 
-  /** Calls whose results depend on the file system. Allowed in {@link Standalone} mode. */
+  /**
+   * Calls whose results depend on the file system. {@link Standalone} mode allows them. In that
+   * mode, the simulator runs any project's {@code @SimulatedTest} instead of a lab's test.
+   */
   private static final String FILE_READS =
       """
       java/io/File createTempFile deleteOnExit lastModified length exists canRead canWrite \
@@ -96,8 +99,8 @@ final class RefusedCalls {
       """;
 
   /**
-   * Standalone mode ({@code @SimulatedTest}) permits these classes, which ordinary libraries need.
-   * If one of them opens a socket, {@link MethodEntryPatch} still refuses that.
+   * Standalone mode also permits these classes and the management packages, which ordinary
+   * libraries need. If one of them opens a socket, {@link MethodEntryPatch} still refuses that.
    */
   private static final Set<String> PERMITTED_STANDALONE =
       CollectionMethods.setOfWords(
@@ -159,7 +162,7 @@ final class RefusedCalls {
         .findFirst();
   }
 
-  /** Scanner's constructors that open a file are refused, except in standalone mode. */
+  /** Whether this Scanner constructor opens a file, which only standalone mode allows. */
   static boolean isRefusedScannerConstructor(ClassDesc owner, MethodTypeDesc constructor) {
     return !Standalone.isOn()
         && owner.equals(SCANNER)

@@ -36,7 +36,7 @@ final class UserMethodInstrumenter implements CodeTransform {
   private final int freeSlot;
 
   private final boolean isStaticInitializer;
-  private AccessSite site;
+  private AccessSite site; // the current source line; register() gives it an ID for the hooks
 
   /** True in a constructor until it calls super(...) or this(...). */
   private boolean isBeforeSuperCall;
@@ -124,7 +124,9 @@ final class UserMethodInstrumenter implements CodeTransform {
             || type.model().superclass().filter(other::equals).isPresent());
   }
 
-  /** The body of a wrapper for a reference such as {@code list::add}; empty if none is needed. */
+  /**
+   * The bridge method's body for a reference such as {@code list::add}; empty if none is needed.
+   */
   private Optional<MethodReferenceRewriter.Body> hookedBody(DirectMethodHandleDesc method) {
     AccessSite here = site;
     return switch (method.kind()) {
