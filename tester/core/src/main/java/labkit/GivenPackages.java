@@ -26,9 +26,8 @@ public final class GivenPackages {
   }
 
   /**
-   * The given packages that a solution uses, with their jars.
-   *
-   * @param variables make variables; SOLUTION selects the solution, and RAFT overrides its Raft
+   * The given packages that the solution in the make variable SOLUTION uses, with their jars. If
+   * the variable RAFT is set, it replaces the given Raft.
    */
   public static Map<String, Path> usedBy(ProjectLayout project, Map<String, String> variables) {
     Path solution =

@@ -67,16 +67,16 @@ final class VoteRules {
     }
 
     private void recordVote(ServerFacts server, int term, int candidate) {
-      Vote before =
+      Vote earlier =
           votes.putIfAbsent(
               new ServerTerm(server.id, term), new Vote(candidate, server.incarnation()));
-      if (before != null && before.candidate != candidate) {
+      if (earlier != null && earlier.candidate != candidate) {
         ViolationKind kind =
-            before.incarnation == server.incarnation()
+            earlier.incarnation == server.incarnation()
                 ? ViolationKind.VOTED_TWICE
                 : ViolationKind.VOTED_TWICE_ACROSS_RESTART;
         reportViolation(server, kind, term)
-            .because("first for S%d, then for S%d", before.candidate, candidate);
+            .because("first for S%d, then for S%d", earlier.candidate, candidate);
       }
     }
   }
@@ -120,8 +120,8 @@ final class VoteRules {
   }
 
   /**
-   * {@code getState()} reports leadership only after a majority has voted (§5.2). Brief claims are
-   * missed, and {@link LeadersVotes} reports a server that also acts as leader.
+   * {@code getState()} reports leadership only after a majority has voted (§5.2). Misses brief
+   * claims, and leaves a server that also acts as leader to {@link LeadersVotes}.
    */
   static final class SaidToLead extends Monitor implements Listener.AnyEvent {
 
@@ -232,9 +232,9 @@ final class VoteRules {
       switch (event) {
         case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
         case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
-          ServerFacts known = facts.server(server);
-          if (known.isUp() && known.hasRestarted() && term < known.termBeforeRestart()) {
-            reportLostTerm(known, "getState() returns term " + term);
+          ServerFacts observed = facts.server(server);
+          if (observed.isUp() && observed.hasRestarted() && term < observed.termBeforeRestart()) {
+            reportLostTerm(observed, "getState() returns term " + term);
           }
         }
         default -> {}
@@ -296,8 +296,8 @@ final class VoteRules {
    * A server votes only for a candidate whose log is at least as up to date as its own (§5.4.1). A
    * repeated request gets the same vote, so the log at the time of the first request counts.
    *
-   * <p>Misses a bad vote if the voter's last entries are unknown, because it never sent them as
-   * leader or received them in unrecognized messages.
+   * <p>Misses a bad vote if the voter's last entries are unknown: it created them as leader but
+   * never sent them, or they reached it in an unrecognized message format.
    */
   static final class UpToDateVotes extends Monitor implements Listener.ReplySent {
 

@@ -136,6 +136,7 @@ final class PageBuilder {
         answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
   }
 
+  /** The items in the test's own lane: its actions and checks, and any failure or violation. */
   private static List<Check> testSteps(Timeline timeline) {
     List<Check> steps = new ArrayList<>();
     EventFormatter formatter = new EventFormatter(timeline);
@@ -159,9 +160,9 @@ final class PageBuilder {
               RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
           steps.add(failedStep(atMicros, ResultText.firstLine(why).orElse("failed") + counts, why));
         }
-        case Event.NotLinearizable illegal -> {
-          String proof = String.join("\n", illegal.explanation());
-          steps.add(failedStep(atMicros, ResultText.describeNotLinearizable(illegal), proof));
+        case Event.NotLinearizable verdict -> {
+          String proof = String.join("\n", verdict.explanation());
+          steps.add(failedStep(atMicros, ResultText.describeNotLinearizable(verdict), proof));
         }
         default -> {}
       }

@@ -46,11 +46,11 @@ final class PageFocus {
   private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
 
   /** If more operations are pending, their messages would overlap, so none are highlighted. */
-  private static final int MAX_PENDING = 2;
+  private static final int MAX_HIGHLIGHTED_CALLS = 2;
 
   private static final int MAX_LABEL_LENGTH = 80;
   private static final int ELECTIONS_SHOWN = 3;
-  private static final long UNKNOWN = -1;
+  private static final long NO_CAUSE = -1;
   private static final long NEAR_CAUSE_MICROS = 20_000;
 
   // The margin on each side of a range grows with its length, up to a limit.
@@ -66,11 +66,11 @@ final class PageFocus {
 
   private long fromMicros;
   private long toMicros;
-  private List<Integer> blockedCalls = List.of();
-  private long causeMicros = UNKNOWN;
-  private String sharedKey = "";
+  private List<Integer> blockedCalls = List.of(); // indexes of calls pending at the failure
+  private long causeMicros = NO_CAUSE;
+  private String sharedKey = ""; // the key of the non-linearizable calls, if they all use one
 
-  /** The highlighted RPCs. The page labels one that has an empty string with only its reply. */
+  /** The highlighted RPCs and their labels. An empty label makes the page show only the reply. */
   private final Map<RecordedRpc, String> rpcLabels = new LinkedHashMap<>();
 
   PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {
@@ -122,7 +122,7 @@ final class PageFocus {
 
   /** Whether this time is so close to the cause that the page must show every event there. */
   boolean isNearCause(long micros) {
-    return causeMicros != UNKNOWN && Math.abs(micros - causeMicros) <= NEAR_CAUSE_MICROS;
+    return causeMicros != NO_CAUSE && Math.abs(micros - causeMicros) <= NEAR_CAUSE_MICROS;
   }
 
   boolean isHighlighted(RecordedRpc rpc) {
@@ -171,9 +171,9 @@ final class PageFocus {
       }
     }
     // Include recent restarts, because a server may have lost state in one.
-    for (RecordedEvent start : problem.recentRestarts(timeline)) {
-      if (nanos - start.nanos() <= MAX_LEAD_UP_NANOS / 2) {
-        beginNanos = Math.min(beginNanos, start.nanos() - BEFORE_MESSAGE_NANOS);
+    for (RecordedEvent restart : problem.recentRestarts(timeline)) {
+      if (nanos - restart.nanos() <= MAX_LEAD_UP_NANOS / 2) {
+        beginNanos = Math.min(beginNanos, restart.nanos() - BEFORE_MESSAGE_NANOS);
       }
     }
     long afterNanos =
@@ -246,7 +246,7 @@ final class PageFocus {
     blockedCalls = timeline.recentPendingCalls(endNanos, failureNanos);
     for (int i : blockedCalls) {
       beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
-      if (blockedCalls.size() <= MAX_PENDING) {
+      if (blockedCalls.size() <= MAX_HIGHLIGHTED_CALLS) {
         requests.relevantRpcs(i).forEach(rpc -> rpcLabels.put(rpc, ""));
       }
     }
@@ -281,8 +281,8 @@ final class PageFocus {
     return firstNanos - (failureNanos - firstNanos) / 20; // with a 5% margin
   }
 
-  /** Sets the range, widening it to the minimum length if necessary. */
   private void setRange(long beginNanos, long endNanos) {
+    // Widen a range that is too short to read.
     long paddingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
     long firstNanos = Math.max(0, beginNanos - paddingNanos / 2);
     long lastNanos = Math.max(endNanos + paddingNanos / 2, firstNanos + MIN_RANGE_NANOS);

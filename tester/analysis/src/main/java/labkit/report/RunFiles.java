@@ -12,7 +12,7 @@ import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import org.apache.commons.lang3.StringUtils;
 
-/** Writes a run's timeline, text log, Perfetto trace and playground script. */
+/** Writes a run's HTML timeline, text log, Perfetto trace and a script that reproduces it. */
 public final class RunFiles {
 
   public static final Path FOLDER = ProjectLayout.CURRENT.target().resolve("timeline");
@@ -20,7 +20,7 @@ public final class RunFiles {
 
   private RunFiles() {}
 
-  /** The paths of the written files. There is no script if the run cannot be expressed as one. */
+  /** There is no script if the run cannot be expressed as one. */
   public record WrittenFiles(Path page, Path log, Path trace, Optional<Path> script) {}
 
   /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * A scenario script's comments, split into the captions that the HTML page shows in playback.
  *
- * @param question the opening comment, up to its first line that ends with a question mark
+ * @param question the opening comment, through its first line that ends with "?", if any
  * @param scenes the blocks of actions, which are separated by comments or blank lines
  * @param answer the closing comment
  */

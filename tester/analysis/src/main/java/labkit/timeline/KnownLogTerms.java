@@ -7,9 +7,9 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The terms of the entries in one server's log, as far as they can be inferred from what it sent as
- * leader, accepted as follower or received from clients. A segment is a series of entries with the
- * same term, and a gap is a segment whose term is unknown.
+ * The terms of the entries in one server's log, inferred from what it sent as leader, accepted as
+ * follower or received from clients. A segment is a series of entries with the same term, and a gap
+ * is a segment whose term is unknown.
  */
 final class KnownLogTerms {
 

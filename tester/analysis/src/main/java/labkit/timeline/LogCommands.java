@@ -45,7 +45,7 @@ public final class LogCommands {
 
   private final Map<Position, List<String>> labels = new LinkedHashMap<>();
   private final Set<EntryIdentity> seen = new HashSet<>();
-  private final Set<Integer> sentIndexes = new HashSet<>();
+  private final Set<Integer> indexesReadFromRpcs = new HashSet<>();
 
   /** Reads the commands of an AppendEntries. It parses the JSON only if an entry is new. */
   public void onSent(RecordedRpc rpc) {
@@ -62,7 +62,7 @@ public final class LogCommands {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
         if (i < entries.size()) {
           add(position, extractLabel(entries.get(i)));
-          sentIndexes.add(index);
+          indexesReadFromRpcs.add(index);
         }
       }
     }
@@ -75,7 +75,7 @@ public final class LogCommands {
 
   /** Records an applied command, unless a readable AppendEntries has carried its index. */
   public void onApplied(Event.Applied applied) {
-    if (!sentIndexes.contains(applied.index())) {
+    if (!indexesReadFromRpcs.contains(applied.index())) {
       add(
           new Position(applied.index(), UNKNOWN_TERM),
           EventFormatter.safeToString(applied.command()));
@@ -97,7 +97,7 @@ public final class LogCommands {
     }
   }
 
-  /** The elements of the message's entries array, up to any truncation. */
+  /** The objects in the first array that has any, which holds the entries. May be cut short. */
   private static List<JsonObject> entriesIn(MessageJson message) {
     List<JsonObject> entries = new ArrayList<>();
     try (JsonReader in = new JsonReader(new StringReader(message.text()))) {

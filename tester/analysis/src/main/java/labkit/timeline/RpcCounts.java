@@ -73,7 +73,7 @@ public final class RpcCounts {
 
   private static List<String> describeByKind(List<RecordedRpc> selected) {
     return largestGroupsFirst(selected, RpcCounts::kindLabel).stream()
-        .map(kind -> describeCount(kind, RpcCounts::kindLabel) + ": " + describeBusiestLinks(kind))
+        .map(group -> describeCount(group, RpcCounts::kindLabel) + ": " + describeLinks(group))
         .toList();
   }
 
@@ -81,7 +81,7 @@ public final class RpcCounts {
     return rpc.request().name() + (rpc.request().isHeartbeat() ? " (heartbeats)" : "");
   }
 
-  private static String describeBusiestLinks(List<RecordedRpc> selected) {
+  private static String describeLinks(List<RecordedRpc> selected) {
     Function<RecordedRpc, String> linkLabel = rpc -> rpc.sent().from() + "->S" + rpc.sent().to();
     List<List<RecordedRpc>> links = largestGroupsFirst(selected, linkLabel);
     return links.stream()

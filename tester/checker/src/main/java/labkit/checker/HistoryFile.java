@@ -154,11 +154,7 @@ public final class HistoryFile {
 
   // ---- Reading
 
-  /**
-   * Reads a history.
-   *
-   * @throws IOException if a line is invalid or contradicts another; the message names the line
-   */
+  /** Throws an exception that names the line if a line is invalid or contradicts another. */
   public static List<Operation<KvInput, KvOutput>> read(Path file) throws IOException {
     List<Line> lines = readLines(file);
     lines.sort(BY_SEQ);
@@ -201,7 +197,7 @@ public final class HistoryFile {
     return lines;
   }
 
-  /** Detects PowerShell's UTF-16 by its byte-order mark or by a zero byte next to the first "{". */
+  /** Detects UTF-16, which PowerShell writes, by a byte-order mark or an early zero byte. */
   private static Charset detectCharset(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       int first = in.read();

@@ -17,9 +17,8 @@ public final class HistoryFormatter {
     this.decimals = decimals;
   }
 
-  /** Creates a formatter with as many decimals as these operations need. */
   public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
-    // A stamp is the sequence number that uniquely identifies a call or return.
+    // A stamp (call() or end()) is the sequence number that identifies a call or return.
     Map<String, Long> stampByText = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {

@@ -35,7 +35,10 @@ final class VersionFacts {
     /** Of the operations whose replies prove that this version existed, the first to return. */
     @Nullable KeyOperation evidence;
 
-    /** Rejected Puts (even ErrMaybe) that require this version; see {@link #recordTimeBounds}. */
+    /**
+     * Puts that passed this version and got ErrVersion or ErrMaybe. One that was called after the
+     * version existed proves that the next version exists by the time it returns.
+     */
     final List<KeyOperation> rejectedPuts = new ArrayList<>();
 
     private Version(int number) {
@@ -83,7 +86,7 @@ final class VersionFacts {
       versions.add(new Version(number));
     }
     conflict = recordValuesUntilConflict();
-    operations.forEach(this::recordCreator);
+    operations.forEach(this::recordCandidatePut);
     Version last =
         versions.stream().filter(it -> it.firstCandidatePut == null).findFirst().orElseThrow();
     versions.subList(last.number, versions.size()).clear();
@@ -107,7 +110,6 @@ final class VersionFacts {
     return conflict.isEmpty() && CreationTimes.findContradiction(versions).isEmpty();
   }
 
-  /** Returns null if the number is outside the range of {@link #versions}. */
   private @Nullable Version version(long number) {
     return number >= 1 && number <= versions.size() ? versions.get((int) number - 1) : null;
   }
@@ -130,7 +132,7 @@ final class VersionFacts {
     return Optional.empty();
   }
 
-  /** Returns the conflict that the Get reveals, if any. */
+  /** Like {@link #recordPut}, returns the conflict that the operation reveals, if any. */
   private static @Nullable Proof recordGet(KeyOperation get, @Nullable Version version) {
     if (version == null) {
       return null;
@@ -143,7 +145,6 @@ final class VersionFacts {
     return findValueConflict(version);
   }
 
-  /** Returns the conflict that the successful Put reveals, if any. */
   private static @Nullable Proof recordPut(KeyOperation put, @Nullable Version version) {
     if (version == null) {
       return null;
@@ -171,10 +172,10 @@ final class VersionFacts {
   }
 
   /**
-   * If a successful Put created a version, no other Put did. Otherwise, any Put with an unknown
-   * outcome and the observed value could have created it.
+   * Records a Put that may have created a version; ignores other operations. If no successful Put
+   * created it, any Put with an unknown outcome and the observed value may have.
    */
-  private void recordCreator(KeyOperation put) {
+  private void recordCandidatePut(KeyOperation put) {
     Version next = version(put.version() + 1);
     if (next == null) {
       return;

@@ -40,8 +40,8 @@ final class ClassSignatures {
     switch (element) {
       // Drop these attributes, because adding a lambda changes them without changing any signature.
       case InnerClassesAttribute _, NestMembersAttribute _ -> {}
-      case FieldModel field when isHidden(field.flags()) -> {}
-      case MethodModel method when isHidden(method.flags()) -> {}
+      case FieldModel field when isPrivateOrSynthetic(field.flags()) -> {}
+      case MethodModel method when isPrivateOrSynthetic(method.flags()) -> {}
       case MethodModel method ->
           builder.transformMethod(
               method, MethodTransform.dropping(part -> part instanceof CodeModel));
@@ -49,7 +49,7 @@ final class ClassSignatures {
     }
   }
 
-  private static boolean isHidden(AccessFlags flags) {
+  private static boolean isPrivateOrSynthetic(AccessFlags flags) {
     return flags.has(AccessFlag.PRIVATE) || flags.has(AccessFlag.SYNTHETIC);
   }
 }

@@ -18,8 +18,8 @@ import javax.tools.Diagnostic;
 import labkit.CodeOrigin;
 
 /**
- * Checks the declarations and imports in a solution's files, regardless of the file names. A
- * declaration that would shadow one of the kit's classes becomes a compile error.
+ * Checks the declarations and imports in a solution's files, whatever the files are named.
+ * Shadowing a class or package of the kit, or importing Lombok, becomes a compile error.
  */
 final class DeclarationCheck implements TaskListener {
 

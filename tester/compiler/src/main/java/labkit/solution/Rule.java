@@ -142,7 +142,6 @@ public enum Rule {
     this.prefixes = prefixes.isEmpty() ? List.of() : List.of(prefixes.split("\\s+"));
   }
 
-  /** The rule that explains why a JDK name is not allowed. */
   static Rule forJdkName(String name) {
     Rule best = NOT_ALLOWLISTED;
     int longestMatch = 0;

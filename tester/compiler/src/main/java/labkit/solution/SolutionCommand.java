@@ -42,7 +42,7 @@ public final class SolutionCommand {
   private static void compileRaft(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
     if (request.raftJar().isPresent()) {
-      extractPackages(request, folder);
+      extractPrecompiled(request, folder);
     } else {
       Path raft = request.raft().orElse(request.solution());
       compile(SolutionSources.raftOnly(raft), request, folder, Compilation.FLAGS_FOR_HANDOUT);
@@ -77,7 +77,7 @@ public final class SolutionCommand {
       return;
     }
     Path allClasses = Files.createTempDirectory(folder, "solution-");
-    extractPackages(request, allClasses);
+    extractPrecompiled(request, allClasses);
     compile(SolutionSources.of(request), request, allClasses, Compilation.FLAGS_FOR_HANDOUT);
     for (String name : nonRaftPackages) {
       List<Path> omitted =
@@ -93,18 +93,16 @@ public final class SolutionCommand {
     }
   }
 
-  /**
-   * Compiles a whole solution, and checks that its labs' tests compile against it. Prints notes.
-   */
+  /** Compiles a whole solution, and checks that its labs' tests compile against it. */
   public static void compileAll(ProjectLayout project, Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(project, variables);
-    extractPackages(request, folder);
+    extractPrecompiled(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
     LabTestCheck.requireTestsCompile(folder, request);
   }
 
-  private static void extractPackages(BuildRequest request, Path folder)
+  private static void extractPrecompiled(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
     SolutionLibraries.extractPackages(request, folder.toAbsolutePath())
         .forEach(System.err::println);

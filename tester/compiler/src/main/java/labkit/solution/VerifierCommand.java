@@ -76,18 +76,14 @@ public final class VerifierCommand {
             .formatted(NOTE_PREFIX, first.location(), first.sourceName(), more));
   }
 
-  /**
-   * Prints the findings for a folder of classes, and returns whether it is accepted.
-   *
-   * @param allowed extra classes and members that this solution may use
-   */
-  public static boolean verify(ProjectLayout project, Path folder, Collection<String> allowed)
+  /** Prints the findings for a folder of classes, and returns whether the classes are accepted. */
+  public static boolean verify(ProjectLayout project, Path folder, Collection<String> extraAllowed)
       throws IOException {
     List<Finding> found = new ArrayList<>(Verifier.verify(AllowList.read(project), folder));
     found.addAll(SharedStatics.find(folder));
     boolean isRejected = false;
     for (Finding each : found.stream().sorted().toList()) {
-      if (isAllowedByPlan(allowed, each)) {
+      if (isAllowedByPlan(extraAllowed, each)) {
         System.out.println(
             NOTE_PREFIX + each.location() + ": the grading plan allows " + each.description());
       } else if (isHarmless(each)) {

@@ -6,7 +6,7 @@ import java.util.Arrays;
 /**
  * A message's JSON. The event log truncates long messages, so that a run fits in memory.
  *
- * @param bytes the JSON in UTF-8; must not be modified
+ * @param bytes the JSON in UTF-8, or only its start if truncated; must not be modified
  * @param size the size of the whole message in bytes
  */
 public record MessageJson(byte[] bytes, int size) {

@@ -14,7 +14,8 @@ import labkit.runner.UsageException;
 
 /**
  * The earlier grades in a results folder. All grades in a folder must share one plan, kit and seed
- * key, so these stay fixed when only some submissions are regraded, for example after an appeal.
+ * key (the secret from which seeds are derived), so these stay fixed when only some submissions are
+ * regraded, for example after an appeal.
  *
  * @param otherIds the submissions in the folder that are not being regraded
  */
@@ -62,7 +63,7 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
           "using %1$s instead of %2$s, because it was already used to grade %3$s; to change the plan for everyone, copy %2$s over %1$s"
               .formatted(resultsFolder.planFile(), requestedFile, describeOthers()));
     }
-    // Per-student allowances may change, because they affect nobody else's grade.
+    // The extra APIs allowed for one student may change, because they affect no other grade.
     return plan.withAllowancesOf(requested);
   }
 

@@ -55,9 +55,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final GradingSettings settings;
   private final Submission submission;
   private final GradingProgress progress;
-  private final int threads;
+  private final int gradingThreads;
   private final Path folder;
   private final GradingIdentity inputHashes;
+
+  /** The workers' shared cache of static initializer orders, by class path and test class. */
   private final Map<List<String>, List<String>> initializerOrders = new ConcurrentHashMap<>();
 
   private @Nullable JournalWriter journalWriter;
@@ -70,7 +72,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   SubmissionGrader(
       GradingSettings settings, Submission submission, GradingProgress progress, int threads) {
-    this.threads = threads;
+    this.gradingThreads = threads;
     this.settings = settings;
     this.progress = progress;
     this.submission = submission;
@@ -228,13 +230,13 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     leaveBatch(batch);
   }
 
-  /** A worker that starts now is likely to get its thread's share of the remaining runs. */
+  /** Chooses JIT settings for a new worker, which probably gets an even share of the runs left. */
   private synchronized Jit jitFor(SeedBatch batch) {
     long cost =
         Stream.concat(Stream.of(batch), waiting.stream())
             .mapToLong(it -> Jit.cost(it.test().seeds(), testClass(it)))
             .sum();
-    return Jit.forCost(Math.min(cost / threads, settings.plan().limits().runsPerWorker()));
+    return Jit.forCost(Math.min(cost / gradingThreads, settings.plan().limits().runsPerWorker()));
   }
 
   private synchronized Claims claims(SeedBatch batch) {
@@ -247,8 +249,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return next;
   }
 
-  // The seed numbers that are neither recorded nor claimed. A run in progress may yet trigger a
-  // stop rule and make them unnecessary. The caller holds the lock.
+  // The seed numbers that are neither recorded nor claimed. The plan's rules for stopping early may
+  // yet make them unnecessary. The caller holds the lock.
   private IntStream seedNumbersLeft(SeedBatch batch) {
     PlannedTest test = batch.test();
     OptionalInt first =
@@ -290,7 +292,6 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return settings.calculator().missingAudits(intake());
   }
 
-  /** Runs the remaining audits, retrying each one as necessary. */
   void runRemainingAudits(Auditor auditor) throws IOException, MachineException {
     for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
       String test = missing.getFirst();
@@ -299,11 +300,11 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   /**
-   * Audits a test once, and records only a pass, so that a failure is retried later. Returns
-   * whether it passed and no audits remain.
+   * Audits a test once. A failure is not recorded, so that the test is retried later. Returns
+   * whether the test passed and was the last one left to audit.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
-    Finding outcome = auditor.audit(settings.lab(test), test, classPaths(test), 1);
+    Finding outcome = auditor.audit(settings.lab(test), test, classPaths(test), /* attempts= */ 1);
     return outcome.hasPassed() && recordAudit(outcome);
   }
 
@@ -316,8 +317,8 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   /**
-   * Adds a test's outcome to the audit file, and returns whether no audits remain. The result is
-   * written first, because reading that file needs it.
+   * Adds a test's outcome to the audit file, and returns whether no audits remain. Also writes the
+   * result, whose hashes determine whether the stored audit file is still valid.
    */
   private synchronized boolean recordAudit(Finding outcome) throws IOException {
     settings.calculator().readAudit(writeResult()).withFinding(outcome).write(folder);

@@ -65,7 +65,7 @@ public final class HandoutCommand {
   private final Map<String, String> environment;
   private final LabPages pages;
 
-  private final Set<String> studentPackages;
+  private final Set<String> studentPackages; // the ones that students write
 
   /** Includes dependencies: Lab 4 also needs Raft and its tests. */
   private final Set<String> neededPackages;
@@ -237,8 +237,8 @@ public final class HandoutCommand {
 
   /** Leaves a file without placeholders untouched, because it may be binary. */
   private void fillPlaceholders(Path file, Map<String, String> replacements) throws IOException {
-    String bytes = Files.readString(folder.resolve(file), ISO_8859_1);
-    if (replacements.keySet().stream().anyMatch(bytes::contains)) {
+    String rawText = Files.readString(folder.resolve(file), ISO_8859_1);
+    if (replacements.keySet().stream().anyMatch(rawText::contains)) {
       String text = Files.readString(folder.resolve(file));
       for (Map.Entry<String, String> each : replacements.entrySet()) {
         text = text.replace(each.getKey(), each.getValue());
@@ -258,7 +258,7 @@ public final class HandoutCommand {
     }
   }
 
-  /** The contents of build/labs, without the labs that are left out. */
+  /** The contents of build/labs, with only the chosen labs and the labs that they need. */
   private String filteredLabList() throws IOException {
     Set<String> names =
         Lab.all(project).stream()

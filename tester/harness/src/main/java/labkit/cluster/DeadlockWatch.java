@@ -44,7 +44,7 @@ final class DeadlockWatch implements AutoCloseable {
   private void watch() {
     long progress = run.events().progressCount();
     int quietPeriods = 0;
-    List<RealTimeDeadlock> foundBefore = List.of();
+    List<RealTimeDeadlock> previouslyFound = List.of();
     try {
       while (!run.isDecided()) {
         Thread.sleep(PERIOD);
@@ -52,11 +52,11 @@ final class DeadlockWatch implements AutoCloseable {
         progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
         RealTimeDeadlock persistent =
-            RealTimeDeadlock.firstPersistent(foundBefore, found).orElse(null);
+            RealTimeDeadlock.firstPersistent(previouslyFound, found).orElse(null);
         if (persistent != null && isConfirmed(persistent, quietPeriods) && !run.isDecided()) {
           run.fail(new DeadlockError(message(persistent)));
         }
-        foundBefore = found;
+        previouslyFound = found;
       }
     } catch (InterruptedException _) {
       // The test is over.

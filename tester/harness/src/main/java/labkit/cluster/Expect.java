@@ -16,8 +16,8 @@ public final class Expect {
   }
 
   /**
-   * The same, for a limit on time, messages or space. This lets the failure report point to slow or
-   * wasteful code, which it otherwise never does.
+   * The same, for a limit on time, messages or space, as {@code limitKind} says. Only such a
+   * failure lets the report blame slow or wasteful code.
    */
   public static void expect(
       Harm limitKind, boolean holds, String message, @Nullable Object... args) {

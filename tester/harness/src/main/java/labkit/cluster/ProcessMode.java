@@ -6,7 +6,7 @@ import java.time.Duration;
  * Specifies what runs in separate processes.
  *
  * @param debugPort the port on which a debugger can attach to one server, or 0 for none
- * @param debugged the server to debug
+ * @param debugged the server to debug; ignored if there is no port
  */
 public record ProcessMode(Which which, int debugPort, int debugged) {
 
@@ -27,14 +27,13 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
     return new ProcessMode(which, 0, -1);
   }
 
-  /** Whether a debugger may attach to this server. */
   public boolean isDebugged(int server) {
     return debugPort > 0 && debugged == server;
   }
 
   /** Returns the given timeout, or a much longer one if a debugger may be attached. */
-  public Duration timeoutAllowingDebugger(Duration limit) {
-    return debugPort > 0 ? DEBUG_TIMEOUT : limit;
+  public Duration timeoutAllowingDebugger(Duration timeout) {
+    return debugPort > 0 ? DEBUG_TIMEOUT : timeout;
   }
 
   String encode() {

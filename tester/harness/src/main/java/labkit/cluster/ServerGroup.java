@@ -27,13 +27,12 @@ import raft.Persister;
 
 /**
  * The servers of one replicated service. A test can crash and restart them, and cut and heal the
- * links between them. Server i of group 0 has the network name {@code server-0-i}. The methods of
- * this class identify a server by its number within the group.
- *
- * <p>Threading: thread-safe; changes are made one at a time.
+ * links between them. Methods identify a server by its number i within the group; in group 0, its
+ * network name is {@code server-0-i}. Each restart makes a new server instance. Thread-safe.
  */
 public final class ServerGroup extends LinkedServers {
 
+  /** The two sides of a network partition. */
   public record Sides(List<Integer> majority, List<Integer> minority) {}
 
   private final ServerFactory factory;
@@ -63,11 +62,9 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls into a server's code on the test's behalf. Look up the server's objects inside {@code
-   * call}, because objects from an earlier incarnation may have crashed while holding a lock.
-   *
-   * @return the result, or empty if the server is not running, is paused, or crashes during the
-   *     call
+   * Calls into a server's code on the test's behalf. Returns empty if the server is not running, is
+   * paused, or crashes during the call. Look up the server's objects inside {@code call}, because
+   * an earlier instance may have crashed while holding a lock.
    */
   public <T> Optional<T> ask(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
@@ -75,9 +72,8 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls into a server's code on the current thread, even if the server has been killed.
-   *
-   * @return the result, or empty if the server ran in its own process, which has exited
+   * Calls into a server's code on the current thread, even if the server has been killed. Returns
+   * empty if the server ran in its own process, which has exited.
    */
   public static <T> Optional<T> askTheDead(Supplier<T> call) {
     try {
@@ -88,10 +84,8 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls into a server's code on the current thread, as its service would. Any threads that the
-   * code starts belong to that server.
-   *
-   * @return the call's result, even if the server has crashed
+   * Calls into a server's code on the current thread, as its service would, even if the server has
+   * crashed. Any threads that the code starts belong to the running instance, if there is one.
    */
   public <T> T callAsService(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
@@ -110,10 +104,10 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /** Starts a stopped server, but connects it only to the given servers. */
-  public synchronized void start(int server, Collection<Integer> others) {
+  public synchronized void start(int server, Collection<Integer> reachable) {
     ServerInstance instance = prepare(server);
     instance.start(factory);
-    connectStarted(instance, others);
+    connectStarted(instance, reachable);
   }
 
   /** Starts all servers. Separate processes are slow to start, so they start in parallel. */
@@ -167,7 +161,7 @@ public final class ServerGroup extends LinkedServers {
     return instance;
   }
 
-  private void connectStarted(ServerInstance instance, Collection<Integer> others) {
+  private void connectStarted(ServerInstance instance, Collection<Integer> reachable) {
     if (!hasPrintedProcessNote && hasProcesses() && instance.ownProcess() == null) {
       hasPrintedProcessNote = true;
       TestOutput.print(
@@ -176,7 +170,7 @@ public final class ServerGroup extends LinkedServers {
               .formatted(instance));
     }
     network.addServer(instance.toString(), instance.rpcServer);
-    connect(ServerId.numberOf(instance.server()), others);
+    connect(ServerId.numberOf(instance.server()), reachable);
     instance.runProgram(
         () -> run.forkTestThread("end of " + instance, () -> onProgramEnded(instance, true)));
   }
@@ -187,10 +181,8 @@ public final class ServerGroup extends LinkedServers {
   public record ProgramEnd(int server, boolean hasReturned) {}
 
   /**
-   * Waits for any server's program to end on its own. That server is then down and can be
-   * restarted.
-   *
-   * @return the next program end, each of which is reported once, or empty on timeout
+   * Waits for a server's program to end on its own, and reports each end once; empty on timeout.
+   * That server is then down and can be restarted.
    */
   public Optional<ProgramEnd> awaitProgramEnd(Duration timeout) throws InterruptedException {
     return Optional.ofNullable(programEnds.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
@@ -201,7 +193,8 @@ public final class ServerGroup extends LinkedServers {
     if (!(ThreadOwner.current() instanceof ServerInstance instance)) {
       throw new IllegalStateException("exit() must be called by a server's code, not by the test");
     }
-    run.forkTestThread("exit of " + instance, () -> onProgramEnded(instance, false));
+    run.forkTestThread(
+        "exit of " + instance, () -> onProgramEnded(instance, /* hasReturned= */ false));
     try {
       Thread.sleep(Duration.ofDays(1)); // until the crash stops or interrupts this thread
     } catch (InterruptedException _) {
@@ -258,6 +251,7 @@ public final class ServerGroup extends LinkedServers {
     crashAll();
   }
 
+  /** Stops a server if it is running, and returns a failure if its kill() hung or threw. */
   private Optional<CheckFailedError> stop(int server, StopMode mode, Event event) {
     ServerInstance instance = instances[server];
     if (instance == null) {
@@ -308,7 +302,7 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  /** The last index that a server's service has applied, including before a crash; 0 if none. */
+  /** The highest index that a server's service has applied, even before a crash; 0 if none. */
   public synchronized int applied(int server) {
     ServerInstance instance = instances[server];
     return instance == null

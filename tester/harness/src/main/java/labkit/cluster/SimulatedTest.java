@@ -7,16 +7,14 @@ import java.util.Optional;
 import labkit.Lab;
 import org.junit.jupiter.api.Test;
 
-/** Runs a test inside a simulation. It does not use JUnit, which is not simulated. */
+/** Runs a test inside a simulation, without JUnit's engine, which is not simulated. */
 public final class SimulatedTest {
 
   private SimulatedTest() {}
 
   /**
-   * Runs a test method, as {@link LabTest} does. A user's scenario script has no method of its own,
-   * so the class's TestScript method runs it.
-   *
-   * @throws Throwable the first failure
+   * Runs a test method and throws its first failure. A user's scenario script has no method of its
+   * own, so the one named {@link Lab#SCRIPT_METHOD} runs it.
    */
   public static void run(String className, String test, RunSettings settings) throws Throwable {
     Class<?> testClass = Class.forName(className);
@@ -54,9 +52,9 @@ public final class SimulatedTest {
     }
   }
 
-  private static void invoke(Method method, Object test) throws Throwable {
+  private static void invoke(Method method, Object instance) throws Throwable {
     try {
-      method.invoke(test);
+      method.invoke(instance);
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }

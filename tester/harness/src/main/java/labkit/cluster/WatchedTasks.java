@@ -95,7 +95,7 @@ public final class WatchedTasks {
     };
   }
 
-  /** Calls the default handler, at the start of a solution's ThreadGroup.uncaughtException. */
+  /** Calls the default handler. Inserted first in a ThreadGroup.uncaughtException override. */
   public static void uncaught(Thread thread, Throwable thrown) {
     UncaughtExceptionHandler defaultHandler = Thread.getDefaultUncaughtExceptionHandler();
     if (defaultHandler != null) {
@@ -103,10 +103,7 @@ public final class WatchedTasks {
     }
   }
 
-  /**
-   * Records a task's exception. A task that extends a JDK task class is not wrapped, so the kit
-   * inserts a call to this method into the task's own code.
-   */
+  /** Records the exception of a task that extends a JDK task class and so is not wrapped. */
   public static void thrown(Throwable thrown) {
     Origin.ofCaller(Task.ONCE).report(thrown);
   }

@@ -18,7 +18,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
-/** The OS process of a {@link Node}, which runs a server or clients. Thread-safe. */
+/**
+ * The OS process of a {@link Node}, which runs a server or clients. Messages (frames) travel over
+ * its stdin and stdout. Thread-safe.
+ */
 public final class NodeProcess {
 
   private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
@@ -31,7 +34,7 @@ public final class NodeProcess {
   private static final ExecutorService STARTER =
       Executors.newSingleThreadExecutor(unownedThreads("starts nodes"));
 
-  /** Runs the {@link #onExit} actions, with which the pool replaces nodes. */
+  /** Runs the {@link #onExit} actions, which replace exited nodes. */
   private static final ExecutorService REPLACER =
       Executors.newSingleThreadExecutor(unownedThreads("replaces nodes"));
 
@@ -92,10 +95,8 @@ public final class NodeProcess {
   }
 
   /**
-   * Starts using the node.
-   *
-   * @param onLine receives the lines that the node prints
-   * @param ifInputStalled runs if the node stops reading its frames
+   * Directs the lines that the node prints to {@code onLine}. {@code ifInputStalled} runs, and the
+   * frame is dropped, if the node has left too many frames unread.
    */
   public void open(Consumer<String> onLine, Runnable ifInputStalled) {
     lineReceiver = onLine;
@@ -172,7 +173,7 @@ public final class NodeProcess {
     return errorOutput.awaitLastLines();
   }
 
-  /** Releases the resources of a process. Call this after all its output has been read. */
+  /** Kills the process and closes its streams. Call this after all its frames have been read. */
   public void close() {
     writer.shutdownNow();
     if (isOpen) {

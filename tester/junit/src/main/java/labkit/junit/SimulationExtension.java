@@ -62,7 +62,7 @@ final class SimulationExtension implements InvocationInterceptor {
           "@SimulatedTest: seeds, seed and limitSeconds must be positive");
     }
     Optional<Long> seeds = number(test, "sim.seeds", Integer.MAX_VALUE, "a positive number");
-    // -Dsim.seeds asks for a sweep, so it cancels the annotation's single seed (0 means none).
+    // -Dsim.seeds asks for many seeds, so it cancels the annotation's one seed (0 means none).
     long defaultSeed = seeds.isPresent() ? 0 : settings.seed();
     long seed = number(test, "sim.seed", Long.MAX_VALUE, "a positive number").orElse(defaultSeed);
     Properties properties = new Properties(); // strings only, so that it can be serialized
@@ -96,10 +96,11 @@ final class SimulationExtension implements InvocationInterceptor {
     return Optional.of(0L); // any free port
   }
 
-  private static Optional<Long> number(ExtensionContext test, String key, long max, String what) {
+  private static Optional<Long> number(
+      ExtensionContext test, String key, long max, String expected) {
     Predicate<String> isValid =
         text -> text.matches("0*[1-9][0-9]{0,17}") && Long.parseLong(text) <= max;
-    return property(test, key, isValid, what).map(Long::valueOf);
+    return property(test, key, isValid, expected).map(Long::valueOf);
   }
 
   /** As in Maven, a property without a value is true. */

@@ -52,7 +52,7 @@ record Drafts(Path folder) {
           .limit(MAX_LISTED)
           .toList();
     } catch (IOException | UncheckedIOException _) {
-      return List.of(); // there are none yet
+      return List.of(); // usually because no draft has created the folder yet
     }
   }
 

@@ -36,13 +36,13 @@ final class PerRunReport extends Reporter {
           + " model; press Ctrl-C during a replay to see where your code spends its time";
 
   // Guarded by this.
-  private final Deque<String> buffered = new ArrayDeque<>();
+  private final Deque<String> bufferedLines = new ArrayDeque<>();
   private final FailureAbbreviator abbreviator = new FailureAbbreviator();
   private final Set<String> disabledTests = new HashSet<>();
   private @Nullable XmlReport xml;
   private @Nullable Run running;
   private long runningSinceNanos;
-  private double simulatedSeconds;
+  private double totalRunSeconds;
 
   PerRunReport(Flags flags, Console console) {
     super(flags, console);
@@ -67,7 +67,7 @@ final class PerRunReport extends Reporter {
     progressLine.clear();
     running = run;
     runningSinceNanos = sinceNanos;
-    buffered.clear();
+    bufferedLines.clear();
     console.testStarted(run.test());
     if (flags.verbose) {
       console.println("=== RUN   " + run.test());
@@ -84,10 +84,10 @@ final class PerRunReport extends Reporter {
       console.println(line);
       return;
     }
-    if (buffered.size() == MAX_BUFFERED_LINES) {
-      buffered.removeFirst();
+    if (bufferedLines.size() == MAX_BUFFERED_LINES) {
+      bufferedLines.removeFirst();
     }
-    buffered.addLast(line);
+    bufferedLines.addLast(line);
   }
 
   /** Shows progress, because simulating a test and analyzing its failure can take a long time. */
@@ -116,10 +116,7 @@ final class PerRunReport extends Reporter {
     runEnded(run, result, /* isInconclusive= */ false);
   }
 
-  /**
-   * A failure is inconclusive if the machine was overloaded. It still fails the command, but is not
-   * blamed on the solution.
-   */
+  /** An inconclusive failure, on an overloaded machine, counts but is not blamed on the code. */
   synchronized void runEnded(Run run, TaskResult result, boolean isInconclusive) {
     if (xml != null) {
       xml.setResult(run.test(), isInconclusive ? withOverloadNote(result) : result);
@@ -148,7 +145,7 @@ final class PerRunReport extends Reporter {
     boolean ranToCompletion = result.kind() != TaskResult.Kind.WORKER_EXITED;
     double seconds =
         ranToCompletion ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
-    simulatedSeconds += seconds;
+    totalRunSeconds += seconds;
     String verdict =
         switch (result.kind()) {
           case PASSED -> {
@@ -170,7 +167,7 @@ final class PerRunReport extends Reporter {
           }
           case FAILED, WORKER_EXITED -> {
             hasFailed = true;
-            buffered.forEach(console::println);
+            bufferedLines.forEach(console::println);
             (isInconclusive ? inconclusiveLines(endedRun, result) : failureLines(endedRun, result))
                 .forEach(console::println);
             yield "FAIL";
@@ -212,7 +209,7 @@ final class PerRunReport extends Reporter {
     if (!flags.json) {
       abbreviator.closingNote().forEach(console::println);
     }
-    printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
+    printResult(flags.sim ? totalRunSeconds : secondsSince(startNanos));
   }
 
   private List<String> inconclusiveLines(Run endedRun, TaskResult result) {
@@ -225,7 +222,7 @@ final class PerRunReport extends Reporter {
     return lines;
   }
 
-  /** With -json nothing is abbreviated, because a program reads the output. */
+  /** Abbreviates a repeated failure, except with -json, whose output a program reads. */
   private List<String> failureLines(Run endedRun, TaskResult result) {
     Failure failure = result.requireFailure();
     MinimizedFailure minimized = result.details().minimized();
@@ -271,7 +268,7 @@ final class PerRunReport extends Reporter {
         : List.of(replay, hunt);
   }
 
-  /** The replay command, restricted to the faults that the failure needs if those are known. */
+  /** Replays only the faults that the failure needs ({@code minimized.only()}), if known. */
   private String replay(Run endedRun, @Nullable MinimizedFailure minimized) {
     return minimized == null || minimized.only().isEmpty()
         ? commands.replay(endedRun.test(), endedRun.seed())

@@ -35,8 +35,7 @@ final class RunShutdown implements ExitDetector.Listener {
   private final AtomicBoolean isEnding = new AtomicBoolean();
   private final AtomicReference<@Nullable Stop> earlyStop = new AtomicReference<>();
 
-  /** Why the command was stopped early, and its exit status. */
-  private record Stop(Failure reason, int status) {}
+  private record Stop(Failure reason, int exitStatus) {}
 
   /** The {@code beforeExit} callback is skipped if a signal ends the run. */
   RunShutdown(Reporter reporter, Stopper stopper, Runnable beforeExit) {
@@ -71,7 +70,7 @@ final class RunShutdown implements ExitDetector.Listener {
     if (stopped != null && !reporter.hasFailed()) { // the stop came after the last test
       reporter.aborted(stopped.reason);
     }
-    return finish(stopped == null ? 0 : stopped.status);
+    return finish(stopped == null ? 0 : stopped.exitStatus);
   }
 
   // Only one thread gets past this; the others wait here until it ends the process.
@@ -95,12 +94,12 @@ final class RunShutdown implements ExitDetector.Listener {
     if (!earlyStop.compareAndSet(null, request)) {
       return;
     }
-    if (stopper.stop(request.reason, /* wantsThreadDump= */ request.status == EXIT_TIMEOUT)) {
+    if (stopper.stop(request.reason, /* wantsThreadDump= */ request.exitStatus == EXIT_TIMEOUT)) {
       ThreadUtils.sleepQuietly(REPORT_GRACE_PERIOD);
     }
     claimShutdown();
     reporter.aborted(request.reason);
-    Runtime.getRuntime().halt(finish(request.status));
+    Runtime.getRuntime().halt(finish(request.exitStatus));
   }
 
   /** Halts without waiting for the running test's report. */
@@ -110,7 +109,7 @@ final class RunShutdown implements ExitDetector.Listener {
       reporter.aborted(stopped.reason);
       reporter.commandEnded();
     }
-    Runtime.getRuntime().halt(stopped.status);
+    Runtime.getRuntime().halt(stopped.exitStatus);
   }
 
   @Override
@@ -118,7 +117,7 @@ final class RunShutdown implements ExitDetector.Listener {
     shuttingDown();
   }
 
-  /** The second Ctrl-C ends the process at once. */
+  /** A Ctrl-C ends the process at once if the command is already stopping. */
   @Override
   public void signalReceived(int status, String name) {
     Stop stopped = earlyStop.get();

@@ -19,7 +19,7 @@ import org.apache.commons.lang3.Strings;
 
 /**
  * One test's results across many seeds. Failures with similar messages are grouped into a "kind".
- * Guarded by its {@link SweepReport}.
+ * Guarded by the {@link SweepReport} that owns it.
  */
 final class TestTally {
 
@@ -28,7 +28,7 @@ final class TestTally {
 
   private static final int MAX_KINDS_SHOWN = 5;
   private static final int MAX_SEEDS_SHOWN = 5;
-  private static final int MAX_WARNINGS_SHOWN = 3;
+  private static final int MAX_MESSAGES_SHOWN = 3;
   private static final int MAX_WARNING_LENGTH = 160;
   private static final int MAX_NOTE_LENGTH = 240;
 
@@ -72,7 +72,7 @@ final class TestTally {
       Group group = groups.computeIfAbsent(key, _ -> new Group());
       group.count++;
       group.seeds.add(seed);
-      if (group.first() == seed) {
+      if (group.lowestSeed() == seed) {
         group.lines = lines;
       }
       if (group.seeds.size() > MAX_SEEDS_SHOWN) {
@@ -80,7 +80,7 @@ final class TestTally {
       }
     }
 
-    long first() {
+    long lowestSeed() {
       return seeds.first();
     }
 
@@ -88,17 +88,17 @@ final class TestTally {
     String summaryLine(String label, String message, int maxLength) {
       String several = count == 1 ? "" : count + " seeds, starting with ";
       return "    %s for %sseed %s: %s"
-          .formatted(label, several, first(), StringUtils.abbreviate(message, maxLength));
+          .formatted(label, several, lowestSeed(), StringUtils.abbreviate(message, maxLength));
     }
 
     String describe() {
       if (count == 1) {
-        return "seed " + first() + ": " + lines.getFirst();
+        return "seed " + lowestSeed() + ": " + lines.getFirst();
       }
       String more = seeds.stream().skip(1).map(String::valueOf).collect(Collectors.joining(", "));
       String end = count > seeds.size() ? ", ..." : "";
       return "seed %d (and %d more: %s%s): %s"
-          .formatted(first(), count - 1, more, end, lines.getFirst());
+          .formatted(lowestSeed(), count - 1, more, end, lines.getFirst());
     }
   }
 
@@ -157,8 +157,8 @@ final class TestTally {
     return passed == 0 ? "skip" : "pass";
   }
 
-  String summaryLine(int width) {
-    String name = StringUtils.rightPad(test.name(), width);
+  String summaryLine(int nameWidth) {
+    String name = StringUtils.rightPad(test.name(), nameWidth);
     if (test.disabledReason() != null) {
       return name + "  skipped: " + test.disabledReason();
     }
@@ -187,14 +187,14 @@ final class TestTally {
   List<String> failureLines(SuggestedCommands commands, int maxKinds) {
     List<Group> shown =
         failures.values().stream()
-            .sorted(Comparator.comparingLong(Group::first))
+            .sorted(Comparator.comparingLong(Group::lowestSeed))
             .limit(maxKinds)
             .toList();
     List<String> lines = new ArrayList<>();
     for (Group group : shown) {
       lines.add("    " + group.describe());
       group.lines.stream().skip(1).forEach(line -> lines.add("      " + line));
-      lines.add("      replay: " + commands.replay(test.name(), group.first()));
+      lines.add("      replay: " + commands.replay(test.name(), group.lowestSeed()));
     }
     if (failures.size() > shown.size()) {
       long others = failedSeeds - shown.stream().mapToLong(group -> group.count).sum();
@@ -204,7 +204,7 @@ final class TestTally {
         .filter(group -> group.count == failedSeeds)
         .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE_PREFIX))
         .sorted()
-        .limit(MAX_WARNINGS_SHOWN)
+        .limit(MAX_MESSAGES_SHOWN)
         .map(note -> StringUtils.abbreviate(note, MAX_NOTE_LENGTH))
         .forEach(note -> lines.add("    note in every failing seed: " + note));
     return lines;
@@ -213,8 +213,8 @@ final class TestTally {
   /** Why the test did not apply to some seeds, the earliest seeds first. */
   List<String> skipLines() {
     return skipReasons.values().stream()
-        .sorted(Comparator.comparingLong(Group::first))
-        .limit(MAX_WARNINGS_SHOWN)
+        .sorted(Comparator.comparingLong(Group::lowestSeed))
+        .limit(MAX_MESSAGES_SHOWN)
         .map(group -> group.summaryLine("skipped", group.lines.getFirst(), MAX_NOTE_LENGTH))
         .toList();
   }
@@ -225,16 +225,16 @@ final class TestTally {
     warnings.values().stream()
         .sorted(
             Comparator.<Group>comparingLong(group -> -group.count)
-                .thenComparingLong(Group::first)
+                .thenComparingLong(Group::lowestSeed)
                 .thenComparing(group -> group.lines.getFirst()))
-        .limit(MAX_WARNINGS_SHOWN)
+        .limit(MAX_MESSAGES_SHOWN)
         .forEach(group -> {
           String line = group.lines.getFirst();
           String label = line.startsWith(NOTE_PREFIX) ? "note" : "warning";
           String message = Strings.CS.removeStart(line, NOTE_PREFIX);
           lines.add(group.summaryLine(label, message, MAX_WARNING_LENGTH));
         });
-    if (warnings.size() > MAX_WARNINGS_SHOWN) {
+    if (warnings.size() > MAX_MESSAGES_SHOWN) {
       lines.add("    and other warnings");
     }
     return lines;

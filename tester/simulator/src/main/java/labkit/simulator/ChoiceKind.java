@@ -3,8 +3,8 @@ package labkit.simulator;
 import java.util.Locale;
 
 /**
- * What one of a run's {@link Choices} decides. Its value is drawn from the seed, but minimizing a
- * failure may reset it to its default. For a fault, the default is that it does not happen.
+ * The kinds of random decisions ({@link Choices}) in a run. Each value is drawn from the seed, but
+ * minimizing a failure may reset it to its default. For a fault, that means it does not happen.
  */
 public enum ChoiceKind {
   /** A runnable thread jumps the run queue. Default: it joins the back. */
@@ -30,7 +30,7 @@ public enum ChoiceKind {
   UNREACHABLE(Unit.MILLIS),
   /** How long a disk write takes. Default: the mean. */
   DISK_TIME(Unit.NANOS),
-  /** A fault: how much longer than its {@link #DISK_TIME} one write takes. */
+  /** How much longer than its {@link #DISK_TIME} an unusually slow write takes. */
   SLOW_WRITE(Unit.MILLIS),
   /** All of a server's threads pause. */
   PAUSE(Unit.MILLIS),

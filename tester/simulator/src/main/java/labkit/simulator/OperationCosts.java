@@ -11,6 +11,7 @@ final class OperationCosts {
 
   static final int CLOCK_READ_NANOS = 25;
 
+  /** A message's typical latency divided by its shortest possible one. */
   static final int TYPICAL_TO_MIN_LATENCY_RATIO = 3;
 
   // The range of times for a write of up to SMALL_WRITE_BYTES to a fast disk.

@@ -28,8 +28,7 @@ final class Scheduler {
   final Timers timers = new Timers(this);
   final RunQueue queue;
 
-  /** Stands in for a thread when a random decision is made while none is running. */
-  private final Chooser idleChooser =
+  private final Chooser placeholderChooser =
       new Chooser(0) {
         @Override
         public String displayName() {
@@ -40,7 +39,7 @@ final class Scheduler {
   private final JvmMonitors jvmMonitors;
   private long testDurationNanos; // zero until the test has ended
 
-  // Read by the watchdog.
+  // Volatile because the watchdog thread, which detects hung runs, reads it.
   private volatile @Nullable SimulatedThread running;
 
   Scheduler(long seed, SimulationOptions options, RunLog log) {
@@ -110,10 +109,10 @@ final class Scheduler {
   /** On whose behalf random decisions are made: the running thread, or else a placeholder. */
   Chooser chooser() {
     SimulatedThread thread = running;
-    return thread == null ? idleChooser : thread;
+    return thread == null ? placeholderChooser : thread;
   }
 
-  /** Reads the running thread's possibly skewed clock, and tells its polling detector. */
+  /** Reads the running thread's possibly skewed clock. The read counts as a sign of polling. */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {

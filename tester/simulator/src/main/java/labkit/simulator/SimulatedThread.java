@@ -29,7 +29,7 @@ final class SimulatedThread extends RunQueue.Entry
   private final Scheduler scheduler;
   private final Thread thread;
 
-  /** The thread's position in start order, from 1. Stable across runs of a seed. */
+  /** The thread's position in start order, from 1. The same in every run of a seed. */
   private final int number;
 
   /** The platform thread that this virtual thread runs in place of, if any. */
@@ -38,7 +38,7 @@ final class SimulatedThread extends RunQueue.Entry
   /** The simulated machine that the thread runs on; null for one of the test's own threads. */
   @Nullable SimulatedHost host;
 
-  final KitCalls kitCalls;
+  final KitCalls kitCalls; // its calls to the network, ApplyChannel and Persister
   final HeldLocks heldLocks = new HeldLocks(this);
   final PollingDetector polling = new PollingDetector();
 
@@ -49,7 +49,7 @@ final class SimulatedThread extends RunQueue.Entry
   private long lastRanNanos;
 
   /** Created by the first {@link #join}. */
-  private @Nullable CountDownLatch terminated;
+  private @Nullable CountDownLatch terminationLatch;
 
   private @Nullable Runnable continuation;
   private boolean isTakingStackTrace;
@@ -76,9 +76,8 @@ final class SimulatedThread extends RunQueue.Entry
   }
 
   /**
-   * Called by the JDK when the thread has yielded or become runnable.
-   *
-   * <p>Threading: the scheduler's thread, or a JVM thread after a real monitor is released.
+   * Called by the JDK when the thread has yielded or become runnable. Runs on the scheduler's
+   * thread, or on a JVM thread after a real monitor is released.
    */
   @Override
   public void execute(Runnable newContinuation) {
@@ -119,11 +118,11 @@ final class SimulatedThread extends RunQueue.Entry
   /** Blocks the running thread until this one ends. A timeout of zero means forever. */
   void join(long millis) throws InterruptedException {
     if (thread.isAlive()) {
-      terminated = terminated == null ? new CountDownLatch(1) : terminated;
+      terminationLatch = terminationLatch == null ? new CountDownLatch(1) : terminationLatch;
       if (millis == 0) {
-        terminated.await();
+        terminationLatch.await();
       } else {
-        boolean _ = terminated.await(millis, TimeUnit.MILLISECONDS);
+        boolean _ = terminationLatch.await(millis, TimeUnit.MILLISECONDS);
       }
     }
     RaceDetector.onJoin(raceState);
@@ -140,8 +139,8 @@ final class SimulatedThread extends RunQueue.Entry
     if (raceState != null && thread.getState() == Thread.State.TERMINATED) {
       RaceDetector.onThreadEnd(raceState);
     }
-    if (terminated != null && !thread.isAlive()) {
-      terminated.countDown();
+    if (terminationLatch != null && !thread.isAlive()) {
+      terminationLatch.countDown();
     }
     lastRanNanos = scheduler.timers.nowNanos();
   }
@@ -198,7 +197,7 @@ final class SimulatedThread extends RunQueue.Entry
     }
   }
 
-  /** Lets the schedule decide whether to preempt the thread here, and returns whether it did. */
+  /** Yields if the schedule preempts the thread here, and returns whether the schedule did. */
   boolean tryPreempt() {
     if (InitializerHooks.initializerDepth() > 0) {
       return false;
@@ -235,7 +234,6 @@ final class SimulatedThread extends RunQueue.Entry
     return thread.getState() == Thread.State.RUNNABLE && !polling.isInBusyLoop();
   }
 
-  /** The thread's innermost source location in user code. */
   String userCodeLocation() {
     return UserCode.innermostLine(stackTrace()).orElse("its entry point");
   }
@@ -280,6 +278,7 @@ final class SimulatedThread extends RunQueue.Entry
     return kitCalls.currentRpc();
   }
 
+  /** False once the thread has ended or its machine has crashed. */
   boolean isAlive() {
     return thread.isAlive() && (host == null || !host.isCrashed());
   }

@@ -41,7 +41,7 @@ final class SimulatedThreads {
     }
   }
 
-  /** Keeps repeated scans of all threads fast. */
+  /** Removes the threads that have ended or crashed, so that scans of all threads stay fast. */
   void removeEnded() {
     all.removeIf(thread -> !thread.isAlive());
   }

@@ -37,6 +37,7 @@ public final class AppliedOperations extends Monitor
 
   private record SuspectReply(long eventNumber, String operation, Evidence evidence) {}
 
+  // Whether any applied entry has a Get or a Put, respectively.
   boolean hasGets;
   boolean hasPuts;
 
@@ -58,7 +59,7 @@ public final class AppliedOperations extends Monitor
       if (entryResults.isEmpty()) {
         firstUnrecognizedEventNumber = Math.min(firstUnrecognizedEventNumber, facts.eventNumber());
       }
-      // An entry with both a Get and a Put need not be a batch: the Put may be a placeholder.
+      // Skip an entry that also has a Get: its Put may be an unused field rather than batched.
       if (index < firstDataIndex
           && entryResults.contains(KvModelState.OK)
           && command.operations().stream().allMatch(KvOperation::isPut)) {
@@ -132,6 +133,7 @@ public final class AppliedOperations extends Monitor
         && !hasStoredDataAt(index);
   }
 
+  /** Records that a server rejected a Put that succeeds in the log. */
   void markWronglyRejected(KvOperation put) {
     executedPuts.remove(put.describe());
   }
@@ -154,7 +156,7 @@ public final class AppliedOperations extends Monitor
   }
 
   /** Whether the Put succeeds in the log, and no server has wrongly rejected it. */
-  boolean isExecuted(String put) {
-    return knowsAllPuts() && executedPuts.contains(put);
+  boolean isExecuted(String putDescription) {
+    return knowsAllPuts() && executedPuts.contains(putDescription);
   }
 }

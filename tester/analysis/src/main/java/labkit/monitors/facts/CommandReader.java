@@ -28,10 +28,7 @@ public final class CommandReader {
   /** The fields to read for each class, or empty if the class is unreadable. */
   private final Map<Class<?>, Optional<List<Field>>> fieldsByClass = new HashMap<>();
 
-  /**
-   * Formats a command so that equal commands match even across processes. Returns empty if the
-   * command is unreadable.
-   */
+  /** A text that is the same for equal commands, even across processes; empty if unreadable. */
   public Optional<String> text(@Nullable Object command) {
     return Optional.of(read(command)).filter(LogCommand::isReadable).map(LogCommand::text);
   }
@@ -40,7 +37,7 @@ public final class CommandReader {
     Reader reader = new Reader();
     try {
       String text = reader.text(command, MAX_DEPTH);
-      return new LogCommand(text, reader.types, reader.operations);
+      return new LogCommand(text, reader.classNames, reader.operations);
     } catch (UnreadableException | IllegalAccessException _) {
       return UNREADABLE;
     }
@@ -56,7 +53,7 @@ public final class CommandReader {
 
   private final class Reader {
 
-    final Set<String> types = new HashSet<>(4);
+    final Set<String> classNames = new HashSet<>(4);
     final List<KvOperation> operations = new ArrayList<>(1);
 
     String text(@Nullable Object object, int depthLeft)
@@ -124,7 +121,7 @@ public final class CommandReader {
               .computeIfAbsent(object.getClass(), CommandReader::fieldsOf)
               .orElseThrow(UnreadableException::new);
       String name = object.getClass().getSimpleName();
-      types.add(name);
+      classNames.add(name);
       StringBuilder text = new StringBuilder(name).append('[');
       for (Field field : fields) {
         text.append(text.charAt(text.length() - 1) == '[' ? "" : ", ")
@@ -161,7 +158,10 @@ public final class CommandReader {
     return object.getClass().getName().startsWith("java.");
   }
 
-  /** Includes inherited fields. Empty if the class is or extends an inaccessible JDK class. */
+  /**
+   * The non-transient instance fields, including inherited ones. Empty if they are inaccessible, or
+   * if the class is or extends a JDK class other than Object or Record.
+   */
   private static Optional<List<Field>> fieldsOf(Class<?> type) {
     List<Field> all = new ArrayList<>();
     try {

@@ -4,9 +4,9 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The entries that are certainly committed: a majority has them, up to an entry of the leader's
- * term (§5.4.2), or a leader sent them as committed (leaderCommit) and had grounds to: the replies
- * that it received, or commits that it learned of earlier as a follower.
+ * The entries that are certainly committed. Either a majority has the leader's log up to an entry
+ * of the leader's term (§5.4.2), or a leader sent them as committed (leaderCommit), justified by
+ * the replies that it received or by commits that it learned of as a follower.
  */
 public final class CommittedEntries {
 
@@ -15,6 +15,7 @@ public final class CommittedEntries {
 
   private Committer[] committers = new Committer[64];
 
+  /** A leader at the time of a commit. Its incarnation increases with each restart. */
   private record Committer(ServerFacts leader, int incarnation, int term) {}
 
   /** Records that the leader has committed its log through {@code upTo}. */

@@ -16,7 +16,7 @@ public record KvOperation(boolean isPut, String key, String value, long version)
     return new KvOperation(true, key, value, version);
   }
 
-  /** Parses a client's request, or returns empty if it is neither a Get nor a Put. */
+  /** Parses a client's request; empty unless it is a Get or a Put with the standard fields. */
   public static Optional<KvOperation> of(Event.Sent request) {
     boolean isPut = request.method().endsWith(".put");
     if (!isPut && !request.method().endsWith(".get")) {
@@ -28,7 +28,7 @@ public record KvOperation(boolean isPut, String key, String value, long version)
       return key.map(KvOperation::get);
     }
     String value = fields.text("value").orElse("");
-    long version = fields.largeNumber("version");
+    long version = fields.largeNumber("version"); // negative if missing
     return version < 0 ? Optional.empty() : key.map(name -> put(name, value, version));
   }
 

@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code OUT/ID/audit.json}: the outcome of the audit, which detects shared memory by rerunning
- * tests with each server and clerk (client) in a separate process. Failure reasons vary from run to
- * run, so they are kept here and not in the result.
+ * {@code audit.json} in a submission's result folder: the outcome of the audit, which detects
+ * shared memory by rerunning tests with each server and clerk (client) in a separate process.
+ * Failure reasons vary from run to run, so they are kept here and not in the result.
  *
  * @param isolation how strictly the student's code was sandboxed from the machine
  */

@@ -22,9 +22,9 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that JSON has exactly a record's fields, with the right types. Only {@code @Nullable}
- * fields may be missing. Gson alone would read a missing field as null or 0 and ignore unknown
- * ones.
+ * Checks that JSON has exactly a record's fields, with the right types and no negative integers.
+ * Only {@code @Nullable} fields may be missing. Gson alone would read a missing field as null or 0
+ * and ignore unknown ones.
  */
 final class JsonShape {
 
@@ -147,6 +147,7 @@ final class JsonShape {
         && Double.isFinite(primitive.getAsDouble());
   }
 
+  /** Requires a nonnegative {@code min}. */
   static boolean isIntegerInRange(JsonElement json, long min, long max) {
     try {
       long value = isNumber(json) ? new BigDecimal(json.getAsString()).longValueExact() : -1;

@@ -11,7 +11,7 @@ import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code OUT/ID/result.json}: one submission's result. Everything but its {@link Cost} is
+ * {@code result.json} in a submission's result folder. Everything but its {@link Cost} is
  * determined by the files, the grading plan, the kit and the seed key.
  *
  * @param id the submission's id, which is also its folder name
@@ -107,7 +107,6 @@ public record SubmissionResult(
     return isOutdated() ? this : copyWith(status, newWhy, points, audit, cost, true);
   }
 
-  /** Whether this grade was computed with an earlier plan. */
   public boolean isOutdated() {
     return status == Status.GRADED && Boolean.TRUE.equals(outdated);
   }
@@ -147,11 +146,7 @@ public record SubmissionResult(
     }
   }
 
-  /**
-   * The score for one part of a lab, such as 4A.
-   *
-   * @param why explains the score to the student; empty if it needs no explanation
-   */
+  /** The score for a lab part, such as 4A. {@code why} explains it, or is empty if it is clear. */
   public record PartResult(
       String name, double points, @SerializedName("of") double maxPoints, String why) {
 
@@ -174,9 +169,7 @@ public record SubmissionResult(
 
   /**
    * Whether tests still pass with each server in a separate process, where servers cannot share
-   * memory.
-   *
-   * @param tests the tests that failed
+   * memory. {@code tests} lists the ones that failed.
    */
   public record Audit(Verdict verdict, List<String> tests) {
 

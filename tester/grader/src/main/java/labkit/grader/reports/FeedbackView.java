@@ -25,7 +25,7 @@ import org.apache.commons.lang3.Strings;
  */
 public final class FeedbackView {
 
-  /** Wording in results from earlier releases. It is replaced, as it implies that a test failed. */
+  /** Old wording in stored results. It is replaced because it implies that a test failed. */
   private static final Pattern LEGACY_WORDING =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
 
@@ -92,8 +92,8 @@ public final class FeedbackView {
 
   /** Empty if the submission's tests did not all run. */
   public List<PartScore> parts() {
-    boolean hasRun = result.status() == Status.GRADED || result.status() == Status.REVIEW;
-    return hasRun ? result.parts().stream().map(this::partScore).toList() : List.of();
+    boolean hasFinishedRuns = result.status() == Status.GRADED || result.status() == Status.REVIEW;
+    return hasFinishedRuns ? result.parts().stream().map(this::partScore).toList() : List.of();
   }
 
   private PartScore partScore(PartResult part) {
@@ -139,6 +139,7 @@ public final class FeedbackView {
    * @param part the earliest part in which the bug shows
    * @param violation the first invariant violation; empty if none was detected
    * @param suspected whether the violation is only suspicious, rather than certainly a bug
+   * @param runs how many runs failed because of it
    * @param replay the command that reproduces the failure; empty if it is known only for a secret
    *     seed
    */

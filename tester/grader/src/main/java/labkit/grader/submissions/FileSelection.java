@@ -39,7 +39,7 @@ final class FileSelection {
     this.content = content.openNestedArchives();
   }
 
-  /** Throws if there are no files to grade, or if it is ambiguous which ones count. */
+  /** Throws if there is nothing or too much to grade, or if it is ambiguous which files count. */
   Submission toSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
     SortedMap<String, SourceFile> files = new SourceRoots(content, notes).selectFiles();
     notes.addAll(content.problems());
@@ -54,7 +54,7 @@ final class FileSelection {
       }
     });
     addNote(unused, "ignored these files, because no lab package refers to them");
-    checkLimits();
+    checkSelection();
     return new Submission(id, name, origin, selected, rejectionReasons, notes);
   }
 
@@ -67,7 +67,7 @@ final class FileSelection {
             .map(Path::of)
             .toList();
     Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(candidates, file -> text(files, file)));
-    copies.addAll(candidates.stream().filter(this::isKitFileInGradedPackage).toList());
+    copies.addAll(candidates.stream().filter(this::isKitFileInLabPackage).toList());
     for (Path copy : copies) {
       // A contract is an interface or message type that the kit provides.
       if (KitFiles.isEditedContract(copy, text(files, copy))) {
@@ -79,8 +79,8 @@ final class FileSelection {
         edited, "ignored your changes to these files, because grading uses the kit's originals");
   }
 
-  /** In other packages, a file with a kit file's path may be the student's own, so it is kept. */
-  private boolean isKitFileInGradedPackage(Path file) {
+  /** Only in a lab's package does the path alone prove that a file is a copy of the kit's. */
+  private boolean isKitFileInLabPackage(Path file) {
     return content.labPackages().contains(file.getName(0).toString()) && KitFiles.isKitFile(file);
   }
 
@@ -94,7 +94,6 @@ final class FileSelection {
     }
   }
 
-  /** The labs' packages and their dependencies. */
   private Set<String> neededPackages(SortedMap<String, SourceFile> files) {
     Map<String, List<byte[]>> byPackage = new HashMap<>();
     files.forEach((path, file) ->
@@ -134,7 +133,7 @@ final class FileSelection {
     rejectionReasons.add(SubmissionNames.quoted(path) + ": " + why);
   }
 
-  private void checkLimits() throws SubmissionRejectedException {
+  private void checkSelection() throws SubmissionRejectedException {
     if (selected.size() > MAX_FILES) {
       throw new SubmissionRejectedException("has more than " + MAX_FILES + " source files");
     }

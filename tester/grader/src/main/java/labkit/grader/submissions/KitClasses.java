@@ -25,8 +25,8 @@ import labkit.solution.KitFiles;
 import labkit.solution.TaskInstrumenter;
 
 /**
- * The kit and the labs' compiled tests, which every submission runs against. The tests are compiled
- * once, against the reference solution.
+ * The labs' compiled tests, which every submission runs against. They are compiled once per version
+ * of the kit ({@link #hash}), against the reference solution.
  */
 public final class KitClasses {
 
@@ -114,10 +114,7 @@ public final class KitClasses {
         List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
   }
 
-  /**
-   * A worker's class path for each Raft implementation (the student's or the kit's); empty if the
-   * submission is not compiled.
-   */
+  /** A worker's class path for each Raft (the student's or the kit's); empty if not compiled. */
   public Map<RaftImplementation, String> classPaths(
       Path submissionFolder, Set<RaftImplementation> rafts) {
     Map<RaftImplementation, String> classPaths = new EnumMap<>(RaftImplementation.class);
@@ -145,10 +142,7 @@ public final class KitClasses {
     return folder.resolve(TEST_SOURCES);
   }
 
-  /**
-   * Adds the reference solution's version of each package that students received precompiled,
-   * unless the submission has its own.
-   */
+  /** Adds the reference's version of each given (precompiled) package that a submission lacks. */
   public Submission addGivenPackages(Submission submission, Collection<String> given) {
     List<String> missing = given.stream().filter(name -> !submission.hasPackage(name)).toList();
     return submission.isRefused() ? submission : withReferencePackages(submission, missing);

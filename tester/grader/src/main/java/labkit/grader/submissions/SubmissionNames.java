@@ -15,10 +15,7 @@ final class SubmissionNames {
   private static final Pattern VALID_ID =
       Pattern.compile("[A-Za-z0-9_](?:[A-Za-z0-9._+@,-]{0,98}[A-Za-z0-9_+@,-])?");
 
-  /**
-   * An id must not look like one of the grader's own files, which sit next to the submissions'
-   * result folders.
-   */
+  /** Matches the grader's own files, which sit next to the result folders named after the ids. */
   private static final Pattern RESERVED_NAME =
       Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)", Pattern.CASE_INSENSITIVE);
 
@@ -47,8 +44,8 @@ final class SubmissionNames {
   }
 
   /** Disambiguates an id that two students would otherwise share. */
-  static String distinctId(String id, String key) {
-    return id + "-" + hash(key);
+  static String distinctId(String id, String studentKey) {
+    return id + "-" + hash(studentKey);
   }
 
   /**
@@ -131,9 +128,9 @@ final class SubmissionNames {
         .limit(MAX_SHOWN_LENGTH)
         .forEach(c -> {
           int type = Character.getType(c);
-          boolean isShown =
+          boolean isPrintable =
               type != Character.CONTROL && type != Character.FORMAT && type != Character.SURROGATE;
-          line.append(isShown ? Character.toString(c) : "\\u%04x".formatted(c));
+          line.append(isPrintable ? Character.toString(c) : "\\u%04x".formatted(c));
         });
     return line.append(name.length() > MAX_SHOWN_LENGTH ? "...\"" : "\"").toString();
   }

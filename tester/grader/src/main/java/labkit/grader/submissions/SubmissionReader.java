@@ -62,7 +62,7 @@ final class SubmissionReader {
     }
   }
 
-  /** Groups the entries by student. A student keeps an id for which {@code hasResults} is true. */
+  /** Groups the entries by student. {@code hasResults} tells whether an id has stored results. */
   SubmissionReader(SubmissionsFolder submissions, Predicate<String> hasResults) {
     this.hasResults = hasResults;
     boolean isCanvas = submissions.isCanvasExport();
@@ -83,7 +83,7 @@ final class SubmissionReader {
     ids()
         .forEach((student, id) -> {
           List<Upload> uploads = Objects.requireNonNull(byStudent.get(student));
-          all.add(lastAttempt(id, uploads, packages).withStudents(uploads.getFirst().students()));
+          all.add(chooseAttempt(id, uploads, packages).withStudents(uploads.getFirst().students()));
         });
     all.sort(Comparator.comparing(Submission::id));
     return List.copyOf(all);
@@ -126,8 +126,8 @@ final class SubmissionReader {
   }
 
   /**
-   * Maps each student to an id. If results are stored under the id that an older release derived (a
-   * legacy id), the student keeps that id.
+   * Maps each student to an id. A student whose only results are stored under the id that an older
+   * release derived (a legacy id) keeps that id.
    */
   Map<String, String> ids() {
     Map<String, String> preferredIds = new HashMap<>();
@@ -176,7 +176,7 @@ final class SubmissionReader {
   // ---- Attempts
 
   /** The latest usable attempt, or the latest one if none is usable. */
-  private static Submission lastAttempt(String id, List<Upload> uploads, Set<String> packages) {
+  private static Submission chooseAttempt(String id, List<Upload> uploads, Set<String> packages) {
     SortedMap<String, List<Upload>> byAttempt = new TreeMap<>();
     for (Upload each : uploads.stream().filter(Upload::isStudentFile).toList()) {
       byAttempt.computeIfAbsent(each.rawName().attempt(), _ -> new ArrayList<>()).add(each);
@@ -189,21 +189,21 @@ final class SubmissionReader {
       return refused(id, textEntry.name().name(), textEntry.entry.origin(), why);
     }
     List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values()); // newest first
-    List<Submission> read = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
+    List<Submission> parsed = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
     Submission chosen =
-        read.stream().filter(each -> !each.isRefused()).findFirst().orElse(read.getFirst());
+        parsed.stream().filter(each -> !each.isRefused()).findFirst().orElse(parsed.getFirst());
     // The choice needs no note if all attempts have the same files.
-    if (read.stream().map(Submission::hash).distinct().count() < 2) {
+    if (parsed.stream().map(Submission::hash).distinct().count() < 2) {
       return chosen;
     }
-    int index = read.indexOf(chosen);
+    int index = parsed.indexOf(chosen);
     String fileNames =
         SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
     return chosen.withNote(
         index == 0
-            ? "there are %d attempts; grading the latest, %s".formatted(read.size(), fileNames)
+            ? "there are %d attempts; grading the latest, %s".formatted(parsed.size(), fileNames)
             : "grading an earlier attempt, %s, because the last of the %d attempts cannot be used: %s"
-                .formatted(fileNames, read.size(), read.getFirst().refusals().getFirst()));
+                .formatted(fileNames, parsed.size(), parsed.getFirst().refusals().getFirst()));
   }
 
   private static Submission readAttempt(String id, List<Upload> uploads, Set<String> packages) {

@@ -26,7 +26,7 @@ public final class PlannedLosses implements RequestRelay {
   private static final Duration MAX_SEND_DELAY = Duration.ofSeconds(1);
 
   private final ClientConnections connections;
-  private final RelaySteps steps = new RelaySteps();
+  private final RelaySteps steps = new RelaySteps(); // runs actions in order, on test threads
 
   // Guarded by this.
   private final Deque<Loss> remainingLosses = new ArrayDeque<>();
@@ -105,7 +105,7 @@ public final class PlannedLosses implements RequestRelay {
     return repliesReceived();
   }
 
-  /** The server that sent the client's most recent reply. */
+  /** The server that sent the client's most recent reply; empty before the first. */
   public synchronized String lastAnswered() {
     return lastAnswered;
   }

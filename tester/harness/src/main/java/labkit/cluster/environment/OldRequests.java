@@ -11,17 +11,16 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * The most recent requests to a test's servers. A network may deliver a request late or twice, and
- * a test uses these requests to make that happen at a bad moment.
+ * The most recent requests to a test's servers, which the test redelivers at a bad moment, as a
+ * network that delays or duplicates them might. Thread-safe.
  *
  * <p>A request becomes old only once it has been answered or lost. If a copy overtook the original,
- * the original would run second and the caller would get that reply, which no clerk can handle.
- *
- * <p>Threading: thread-safe.
+ * the original would run second and the caller would get that reply, which no clerk (client) can
+ * handle.
  */
 public final class OldRequests {
 
-  /** The oldest requests are evicted first, since servers reject their stale terms anyway. */
+  /** Limits each list. The oldest requests are evicted, as servers reject their terms anyway. */
   private static final int CAPACITY = 300;
 
   /** A request, with the name of the network endpoint from which it was sent. */
@@ -40,15 +39,15 @@ public final class OldRequests {
     isRecording = true;
   }
 
-  public synchronized void onSent(long rpc, OldRequest request) {
+  public synchronized void onSent(long rpcId, OldRequest request) {
     if (isRecording) {
-      inFlight.put(rpc, request);
+      inFlight.put(rpcId, request);
     }
   }
 
   /** Marks a request as answered or lost, which makes it eligible for redelivery. */
-  public synchronized void onSettled(long rpc) {
-    OldRequest old = inFlight.remove(rpc);
+  public synchronized void onSettled(long rpcId) {
+    OldRequest old = inFlight.remove(rpcId);
     if (old == null) {
       return;
     }

@@ -27,16 +27,16 @@ public final class ClientActions<S extends RecordedStore> {
   private static final Optional<String> NO_ERROR = Optional.empty();
 
   private final TestRun run;
-  private final Supplier<S> clerks;
+  private final Supplier<S> clerkFactory;
   private final List<Client<S>> clients = new ArrayList<>();
 
-  /** {@code clerks} creates the next client's clerk, starting with client 0's. */
-  public ClientActions(TestRun run, Supplier<S> clerks) {
+  /** {@code clerkFactory} creates the next client's clerk, starting with client 0's. */
+  public ClientActions(TestRun run, Supplier<S> clerkFactory) {
     this.run = run;
-    this.clerks = clerks;
+    this.clerkFactory = clerkFactory;
   }
 
-  /** A queued operation: its description, and the call that returns its result. */
+  /** A queued operation. {@code call} performs it and returns the value or the error's name. */
   private record Request(String what, Supplier<String> call) {}
 
   private static final class Client<S> {
@@ -59,7 +59,7 @@ public final class ClientActions<S extends RecordedStore> {
       requests.add(request);
     }
 
-    /** Runs until the test ends. */
+    /** Never returns normally: it runs until the test ends. */
     S runRequests() throws InterruptedException {
       while (true) {
         String result = requests.take().call.get();
@@ -92,7 +92,7 @@ public final class ClientActions<S extends RecordedStore> {
   /** Returns a client, first starting it and all lower-numbered ones if necessary. */
   private Client<S> client(int number) {
     while (clients.size() <= number) {
-      Client<S> client = new Client<>(clerks.get());
+      Client<S> client = new Client<>(clerkFactory.get());
       clients.add(client);
       var _ = run.fork("client-" + (clients.size() - 1), client::runRequests);
     }

@@ -10,12 +10,13 @@ import raft.RaftState;
 /**
  * Makes a chosen server the next candidate or the leader, whatever random timeouts the solution
  * picks. It advances that server's clock until the server requests votes. The other clocks are left
- * alone, so the other servers notice nothing and terms stay low.
+ * alone, so no other server times out because of this, and terms stay low.
  */
 final class Election {
 
-  private static final Optional<String> DONE = Optional.empty(); // no error message
+  private static final Optional<String> NO_ERROR = Optional.empty();
 
+  /** Each step advances the server's clock by this much and then sleeps. */
   private static final Duration CLOCK_STEP = Duration.ofMillis(10);
 
   /** How long a quick step sleeps: so briefly that almost no time passes for the others. */
@@ -40,7 +41,7 @@ final class Election {
   /** Longer than it takes to collect votes, but shorter than any election timeout. */
   private static final Duration VOTE_WAIT = Duration.ofMillis(50);
 
-  private static final Duration POLL = Duration.ofMillis(1);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(1);
   private static final Duration ELECT_TIMEOUT = Duration.ofSeconds(5);
 
   /**
@@ -52,10 +53,9 @@ final class Election {
 
   private final RaftGroup group;
   private final NetworkActions network;
-  private final int serverId;
+  private final int serverId; // unique across groups; see ServerId
   private final int numberInGroup;
 
-  /** Prepares an election for the server with this {@link ServerId}. */
   Election(RaftGroup group, NetworkActions network, int serverId) {
     this.group = group;
     this.network = network;
@@ -80,7 +80,7 @@ final class Election {
       return Optional.of("S%d is already the leader".formatted(serverId));
     }
     int term = term();
-    AtomicInteger voteRequests = network.countVoteRequestsOf(serverId, term);
+    AtomicInteger newVoteRequests = network.countVoteRequestsOf(serverId, term);
     for (int step = 1; step <= MAX_STEPS; step++) {
       group.servers().hasten(numberInGroup, CLOCK_STEP); // advances its clock
       boolean isQuick =
@@ -88,9 +88,9 @@ final class Election {
       Thread.sleep(isQuick ? QUICK_STEP_SLEEP : SLOW_STEP_SLEEP);
       // Also check the term, since some solutions' messages are unrecognizable, and the role, since
       // an election that was already under way may have succeeded.
-      if (voteRequests.get() > 0
+      if (newVoteRequests.get() > 0
           || (step % CHECK_TERM_EVERY == 0 && (term() > term || isLeader()))) {
-        return DONE;
+        return NO_ERROR;
       }
     }
     return Optional.of(
@@ -121,7 +121,7 @@ final class Election {
         elections++;
         awaitVotes();
       }
-      return DONE;
+      return NO_ERROR;
     } finally {
       network.stopSilencing();
     }
@@ -133,17 +133,17 @@ final class Election {
    */
   private void awaitVotes() throws InterruptedException {
     int term = term();
-    AtomicInteger voteRequests = network.countVoteRequestsOf(serverId, term);
+    AtomicInteger newVoteRequests = network.countVoteRequestsOf(serverId, term);
     long deadline = System.nanoTime() + voteWaitNanos();
     while (System.nanoTime() < deadline && !isLeader()) {
-      if (voteRequests.get() > 0) {
+      if (newVoteRequests.get() > 0) {
         term = term();
-        voteRequests = network.countVoteRequestsOf(serverId, term);
+        newVoteRequests = network.countVoteRequestsOf(serverId, term);
         deadline = System.nanoTime() + voteWaitNanos();
       } else if (term() > term) {
         return;
       }
-      Thread.sleep(POLL);
+      Thread.sleep(POLL_INTERVAL);
     }
   }
 

@@ -50,14 +50,17 @@ public final class ForgetfulService {
   private void applyAll(RaftPeer raft, ApplyChannel channel) {
     try {
       while (applyIfPresent(raft, channel.receive())) {
-        // until the channel is closed
+        // The condition does the work.
       }
     } catch (InterruptedException _) {
       // The server has crashed.
     }
   }
 
-  /** A separate method, so that no local variable retains a command while the service waits. */
+  /**
+   * Returns false if the channel is closed. This is a separate method so that no local variable
+   * retains a command while the service waits.
+   */
   private boolean applyIfPresent(RaftPeer raft, Optional<ApplyMsg> next) {
     if (next.isPresent() && next.get() instanceof Command(Object command, int index)) {
       appliedCommands.add(index, command);
@@ -72,7 +75,7 @@ public final class ForgetfulService {
     cluster.end();
   }
 
-  /** Offers the numbered command to every server. Only the leader accepts it. */
+  /** Offers the string "command N" to every server. Only a leader accepts it. */
   public void start(int number) {
     for (int server : cluster.servers().all()) {
       cluster.servers().ask(server, () -> rafts.get(server).start("command " + number));

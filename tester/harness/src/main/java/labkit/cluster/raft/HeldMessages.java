@@ -9,11 +9,7 @@ import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labrpc.RpcFault;
 
-/**
- * The messages that a scenario script holds in the network, to deliver them at a bad moment.
- *
- * <p>Threading: any thread.
- */
+/** Messages that a scenario script holds back, to deliver them at a bad moment. Thread-safe. */
 final class HeldMessages {
 
   /** Longer than any test. */
@@ -37,7 +33,7 @@ final class HeldMessages {
     heldCopies.add(request);
   }
 
-  /** Describes the first reply that should be held but has not been sent yet. */
+  /** Describes the first request whose reply is to be held, if its server has yet to reply. */
   Optional<String> describeMissingReply() {
     return withHeldReply.stream()
         .filter(request -> !cluster.network().isReplyHeld(request.rpc()))

@@ -129,10 +129,8 @@ abstract class RaftServers {
   }
 
   /**
-   * Makes a server's service take a snapshot of everything that it has applied.
-   *
-   * @return the snapshot's last index; 0 if nothing was applied, and empty if the server is not
-   *     running
+   * Makes a server's service snapshot everything that it has applied. Returns the snapshot's last
+   * index (0 if nothing was applied), or empty if the server is not running.
    */
   public Optional<Integer> takeSnapshot(int server) {
     return servers().ask(server, () -> services.get(server).takeSnapshot());
@@ -206,12 +204,12 @@ abstract class RaftServers {
           result.index(),
           Plurals.of(appliedLog.submittedCount(), "command was", "commands were"));
     }
-    int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
-    if (first != server) {
+    int knownLeader = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
+    if (knownLeader != server) {
       throw CheckFailedError.unsafe(
           "start() on server %d accepted a command as the leader of term %d, but"
               + " server %d had already done so in that term",
-          server, result.term(), first);
+          server, result.term(), knownLeader);
     }
     run().events().add(new Event.Accepted(server, result.index(), result.term()));
     return result;
@@ -239,12 +237,12 @@ abstract class RaftServers {
         .toList();
   }
 
-  /** Kills a Raft peer a second time, and checks that it rejects commands: it cannot apply any. */
+  /** Kills a killed peer again, and checks that it rejects commands, which it could not apply. */
   public void checkRefusesAfterKill(int server) {
     // These calls reach even a killed server, and return empty if its process has already exited.
     ServerGroup.askTheDead(() -> {
       raft(server).kill();
-      return server;
+      return server; // unused, but the call must return a value
     });
     if (ServerGroup.askTheDead(() -> raft(server).start("too late"))
         .filter(StartResult::isLeader)

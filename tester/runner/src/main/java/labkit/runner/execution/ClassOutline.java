@@ -23,6 +23,7 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * The declarations in one class from which {@link TestFinder} derives its tests.
  *
  * @param <C> how classes are identified: as a loaded class, or by their source file
+ * @param supertypes the direct ones, except those in the JDK
  * @param included the test classes that run with it, named by {@code @LabTest(with = ...)}
  * @param nested its {@code @Nested} classes
  * @param methods in source order

@@ -38,7 +38,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private final SimulationOptions options;
   private final Runs runsPerSeed;
 
-  /** Held back until the run has ended, so that printing them cannot change it. */
+  /** The monitors' notes, held back because printing them during a run could affect that run. */
   private final Set<String> pendingNotes = new LinkedHashSet<>();
 
   private boolean isPrepared;
@@ -55,10 +55,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     EventLog.setListenerFactory(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
-  /**
-   * Tells the invariant monitors whether faults or a script may pause servers, so that they do not
-   * blame the solution for the delay.
-   */
+  /** Tells the monitors if servers may pause, so that they do not blame the solution for it. */
   private MonitorRunner.Pace pace() {
     return Simulation.faults().isEmpty() && !scriptHasPause
         ? MonitorRunner.Pace.STEADY
@@ -88,19 +85,19 @@ public final class SimulatedTestExecutor implements TestExecutor {
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
     Class<?> type = ownerOf(test);
-    String disabled =
+    String skipReason =
         TestFinder.findByName(test, testClass)
             .flatMap(it -> LoadedTest.disabledReason(it.method()))
             .or(() -> LoadedTest.disabledReason(type))
             .orElse(null);
     prepare();
-    if (disabled != null || initializationFailure != null) {
-      return TestOutcome.notRun(disabled, disabled == null ? initializationFailure : null);
+    if (skipReason != null || initializationFailure != null) {
+      return TestOutcome.notRun(skipReason, skipReason == null ? initializationFailure : null);
     }
     try {
       return simulate(type, test, settings);
     } catch (Throwable e) { // thrown by the simulator itself
-      return TestOutcome.notRun(null, e);
+      return TestOutcome.notRun(/* skipReason= */ null, e);
     }
   }
 
@@ -130,9 +127,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  /**
-   * Initializes the test classes if no test has yet, and returns their state unless that failed.
-   */
+  /** The static fields that each run resets; empty if the test classes fail to initialize. */
   public Optional<StaticState> staticState() {
     prepare();
     return Simulation.staticState().filter(_ -> canRerun());
@@ -143,7 +138,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     return isPrepared && initializationFailure == null;
   }
 
-  /** Reruns a test with different options. Must be called after {@link #execute}. */
+  /** Silently reruns a test with different options. Call this after {@link #execute}. */
   public Outcome rerun(String test, RunSettings settings, SimulationOptions rerunOptions) {
     Class<?> type = ownerOf(test);
     isSilentRerun = true;
@@ -203,7 +198,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
         .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
-  /** Reruns the test to capture the stack of each race's first access, now that it is known. */
+  /** Reruns the test to capture each data race's first stack, now that the races are known. */
   private Outcome withRaceStacks(long seed, SimulationOptions runOptions, Outcome run, Body body) {
     isSilentRerun = true;
     Outcome again = Simulation.rerunForRaceStacks(seed, runOptions, run, body);

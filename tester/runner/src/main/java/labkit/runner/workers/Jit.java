@@ -34,7 +34,7 @@ public enum Jit {
    * Enables C2 without changing how a failure is reported. By default, C2 drops the stack traces of
    * frequent exceptions, and compiles loops that the watchdog cannot interrupt.
    */
-  private static final List<String> C2 =
+  private static final List<String> C2_OPTIONS =
       List.of(
           "-XX:TieredStopAtLevel=4",
           "-XX:-OmitStackTraceInFastThrow",
@@ -44,17 +44,17 @@ public enum Jit {
   /** A torture test takes about as long as this many of the course's tests. */
   private static final int TORTURE_RUN_COST = 3;
 
-  private final long minCost;
+  private final long minCost; // the lowest cost() at which this setting pays off
 
   @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
-  private final List<String> tuning;
+  private final List<String> extraOptions;
 
-  Jit(long minCost, String... tuning) {
+  Jit(long minCost, String... extraOptions) {
     this.minCost = minCost;
-    this.tuning = List.of(tuning);
+    this.extraOptions = List.of(extraOptions);
   }
 
-  /** The cost of some runs of a test class, in runs of an average course test. */
+  /** Estimates the work in these runs. One run of an average course test costs 1. */
   public static long cost(long runs, String testClass) {
     return Lab.isTortureClass(testClass) ? runs * TORTURE_RUN_COST : runs;
   }
@@ -66,6 +66,8 @@ public enum Jit {
 
   /** The JVM options, which must come after those in build/sim.args to override them. */
   public List<String> options() {
-    return this == QUICK ? List.of() : Stream.concat(C2.stream(), tuning.stream()).toList();
+    return this == QUICK
+        ? List.of()
+        : Stream.concat(C2_OPTIONS.stream(), extraOptions.stream()).toList();
   }
 }

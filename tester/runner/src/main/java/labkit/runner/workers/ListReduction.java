@@ -14,7 +14,7 @@ final class ListReduction<E> {
 
   private final Function<List<E>, Optional<List<E>>> reproduce;
   private final BooleanSupplier isBudgetSpent;
-  private List<E> smallest;
+  private List<E> smallest; // the smallest failing list found so far
 
   /**
    * Starts with the whole list. {@code reproduce} runs the test on a candidate, and returns the
@@ -27,7 +27,6 @@ final class ListReduction<E> {
     this.isBudgetSpent = isBudgetSpent;
   }
 
-  /** The smallest failing list found so far. */
   List<E> smallest() {
     return smallest;
   }
@@ -93,6 +92,7 @@ final class ListReduction<E> {
     return isReduced;
   }
 
+  /** Returns whether the candidate is smaller and still fails, and if so updates the list. */
   private boolean tryCandidate(List<E> candidate) {
     if (candidate.size() >= size()) {
       return false;

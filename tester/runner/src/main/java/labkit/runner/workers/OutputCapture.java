@@ -22,7 +22,7 @@ final class OutputCapture {
     this.lineConsumer = lineConsumer;
   }
 
-  /** Redirects this process's output here. The kit's own lines bypass the limit. */
+  /** Captures stdout and stderr. The kit's own lines go to {@code kitOutput}, without a limit. */
   void install(Consumer<String> kitOutput) {
     System.setOut(out.toPrintStream());
     System.setErr(err.toPrintStream());

@@ -33,10 +33,12 @@ public record ReplayLine(
     this("make", target, null, testClass, variables, run);
   }
 
-  /** The command for a seed. Unless it is empty, {@code only} lists the only faults to inject. */
-  public String forSeed(long seed, String only) {
+  /** The command for a seed. It injects only the listed faults, or all if the list is empty. */
+  public String forSeed(long seed, String onlyFaults) {
     return withVariables(
-        only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
+        onlyFaults.isEmpty()
+            ? List.of("SEED=" + seed)
+            : List.of("SEED=" + seed, "ONLY=" + onlyFaults));
   }
 
   /** The command with these extra variables instead of a seed. */
@@ -46,8 +48,8 @@ public record ReplayLine(
     if (target == null) {
       return "labkit.runner.Main " + testClass + asFlags(all) + " " + runFlags;
     }
-    String run = runFlags.isEmpty() ? "" : "RUN=\"" + runFlags + "\" ";
-    return program + " " + String.join(" ", all) + " " + run + target;
+    String runVariable = runFlags.isEmpty() ? "" : "RUN=\"" + runFlags + "\" ";
+    return program + " " + String.join(" ", all) + " " + runVariable + target;
   }
 
   /** Turns {@code SIM=1 SEED=3} into {@code -sim -seed 3}, with a leading space. */

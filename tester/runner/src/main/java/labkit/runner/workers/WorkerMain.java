@@ -52,7 +52,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   private final BlockingQueue<Worker.Request> requests = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
 
-  /** Once set, only the final result may be sent. Guarded by this. */
+  /** Once set, only {@link #abort} may send messages. Guarded by this. */
   private boolean isEnding;
 
   private WorkerMain(BoundedLineReader in, OutputStream out, String linePrefix) {
@@ -65,7 +65,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
   }
 
-  /** Reads two lines, its message prefix and then the setup, and serves until the process ends. */
+  /** Reads the prefix for its output lines and then the setup, and serves until it exits. */
   static void serve(InputStream from, OutputStream to) throws IOException, InterruptedException {
     BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
     String linePrefix = in.readLine();
@@ -124,10 +124,15 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
   }
 
+  /** The classes whose static initializers each run repeats; empty if that misses some state. */
   private List<String> initializerOrder() {
     return runner().staticState().map(StaticState::order).orElse(List.of());
   }
 
+  /**
+   * Loads another lab's tests, and adopts the initializer order that a fresh JVM would have. Throws
+   * if static state from the earlier tests could carry over.
+   */
   private void switchTo(Worker.Switch next) throws RefusedException {
     boolean wasResettable = !initializerOrder().isEmpty();
     load(next.setup());
@@ -156,8 +161,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
     }
-    return new SimulatedTestExecutor(
-        testClass, simulation.options(), /* runsPerSeed= */ simulation.runs());
+    return new SimulatedTestExecutor(testClass, simulation.options(), simulation.runs());
   }
 
   private static void requireScriptsSupported(WorkerSetup setup, Class<?> testClass)
@@ -265,7 +269,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     TaskResult result =
         Simulation.whileHalted(() ->
             taskRunner == null
-                ? TaskResult.workerExited(0, stop.reason())
+                ? TaskResult.workerExited(/* task= */ 0, stop.reason())
                 : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
       send(WorkerMessage.result(result));

@@ -24,7 +24,10 @@ final class CollectionElements {
     return found;
   }
 
-  /** Checks and records a read of all elements, or a write of one. */
+  /**
+   * Checks and records a read of all elements, or a write of one. {@code siteId} identifies its
+   * source location. An epoch is the logical time of an access.
+   */
   void access(Access.Kind kind, ThreadState thread, int siteId, Object collection) {
     boolean isRead = kind == Access.Kind.READ;
     if (isRead && bulkReads.contains(thread.epoch)) {
@@ -40,6 +43,7 @@ final class CollectionElements {
         thread.detector.report(conflicting, earlier, current, collection, VariableState.NO_INDEX);
       }
     }
+    // An access in a static initializer cannot race with later ones, so it is not recorded.
     if (thread.initializerDepth == 0 && !sameKind.contains(thread.epoch)) {
       thread.onAccess(sameKind, siteId); // for later happens-before edges, and for stack traces
       sameKind.add(thread, thread.epoch, siteId, thread.heldLocks.context());

@@ -11,7 +11,7 @@ public interface ThreadDescriptor {
   /** The thread's position in start order, from 1. */
   int number();
 
-  /** The number of the thread's server; empty for one of the test's own threads. */
+  /** The ID of the thread's server, as in S201; empty for one of the test's own threads. */
   OptionalInt server();
 
   /** The current virtual time, relative to the start of the run. */

@@ -16,7 +16,7 @@ final class VectorClock {
     return slot < clock.length ? clock[slot] : 0;
   }
 
-  /** Merges two clocks, and advances the slot, unless it is negative, to at least that time. */
+  /** The element-wise maximum, with {@code slot} (-1 for none) raised to at least {@code time}. */
   static int[] join(int[] one, int[] other, int slot, int time) {
     int[] longer = one.length >= other.length ? one : other;
     int[] shorter = one.length >= other.length ? other : one;

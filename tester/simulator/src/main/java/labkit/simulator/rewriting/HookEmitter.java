@@ -36,7 +36,7 @@ import labkit.simulator.hooks.RandomHooks;
 /** Emits calls to hooks: the static methods through which rewritten code calls the simulator. */
 final class HookEmitter {
 
-  /** Hooks are public methods of these classes. No two may have a hook of the same name. */
+  /** Hooks are the public methods of these classes. A name may appear in only one class. */
   private static final List<Class<?>> HOOK_CLASSES =
       List.of(
           ArrayHooks.class,
@@ -51,7 +51,6 @@ final class HookEmitter {
           MessageHooks.class,
           RandomHooks.class);
 
-  /** A static method that rewritten code calls. */
   record Hook(ClassDesc owner, String name, MethodTypeDesc type) {
 
     void call(CodeBuilder code) {

@@ -39,7 +39,7 @@ final class InstructionRewriter implements CodeTransform {
       RandomHooks.SeededSecureRandom.class.describeConstable().orElseThrow();
 
   private final ClassFiles classes;
-  private final MethodReferenceRewriter references;
+  private final MethodReferenceRewriter references; // redirects method references to wrappers
   private final boolean isKit; // the kit's own code is never preempted
   private final boolean yieldsAfterSync; // false in kit code, or if a method grew too large
 
@@ -48,7 +48,6 @@ final class InstructionRewriter implements CodeTransform {
 
   private int line;
 
-  /** {@code references} collects the synthetic methods that replace method references. */
   InstructionRewriter(RewrittenClass type, MethodReferenceRewriter references) {
     this.references = references;
     classes = type.classes();
@@ -165,7 +164,7 @@ final class InstructionRewriter implements CodeTransform {
     }
   }
 
-  /** Checks again what {@link #rewriteNew} checked, because super(...) has no {@code new}. */
+  /** Repeats the check of {@link #rewriteNew}, because a super(...) call has no {@code new}. */
   private void rewriteConstructorCall(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
     refuseIfNeeded(code, owner, ConstantDescs.INIT_NAME);
     if (RefusedCalls.isRefusedScannerConstructor(owner, call.typeSymbol())) {
