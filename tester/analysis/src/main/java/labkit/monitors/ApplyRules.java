@@ -23,8 +23,7 @@ final class ApplyRules {
    * A server applies entries in order (§5.3) and only once between restarts, and a snapshot never
    * rolls its service back (§7).
    *
-   * <p>Misses entries that are skipped right after a restart, if the server had reached them
-   * before.
+   * <p>Misses entries skipped right after a restart, if a snapshot could have covered them.
    */
   static final class AppliedInOrder extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
@@ -89,7 +88,7 @@ final class ApplyRules {
       }
     }
 
-    /** Blames one server if the terms match and only its entry replaced an earlier one. */
+    /** If the terms match, blames the only server whose entry replaced an earlier one, if any. */
     private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
         return evidenceAbout(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);

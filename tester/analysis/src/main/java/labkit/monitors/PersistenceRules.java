@@ -36,7 +36,7 @@ final class PersistenceRules {
   static final class SavedFirst extends Monitor
       implements Listener.RequestSent, Listener.ReplySent {
 
-    /** How long to wait for a RequestVote showing that a suspect had persisted the term. */
+    /** How long a suspect has to clear itself, by sending a RequestVote for the same term. */
     private static final long CONFIRMATION_NANOS = 1_000_000_000;
 
     /** A server that replied with a term without having persisted since it first saw that term. */
@@ -44,12 +44,12 @@ final class PersistenceRules {
 
     private record Vote(int candidate, int term, int voter) {}
 
-    /** Survives restarts, because granting the same vote again needs no save. */
+    /** Kept when a server restarts, because granting the same vote again needs no save. */
     private final Set<Vote> grantedVotes = new HashSet<>();
 
     private final List<Suspect> suspects = new ArrayList<>();
 
-    /** The violation is harmful only if the server crashes before its next save. */
+    /** Reports a violation that puts data at risk in a crash, and that ends with the next save. */
     private Evidence reportUnpersisted(
         ServerFacts server, ViolationKind kind, Object... headlineArgs) {
       int saves = server.saveCount();
@@ -145,8 +145,9 @@ final class PersistenceRules {
   /**
    * The term and vote in a message match those last persisted (Figure 2).
    *
-   * <p>Checked only if the state is JSON that starts with them, and only after a candidate has
-   * confirmed the fields' meaning by persisting its own term and a vote for itself.
+   * <p>Checked only if the persisted state is JSON that starts with these two fields, and only
+   * after a candidate has confirmed the fields' meaning by persisting its own term and a vote for
+   * itself.
    */
   static final class SavedTermAndVote extends Monitor
       implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {

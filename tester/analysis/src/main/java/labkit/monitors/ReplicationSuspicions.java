@@ -63,7 +63,7 @@ final class ReplicationSuspicions {
        * Adds a delay to the sample. If that completes the sample and at least a third of it is
        * slow, returns the mean of the slow delays in ms. Otherwise returns 0.
        */
-      private long addAndAssess(long nanos) {
+      private long addAndGetSlowMeanMs(long nanos) {
         count++;
         if (nanos >= MIN_SLOW_NANOS) {
           slowCount++;
@@ -106,7 +106,7 @@ final class ReplicationSuspicions {
       if (!timings.requestNanos.isEmpty()) {
         // Use the latest request, because an earlier one may be waiting for something else.
         long meanDelayMs =
-            timings.sendDelays.addAndAssess(
+            timings.sendDelays.addAndGetSlowMeanMs(
                 facts.nowNanos() - timings.requestNanos.lastEntry().getValue());
         timings.requestNanos.clear();
         if (meanDelayMs > 0) {
@@ -142,7 +142,7 @@ final class ReplicationSuspicions {
       if (since == null) {
         return;
       }
-      long meanDelayMs = timings.applyDelays.addAndAssess(facts.nowNanos() - since);
+      long meanDelayMs = timings.applyDelays.addAndGetSlowMeanMs(facts.nowNanos() - since);
       if (meanDelayMs > 0) {
         reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
@@ -155,7 +155,7 @@ final class ReplicationSuspicions {
   }
 
   /**
-   * A follower accepts the leader's requests for a second without ever reaching the commit index.
+   * For over a second, a follower accepts requests that end before the leader's commit index.
    * Either heartbeats omit the missing entries (§5.3), or the follower dropped acknowledged ones.
    *
    * <p>Misses a follower that is catching up slowly.
@@ -166,10 +166,9 @@ final class ReplicationSuspicions {
     private static final long MAX_LAG_NANOS = 1_000_000_000;
     private static final int MAX_LAGGING_REPLIES = 5;
 
-    /** Where a leader's request ends. */
-    private record Position(int term, int lastIndex) {}
+    private record RequestEnd(int term, int lastIndex) {}
 
-    private final Streaks<Position> laggingReplies = new Streaks<>();
+    private final Streaks<RequestEnd> laggingReplies = new Streaks<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -191,9 +190,9 @@ final class ReplicationSuspicions {
         laggingReplies.end(rpc.link());
         return;
       }
-      Streak<Position> streak =
+      Streak<RequestEnd> streak =
           laggingReplies.add(
-              rpc.link(), new Position(rpc.term, rpc.lastCoveredIndex()), facts.nowNanos());
+              rpc.link(), new RequestEnd(rpc.term, rpc.lastCoveredIndex()), facts.nowNanos());
       if (streak.count() > MAX_LAGGING_REPLIES
           && facts.nowNanos() - streak.sinceNanos() > MAX_LAG_NANOS) {
         reportSuspicion(diagnose(rpc, follower).involving(sender.id))
@@ -203,7 +202,7 @@ final class ReplicationSuspicions {
       }
     }
 
-    /** A short append ends before the follower's log does; a buggy follower truncates there. */
+    /** A "short append" ends before the follower's log does; a buggy follower truncates there. */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.isStalledAfterShortAppend()
           ? evidenceAbout(follower, ViolationKind.STALLED_AFTER_TRUNCATION, follower.lastApplied())

@@ -16,8 +16,8 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * Heuristic checks for servers that ignore or reject clients. Each class is documented by the
- * suspicious behavior that it reports, which a correct run rarely shows.
+ * Heuristic checks for servers that ignore or reject clients. Each class's comment describes the
+ * behavior that it reports, which a correct run rarely shows.
  */
 final class RequestSuspicions {
 
@@ -30,7 +30,8 @@ final class RequestSuspicions {
 
   /**
    * A client is still waiting although its server has applied its whole log. Either the waiting
-   * handler was not notified or the applier has died. Requires readable Raft messages.
+   * handler was not notified or the applier has died. Checked only if the kit can interpret the
+   * solution's Raft messages.
    */
   static final class AnswersInTime extends Monitor implements Listener.AnyEvent {
 
@@ -97,7 +98,7 @@ final class RequestSuspicions {
         if (facts.unpausedNanos() - request.idleSinceNanos <= MAX_IDLE_NANOS) {
           return request;
         }
-        reportSuspicion(server, kindOf(server, request), request.description)
+        reportSuspicion(server, diagnose(server, request), request.description)
             .because(
                 server.lastApplied() > request.lastApplied
                     ? "it has applied %s and has been idle for %d s; check that the service executes the operation and wakes the waiting handler"
@@ -111,7 +112,7 @@ final class RequestSuspicions {
     }
 
     // An operation that a leader has started stays in its log for the rest of its term.
-    private static ViolationKind kindOf(ServerFacts server, Waiting request) {
+    private static ViolationKind diagnose(ServerFacts server, Waiting request) {
       if (request.leaderTerm < 0) {
         return ViolationKind.NO_REPLY_FROM_FOLLOWER;
       }

@@ -13,7 +13,10 @@ import labkit.report.ClusterData.Problem;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.Timeline;
 
-/** Finds the first thing that went wrong, and the servers and log entries to highlight for it. */
+/**
+ * Finds the first thing that went wrong in a run, and the servers and log entries that the HTML
+ * report's cluster view highlights for it.
+ */
 final class ClusterProblem {
 
   /** The violations in which a server treats an uncommitted entry as committed. */
@@ -31,8 +34,7 @@ final class ClusterProblem {
 
   private final Timeline timeline;
 
-  /** When something first went wrong, as determined by {@link PageFocus}. */
-  private final long atMicros;
+  private final long atMicros; // when something first went wrong
 
   private ClusterProblem(Timeline timeline, long atMicros) {
     this.timeline = timeline;
@@ -46,7 +48,7 @@ final class ClusterProblem {
         : new ClusterProblem(timeline, focus.wrongMicros()).find(focus.operations().isEmpty());
   }
 
-  /** A merely suspected violation ranks below a non-linearizable history or a conflict. */
+  /** A mere suspicion ranks below a non-linearizable history and conflicting applied commands. */
   private Optional<Problem> find(boolean isLinearizable) {
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
     return timeline
@@ -154,7 +156,7 @@ final class ClusterProblem {
         "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
   }
 
-  /** The last event at the time when something first went wrong. */
+  /** The index of the last event up to the time when something first went wrong. */
   private int problemEventIndex() {
     return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
   }

@@ -17,7 +17,7 @@ public final class FailureSummary {
 
   private FailureSummary() {}
 
-  /** Returns the lines. Events are cut to fit a screen that already shows {@code printedLines}. */
+  /** Shows only as many events as fit on a screen that already has {@code printedLines} lines. */
   public static List<String> of(RecordedRun recording, int printedLines) {
     Timeline timeline = Timeline.of(recording);
     List<String> lines = new ArrayList<>();

@@ -25,7 +25,7 @@ final class ProblemMarks {
 
   private ProblemMarks() {}
 
-  /** The full text, within limits, or null if it adds nothing to the line that is shown. */
+  /** The text, cut to the limits above; null if it adds nothing to the line that is shown. */
   static @Nullable String extraDetails(String text, String shown) {
     String details =
         text.strip()
@@ -55,7 +55,7 @@ final class ProblemMarks {
     return marks;
   }
 
-  /** Marks the servers that the warnings name with what their threads are doing. */
+  /** Turns the warnings, which say what threads are doing, into marks on the servers they name. */
   private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
     Map<Integer, Integer> counts = new HashMap<>();
     return timeline.warnings().stream()
@@ -65,7 +65,7 @@ final class ProblemMarks {
         .toList();
   }
 
-  /** Returns the summary only if there are no details, because it just repeats them. */
+  /** The warning's details, or its summary if it has none. The summary only repeats them. */
   static List<ThreadSentence> detailsOrSummary(Event.Warned warned) {
     return warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
   }
@@ -104,6 +104,7 @@ final class ProblemMarks {
     String shown = OneLine.of(violation.label());
     String details = extraDetails(violation.evidence(), shown);
     long atMicros = violation.sinceNanos() / 1000;
-    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details, violation.shard());
+    return new Mark(
+        atMicros, server, MarkKind.ERROR, shown, /* code= */ "", details, violation.shard());
   }
 }

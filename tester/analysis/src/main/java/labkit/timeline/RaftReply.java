@@ -5,11 +5,11 @@ import labkit.events.MessageJson;
 import labkit.events.OneLine;
 
 /**
- * A reply, interpreted in light of its request. The term is {@link MessageFields#UNKNOWN} if it is
- * missing.
+ * A reply to a Raft or client RPC, interpreted in light of its request.
  *
- * @param maxReportedIndex the highest number in any top-level field but a term: an upper bound on
- *     the log indexes in such fields, whatever they are called
+ * @param term {@link MessageFields#UNKNOWN} if it is missing
+ * @param maxReportedIndex the highest number in any top-level field but a term, which bounds the
+ *     log indexes in those fields, whatever the solution calls them
  */
 public record RaftReply(
     RaftMessage.Kind kind, int term, Result result, int maxReportedIndex, MessageJson json) {
@@ -21,6 +21,7 @@ public record RaftReply(
     PARTLY,
     /** The server rejected the request, or told a client that it is not the leader. */
     NO,
+    /** The result cannot be read, or this is any other reply to a client. */
     UNKNOWN
   }
 
@@ -30,7 +31,7 @@ public record RaftReply(
     int term = fields.number("term");
     Result result =
         switch (request.kind) {
-          case REQUEST_VOTE, PRE_VOTE -> result(fields, "votegranted");
+          case REQUEST_VOTE, PRE_VOTE -> fromBoolean(fields, "votegranted");
           case APPEND_ENTRIES -> appendResult(request, fields);
           case INSTALL_SNAPSHOT, SNAPSHOT_CHUNK -> snapshotResult(request.term, term, fields);
           case CLIENT -> WrongLeaderReplies.matches(fields) ? Result.NO : Result.UNKNOWN;
@@ -49,21 +50,20 @@ public record RaftReply(
   }
 
   private static Result appendResult(RaftMessage request, MessageFields fields) {
-    Result result = result(fields, "success");
+    Result result = fromBoolean(fields, "success");
     int match = fields.number("matchindex");
     return result == Result.YES && match >= 0 && match < request.lastCoveredIndex()
         ? Result.PARTLY
         : result;
   }
 
-  private static Result result(MessageFields fields, String name) {
+  private static Result fromBoolean(MessageFields fields, String name) {
     if (fields.isTrue(name)) {
       return Result.YES;
     }
     return fields.isFalse(name) ? Result.NO : Result.UNKNOWN;
   }
 
-  /** Whether the reply's result could be read, for example from voteGranted or success. */
   public boolean hasResult() {
     return result != Result.UNKNOWN;
   }
@@ -76,7 +76,7 @@ public record RaftReply(
     return result == Result.NO;
   }
 
-  /** The reply in one line: {@code ok t7}. */
+  /** The reply in one line, such as {@code ok t7} for a success in term 7. */
   public String describe() {
     return describe(RaftMessage.MAX_JSON_LENGTH);
   }

@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
  * @param reason why the run failed or was stopped, in one line; may be empty
  * @param lines what the runner prints about the failure; empty if there is none
  * @param replayCommand the command that repeats the run
- * @param isSimulated whether the seed alone determines the run
- * @param scriptCommand builds the commands that run a playground script on the same solution; null
- *     if the lab has no scripts
+ * @param isSimulated whether it ran in the simulator, so that the seed alone determines it
+ * @param scriptCommand how to run a script (a fault scenario) on the same solution; null if the lab
+ *     has no scripts
  */
 public record RunSummary(
     Result result,
@@ -21,7 +21,6 @@ public record RunSummary(
     boolean isSimulated,
     @Nullable ScriptCommand scriptCommand) {
 
-  /** Creates a summary for a lab that has no scripts. */
   public RunSummary(
       Result result, String reason, List<String> lines, String replayCommand, boolean isSimulated) {
     this(result, reason, lines, replayCommand, isSimulated, null);

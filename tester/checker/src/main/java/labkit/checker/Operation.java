@@ -29,7 +29,6 @@ public record Operation<I, O>(
     }
   }
 
-  /** Rejects a null input, an invalid time, and a return that precedes the call. */
   public Operation {
     requireNonNull(input, "the input");
     requireValidTime(call, callSeconds);

@@ -48,7 +48,7 @@ final class SolutionClasses {
     return solutionClasses.containsKey(internalName);
   }
 
-  /** Finds a class by its internal name. An array resolves to Object, which has its methods. */
+  /** Finds a class. An array resolves to Object, from which it inherits its methods. */
   Optional<ClassModel> find(String internalName) {
     if (internalName.startsWith("[")) {
       return find(OBJECT);
@@ -75,7 +75,7 @@ final class SolutionClasses {
   }
 
   Optional<ClassModel> resolveInSuperclasses(MemberReference member) {
-    return firstDeclaring(member, superclassChain(member.owner()));
+    return firstDeclaring(member, classAndSuperclasses(member.owner()));
   }
 
   private static Optional<ClassModel> firstDeclaring(
@@ -83,8 +83,7 @@ final class SolutionClasses {
     return classes.stream().filter(it -> flags(it, member).findAny().isPresent()).findFirst();
   }
 
-  /** The class itself, followed by its superclasses. */
-  private List<ClassModel> superclassChain(String internalName) {
+  private List<ClassModel> classAndSuperclasses(String internalName) {
     List<ClassModel> chain = new ArrayList<>();
     Optional<ClassModel> next = find(internalName);
     while (next.isPresent() && !chain.contains(next.get())) {
@@ -96,7 +95,7 @@ final class SolutionClasses {
 
   List<ClassModel> interfacesOf(String internalName) {
     Set<ClassModel> found = new LinkedHashSet<>();
-    superclassChain(internalName).forEach(model -> addInterfaces(model, found));
+    classAndSuperclasses(internalName).forEach(model -> addInterfaces(model, found));
     return List.copyOf(found);
   }
 
@@ -108,7 +107,6 @@ final class SolutionClasses {
     }
   }
 
-  /** Whether the member is public or protected. */
   static boolean isAccessible(ClassModel model, MemberReference member) {
     return flags(model, member)
         .anyMatch(flags -> flags.has(AccessFlag.PUBLIC) || flags.has(AccessFlag.PROTECTED));

@@ -28,7 +28,7 @@ final class SolutionLibraries {
 
   private SolutionLibraries() {}
 
-  /** Returns notes on ignored or unsimulated contents. Rejects classes in the kit's packages. */
+  /** Returns notes on ignored or unsimulated contents. Rejects additions to the kit's packages. */
   static List<String> check(List<Path> jars) throws SolutionRejectedException {
     SolutionLibraries libraries = new SolutionLibraries();
     for (Path jar : jars) {
@@ -40,7 +40,10 @@ final class SolutionLibraries {
     return libraries.notes;
   }
 
-  /** Extracts all precompiled packages into the folder, and returns notes on the Raft jar. */
+  /**
+   * Extracts the course's precompiled packages, and any jar that replaces the solution's Raft.
+   * Returns notes on the latter.
+   */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
     SolutionLibraries libraries = new SolutionLibraries();
@@ -122,7 +125,7 @@ final class SolutionLibraries {
     return KitFiles.isKitPackage(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
   }
 
-  /** Extracts a jar's classes, except the kit's and those in the omitted packages. */
+  /** Extracts a jar's classes, except the kit's and those in the omitted package folders. */
   private static void extract(Path jar, Path folder, List<Path> omitted) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : zip.stream().filter(entry -> isClass(entry.getName())).toList()) {

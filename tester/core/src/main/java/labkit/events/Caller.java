@@ -26,7 +26,7 @@ public record Caller(Kind kind, int number) {
     return kind == Kind.SERVER ? Optional.of(number) : Optional.empty();
   }
 
-  /** The {@link EventLog} buffer that keeps this caller's messages. */
+  /** The {@link EventLog} buffer that keeps this caller's messages. All clients share one. */
   int bufferId() {
     return kind == Kind.SERVER ? number : EventLog.CLIENT_MESSAGE_BUFFER_ID;
   }

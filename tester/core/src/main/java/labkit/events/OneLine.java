@@ -14,12 +14,11 @@ public final class OneLine {
 
   private OneLine() {}
 
-  /** Escapes control characters, and truncates to {@link #DEFAULT_LENGTH}. */
   public static String of(String text) {
     return of(text, DEFAULT_LENGTH);
   }
 
-  /** Escapes control characters, and truncates to {@code maxLength}. */
+  /** Escapes invisible characters, and truncates to {@code maxLength}, including the ellipsis. */
   public static String of(String text, int maxLength) {
     StringBuilder line = new StringBuilder(Math.min(text.length(), maxLength));
     for (int i = 0; i < text.length(); ) {

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number increases in the order in which events happened
  * @param nanos the time since the test started; virtual in a simulation
- * @param position null if unknown, or if the student's code did not cause the event
+ * @param position the thread and line of code; null if unknown, or if the student's code did not
+ *     cause the event
  */
 public record RecordedEvent(long number, long nanos, Event event, @Nullable CodePosition position) {
 
@@ -19,7 +20,6 @@ public record RecordedEvent(long number, long nanos, Event event, @Nullable Code
     return smaller == event ? this : new RecordedEvent(number, nanos, smaller, position);
   }
 
-  /** The thread and the line of code that caused the event; empty if unknown. */
   public String describePosition() {
     return position == null ? "" : position.toString();
   }

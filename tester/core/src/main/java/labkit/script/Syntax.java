@@ -51,7 +51,8 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Wait;
 
 /**
- * How one kind of {@link Action} is written in a script. The action says what the line means.
+ * How one kind of {@link Action} is written in a script. The action's documentation says what the
+ * line means.
  *
  * @param form lowercase words are keywords, uppercase words are arguments, and "..." means one or
  *     more
@@ -62,7 +63,7 @@ public record Syntax(String form, String example, Parser parser) {
   private static final int EXAMPLE_SERVERS = 5;
   private static final int EXAMPLE_GROUPS = 2;
 
-  /** Builds the action from the values of the uppercase words, which it reads in order. */
+  /** Builds the action from the line's arguments, which it reads in order. */
   @FunctionalInterface
   interface Parser {
     Action parse(ArgumentReader arguments) throws ScriptException;
@@ -255,14 +256,14 @@ public record Syntax(String form, String example, Parser parser) {
     return true;
   }
 
-  /** Parses a line that {@link #matches} this form. */
-  Action parse(List<String> words, int servers, int groups) throws ScriptException {
+  /** Parses a line that {@link #matches} this form, for a cluster of the given size. */
+  Action parse(List<String> words, int serverCount, int groupCount) throws ScriptException {
     List<String> parts = parts();
     List<String> arguments =
         IntStream.range(0, words.size())
             .filter(i -> i >= parts.size() || isPlaceholder(parts.get(i)))
             .mapToObj(words::get)
             .toList();
-    return parser.parse(new ArgumentReader(arguments, servers, groups));
+    return parser.parse(new ArgumentReader(arguments, serverCount, groupCount));
   }
 }

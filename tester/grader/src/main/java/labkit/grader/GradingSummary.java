@@ -10,7 +10,7 @@ final class GradingSummary {
 
   private int total;
   private int graded;
-  private int needingAttention; // refused, not compiled or awaiting review
+  private int needingAttention; // rejected, not compiled or awaiting the instructor's review
   private boolean isAborted;
 
   /** Announces more submissions, which count as incomplete until their results are added. */

@@ -18,13 +18,13 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.UsageException;
 
-/** Builds commands that replay runs with the hidden seeds that grading used. */
+/** Builds commands that replay graded runs, whose seeds are derived from a secret key. */
 record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testList, SeedKey key) {
 
   /** Opens a results folder, and checks that it was graded with this key. */
   static HiddenSeedReplays open(ProjectLayout project, Path path, Path keyFile) throws IOException {
     ResultsFolder resultsFolder = ResultsFolder.open(path);
-    if (Files.notExists(keyFile)) { // a new key could not match
+    if (Files.notExists(keyFile)) { // readOrCreate() would make a new key, which cannot match
       throw new UsageException(
           "key file %s not found; check the path after --key".formatted(keyFile));
     }
@@ -39,10 +39,11 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
   }
 
   /** The command that reruns a submission on one of a test's seeds, which are numbered from 1. */
-  String command(String id, String test, int seedNumber) {
-    Path source = resultsFolder.submissionFolder(id).resolve("src");
+  String command(String submissionId, String test, int seedNumber) {
+    Path source = resultsFolder.submissionFolder(submissionId).resolve("src");
     if (!Files.isDirectory(source)) {
-      throw new UsageException("submission %s not found in %s".formatted(id, resultsFolder.path()));
+      throw new UsageException(
+          "submission %s not found in %s".formatted(submissionId, resultsFolder.path()));
     }
     int seeds =
         plan.test(test)
@@ -62,7 +63,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
     return testList.replayCommand(variables, test, key.seed(plan.name(), test, seedNumber));
   }
 
-  /** Stores a replay command for every failure, and returns the number of submissions. */
+  /** Stores a replay command for each group of failures, and returns the number of submissions. */
   int reveal() throws IOException {
     ClassResults all = ClassResults.read(resultsFolder.path());
     for (SubmissionResult result : all.results()) {

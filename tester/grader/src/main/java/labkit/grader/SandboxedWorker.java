@@ -21,7 +21,7 @@ import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
-/** A worker, which is a JVM that runs one simulated test after another, inside a sandbox. */
+/** A worker (a JVM that runs one test after another) inside a sandbox. */
 @InvalidatesStoredRunsIfChanged
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 
@@ -64,10 +64,10 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
         .toList();
   }
 
-  /** Creates a task whose replay command sets this make variable, such as {@code SIM=1}. */
-  static Task newTask(int number, Lab lab, String test, long seed, String variable) {
+  /** Creates a task whose replay command includes a make variable, such as {@code SIM=1}. */
+  static Task newTask(int number, Lab lab, String test, long seed, String makeVariable) {
     String flags = "-run '^" + test + "$'";
-    ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(variable), flags);
+    ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(makeVariable), flags);
     return new Task(number, test, seed, replay);
   }
 

@@ -29,16 +29,16 @@ import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tests for one grader thread. It reuses a worker process across runs of the same submission,
- * and keeps a second worker for determinism checks if memory allows. Sandboxes and workers are
- * created lazily.
+ * Runs tests for one grader thread. It reuses a worker (a JVM that runs tests) across runs of the
+ * same submission, and keeps a second worker for determinism checks if memory allows. Sandboxes and
+ * workers are created lazily.
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
 @InvalidatesStoredRunsIfChanged
 final class SubmissionRunner implements AutoCloseable {
 
-  /** A test's k-th seed is also run in a second process, to compare, if k is a multiple of this. */
+  /** One in this many of a test's seeds is run twice, to check that it is deterministic. */
   private static final int DETERMINISM_CHECK_INTERVAL = 20;
 
   /** Applies when a worker fails to start, or is killed by something other than the grader. */
@@ -50,8 +50,8 @@ final class SubmissionRunner implements AutoCloseable {
   private final boolean fitsOnlyOneWorker;
   private final CachedWorker mainWorker = new CachedWorker();
   private final CachedWorker checkWorker = new CachedWorker();
-  private Map<List<String>, List<String>> freshOrders = new HashMap<>();
-  private @Nullable Sandbox ownSandbox;
+  private Map<List<String>, List<String>> initializerOrders = new HashMap<>();
+  private @Nullable Sandbox toolSandbox;
   private volatile @Nullable Auditor auditor;
   private volatile boolean isStopped;
 
@@ -68,12 +68,12 @@ final class SubmissionRunner implements AutoCloseable {
   /**
    * Tunes the runs that follow for speed.
    *
-   * @param jit for the main worker, if it has yet to start
-   * @param sharedOrders a thread-safe cache for {@link #freshOrder}, which other runners may share
+   * @param jit the JIT compiler settings for the main worker, from its next start on
+   * @param sharedOrders a thread-safe cache for {@link #initializerOrder}, shared among runners
    */
   void tune(Jit jit, Map<List<String>, List<String>> sharedOrders) {
     mainWorker.jit = jit;
-    freshOrders = sharedOrders;
+    initializerOrders = sharedOrders;
   }
 
   /**
@@ -90,7 +90,7 @@ final class SubmissionRunner implements AutoCloseable {
             SandboxedWorker.newTask(key.seedNumber(), lab, key.test(), seed, "SIM=1"),
             new RunResultConverter(identity, isolation, lab, key));
     if (!fitsOnlyOneWorker && mainWorker.isWarmForOtherLab(request)) {
-      mainWorker.switchOrDiscard(request, freshOrder(request));
+      mainWorker.switchOrDiscard(request, initializerOrder(request));
     }
     CompletedRun run = mainWorker.run(request);
     if (run.outcome() == Outcome.CRASHED) {
@@ -108,20 +108,21 @@ final class SubmissionRunner implements AutoCloseable {
 
   /**
    * The order of static initializers in a fresh JVM, such as the one in which a student replays a
-   * seed; empty if it is unknown. Finding it takes far less time than warming up that JVM would.
+   * seed; empty if it is unknown. A warm worker needs it to switch labs, and finding it takes far
+   * less time than warming up a new JVM would.
    */
-  private List<String> freshOrder(RunRequest request) throws MachineException {
+  private List<String> initializerOrder(RunRequest request) throws MachineException {
     List<String> key = List.of(request.classPath(), request.testClass());
-    if (!freshOrders.containsKey(key)) {
+    if (!initializerOrders.containsKey(key)) {
       checkWorker.discard();
       try {
-        freshOrders.put(key, checkWorker.ensureStarted(request).initializerOrder());
+        initializerOrders.put(key, checkWorker.ensureStarted(request).initializerOrder());
       } catch (Worker.NotStartedException _) {
         // The run will start another worker, which retries and reports the problem.
       }
       checkWorker.discard();
     }
-    return freshOrders.getOrDefault(key, List.of());
+    return initializerOrders.getOrDefault(key, List.of());
   }
 
   private CompletedRun checkDeterminism(CompletedRun run, RunRequest request)
@@ -138,10 +139,10 @@ final class SubmissionRunner implements AutoCloseable {
 
   /** The sandbox for compiling, verifying, and auditing (checking that servers share no memory). */
   Sandbox sandbox() throws IOException, MachineException {
-    if (ownSandbox == null) {
-      ownSandbox = Sandbox.open(isolation);
+    if (toolSandbox == null) {
+      toolSandbox = Sandbox.open(isolation);
     }
-    return ownSandbox;
+    return toolSandbox;
   }
 
   /** Creates an auditor, which replaces the previous one as the target of {@link #stop}. */
@@ -163,7 +164,7 @@ final class SubmissionRunner implements AutoCloseable {
   @Override
   public void close() throws IOException {
     stop();
-    for (Sandbox opened : Arrays.asList(ownSandbox, mainWorker.sandbox, checkWorker.sandbox)) {
+    for (Sandbox opened : Arrays.asList(toolSandbox, mainWorker.sandbox, checkWorker.sandbox)) {
       if (opened != null) {
         opened.close();
       }
@@ -176,7 +177,6 @@ final class SubmissionRunner implements AutoCloseable {
     }
   }
 
-  /** A reusable worker and its sandbox. */
   private final class CachedWorker {
 
     private Jit jit = Jit.QUICK;

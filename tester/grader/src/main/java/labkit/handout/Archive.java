@@ -15,12 +15,12 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Writes reproducible zip files: {@code labkit.handout.Archive ZIP ROOT FOLDER} packs a folder with
- * names relative to the root.
+ * Reads zip files, and writes reproducible ones: {@code labkit.handout.Archive ZIP ROOT FOLDER}
+ * packs a folder with names relative to the root.
  *
- * <p>Entries are sorted and uncompressed, and only scripts are executable, whatever their modes on
- * disk. Timestamps are derived from the contents rather than fixed, because a JVM uses a jar's size
- * and timestamp to tell whether its class cache is stale.
+ * <p>Entries are uncompressed, and only files that start with {@code #!} are executable. Timestamps
+ * are derived from the contents rather than fixed, because a JVM uses a jar's size and timestamp to
+ * tell whether its class cache is stale.
  */
 public final class Archive {
 

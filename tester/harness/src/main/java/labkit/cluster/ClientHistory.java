@@ -41,7 +41,7 @@ public final class ClientHistory {
     CHECK
   }
 
-  /** Creates an empty history, which also helps to explain the test's other failed checks. */
+  /** Creates an empty history. Any check that fails later also reports its violation, if any. */
   public ClientHistory(Cluster cluster) {
     this(cluster, Headline.HISTORY);
   }
@@ -53,7 +53,7 @@ public final class ClientHistory {
     cluster.run().explainFailures(this::explain);
   }
 
-  /** Declares that the test expects specific results from now on. See {@link Headline#CHECK}. */
+  /** Switches to {@link Headline#CHECK}, because the test expects specific results from now on. */
   public void asksForAnswers() {
     headline = Headline.CHECK;
   }
@@ -68,9 +68,7 @@ public final class ClientHistory {
    * stops here, because it cannot know whether the operation was or will be executed.
    *
    * @param client the client's number; a client runs one operation at a time
-   * @param operation describes the call for the checker
-   * @param call calls the service, and returns empty if there is no reply
-   * @param toOutput translates the reply for the checker
+   * @param call calls the service, and returns the reply, or empty if there is none
    * @throws NoAnswerException if there is no reply; {@link Cluster#startClients} handles this
    */
   public <R> R call(
@@ -98,7 +96,7 @@ public final class ClientHistory {
   }
 
   private CheckResult runChecker() {
-    Set<RunCondition> conditions = EnumSet.noneOf(RunCondition.class);
+    Set<RunCondition> conditions = EnumSet.noneOf(RunCondition.class); // to suggest a likely cause
     for (ServerGroup servers : cluster.groups()) {
       if (servers.hasAnyCrashed()) {
         conditions.add(RunCondition.CRASHES);
@@ -122,7 +120,7 @@ public final class ClientHistory {
       return checkMessage;
     }
     recorder.recordViolation(illegal);
-    cluster.run().events().setFailureHarm(Harm.DATA); // wrong data, whichever check failed
+    cluster.run().events().setFailureHarm(Harm.DATA); // blame only causes of wrong data
     boolean leadsWithCheck = headline == Headline.CHECK && !checkMessage.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
     if (leadsWithCheck) {
@@ -137,7 +135,7 @@ public final class ClientHistory {
     return String.join("\n", lines);
   }
 
-  /** Saves the history if this run keeps traces, and returns a line that says how to get it. */
+  /** Saves the history if the trace level is FULL, and returns a line that says how to get it. */
   private String saveHistory() {
     TestRun run = cluster.run();
     if (run.settings().traces() != TraceLevel.FULL) {

@@ -18,11 +18,11 @@ import labkit.script.ScriptFile;
  *
  * @param seed the seed for all of the kit's random choices
  * @param topics the solution's log topics to print; {@code all} selects every topic
- * @param traces whether the run keeps its events, for a timeline
+ * @param traces whether the run's events are checked for violations, and kept for a timeline
  * @param processes what runs in separate processes
  * @param limit the test's time limit, in virtual time if the run is simulated
  * @param attack targeted fault injection that takes over from the test partway; usually empty
- * @param script the script to run, for tests that run scripts; otherwise empty
+ * @param script the fault scenario to run; empty unless the test runs scripts
  */
 public record RunSettings(
     long seed,
@@ -53,7 +53,6 @@ public record RunSettings(
     this(seed, topics, traces, processes, limit, Optional.empty(), Optional.empty());
   }
 
-  /** Creates settings with the default time limit. */
   public RunSettings(long seed, Set<String> topics, TraceLevel traces, ProcessMode processes) {
     this(seed, topics, traces, processes, processes.timeoutAllowingDebugger(LIMIT));
   }
@@ -66,7 +65,7 @@ public record RunSettings(
     return new RunSettings(seed, topics, newTraces, processes, limit, attack, script);
   }
 
-  /** Returns a copy whose limit is extended by as much as the test class's exceeds the default. */
+  /** Returns a copy with extra time, if the test class asks for more than the default limit. */
   RunSettings withTimeLimitOf(Class<?> testClass) {
     LabTest annotation = testClass.getAnnotation(LabTest.class);
     Duration extra =

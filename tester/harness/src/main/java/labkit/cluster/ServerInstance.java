@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * One incarnation of a server, from its start to its crash, like a process in the Go labs. A
+ * One incarnation of a server, from its start to its crash, like an operating system process. A
  * restart creates a new instance. The instance owns all of the server's threads.
  */
 abstract sealed class ServerInstance extends ThreadOwner
@@ -36,7 +36,7 @@ abstract sealed class ServerInstance extends ThreadOwner
 
   static final String HANDLER_THREAD_PREFIX = "handler";
 
-  /** The labs require both starting and kill() to return promptly. */
+  // The labs require both starting and kill() to return promptly.
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
@@ -60,7 +60,7 @@ abstract sealed class ServerInstance extends ThreadOwner
   private volatile Optional<Program> program = Optional.empty();
 
   /**
-   * @param server the {@link ServerId}
+   * @param server its {@link ServerId}
    * @param disk the previous instance's disk, which is copied
    * @param peers one endpoint for each server in the group
    */
@@ -115,7 +115,7 @@ abstract sealed class ServerInstance extends ThreadOwner
                 .start(new StateSampler(this, raft)));
   }
 
-  /** Starts the server's main program, if any. Its thread runs {@code atEnd} after it returns. */
+  /** Starts the server's main program, if any. Runs {@code atEnd} only if it returns normally. */
   void runProgram(Runnable atEnd) {
     if (program.isEmpty()) {
       return;
@@ -136,16 +136,16 @@ abstract sealed class ServerInstance extends ThreadOwner
   /**
    * Calls the student's code on a new thread, so that it cannot hang the test. A platform thread is
    * used, because spinning virtual threads could starve a virtual one. If the server has its own
-   * process, only time in which it could run counts toward the limit.
+   * process, the limit excludes that process's startup and grows with the machine's load.
    *
    * @throws CheckFailedError if the code does not return in time
    */
-  private void callWithLimit(String threadName, String what, Runnable code, Duration limit)
+  private void callWithLimit(String threadName, String action, Runnable code, Duration limit)
       throws InterruptedException, ExecutionException {
     ServerCall<String> call =
         new ServerCall<>(() -> {
           code.run();
-          return what; // unused
+          return action; // unused
         });
     Thread thread = newThread(Thread.ofPlatform().daemon(), threadName, call);
     thread.start();
@@ -160,7 +160,7 @@ abstract sealed class ServerInstance extends ThreadOwner
         if (process == null || process.hasRunFor(limit, begin)) {
           throw new CheckFailedError(
               "%s did not return within %d s%s"
-                  .formatted(what, limit.toSeconds(), run.otherProcesses().locationsOf(name)),
+                  .formatted(action, limit.toSeconds(), run.otherProcesses().locationsOf(name)),
               thread.getStackTrace());
         }
         timeout = RECHECK_INTERVAL;

@@ -57,7 +57,7 @@ final class TestVerdict {
     decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
   }
 
-  /** Waits for the verdict, and returns the failure or null. */
+  /** Waits for the verdict, and returns the failure, or null for a pass. */
   @Nullable Throwable await(Duration limit, Supplier<Throwable> timeoutFailure) {
     try {
       outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
@@ -73,7 +73,7 @@ final class TestVerdict {
     } catch (TimeoutException _) {
       Throwable failure = timeoutFailure.get();
       Throwable explained = decideAsFailed(failure).orElse(failure);
-      events.turnOff(); // in case another thread is about to decide
+      events.turnOff(); // another thread may have decided, but not yet stopped recording
       return explained;
     }
   }
@@ -111,7 +111,7 @@ final class TestVerdict {
     return explained;
   }
 
-  /** Records the failure as the run's last event. */
+  /** Tells the event log what kind of failure this is, and records it as the last event. */
   private void recordFinalEvents(Throwable failure) {
     if (failure instanceof CheckFailedError check && check.isSafetyViolation()) {
       events.setFailureHarm(Harm.DATA);

@@ -13,12 +13,12 @@ public interface Node {
    * Tells a node what to run.
    *
    * @param name the name for its threads
-   * @param factory the name of the interface that creates the code under test
-   * @param lambda the serialized lambda that implements it, or empty if the test class supplies one
+   * @param factory the name of the factory interface for the code under test
+   * @param lambda the serialized lambda that implements it, or empty to get the factory from a
+   *     method of the test class
    * @param initialized classes to initialize first, because they may register types with the codec
    * @param topics the solution's log topics to forward
-   * @param reportsApplied whether to report each command that Raft applies, as the test cannot see
-   *     it
+   * @param reportsApplied whether to send the test each command that Raft applies
    */
   record Program(
       String name,

@@ -30,7 +30,7 @@ public final class NodeAotTraining {
 
   record Word(String text, int number) {}
 
-  /** Persists each word and sends it to itself. */
+  /** The trivial server. It persists each word, and sends it to itself in an RPC. */
   record Echo(ClientEnd end, Persister disk) {
 
     public Word hear(Word word) {

@@ -8,8 +8,8 @@ import java.util.Locale;
 
 /**
  * The main class of a {@link Node}, a server's or clerk's process. It takes calls on standard input
- * and exits when that closes, whatever the code under test is doing, so no node outlives the test's
- * process.
+ * and exits when that closes, regardless of what the code under test is doing, so no node outlives
+ * the test's process.
  *
  * <p>Standard output carries the connection to the test, so anything that the code prints goes to
  * standard error.

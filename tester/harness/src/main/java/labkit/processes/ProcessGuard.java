@@ -27,11 +27,11 @@ final class ProcessGuard {
 
   private ProcessGuard() {}
 
-  /** Returns the shell's standard input, or a stream that discards if there is no shell. */
-  static PrintStream startShell(String program) {
+  /** Returns the shell's standard input, or a null stream if the shell cannot start. */
+  static PrintStream startShell(String shellPath) {
     try {
       Process shell =
-          new ProcessBuilder(List.of(program, "-c", SCRIPT))
+          new ProcessBuilder(List.of(shellPath, "-c", SCRIPT))
               .redirectOutput(Redirect.DISCARD)
               .redirectError(Redirect.DISCARD)
               .start();

@@ -23,7 +23,7 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.apache.commons.lang3.Strings;
 
-/** The folder of a lab's scripts, which the {@link Playground} lists and saves to. Thread-safe. */
+/** A lab's scripts (fault scenarios), which the {@link Playground} lists and saves. Thread-safe. */
 final class ScriptFolder {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
@@ -44,7 +44,6 @@ final class ScriptFolder {
    * Opens a lab's folder, which need not exist yet.
    *
    * @param program how the user invokes the kit, such as {@code make}
-   * @param initialScript the script with which the playground opens; may be empty
    */
   ScriptFolder(String lab, Path folder, String program, String initialScript) {
     this.lab = lab;
@@ -57,9 +56,8 @@ final class ScriptFolder {
    * What the playground offers for a lab.
    *
    * @param lab such as {@code raft1}
-   * @param scripts the scripts in the folder
-   * @param problems why any other script files could not be read
-   * @param forms the syntax of each script line, mapped to an example
+   * @param problems an error message for each script or folder that could not be read
+   * @param forms the syntax of each kind of script line, mapped to an example
    * @param first the script with which the playground opens; empty for its default
    */
   record Catalog(

@@ -17,7 +17,7 @@ record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
 
   static UserShell of(Map<String, String> environment) {
     return new UserShell(
-        environment.containsKey(Variables.MAKE_VARIABLE_NAMES)
+        environment.containsKey(Variables.MAKE_VARIABLE_NAMES) // set by the Makefile
             ? "make"
             : environment.getOrDefault("LAB_PROGRAM", "java -jar " + KitJar.path()),
         isTerminal(environment.get("LAB_TERMINAL"))
@@ -27,9 +27,9 @@ record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
   }
 
   /** Prefers the {@code lab} shell script's answer, because Java cannot check stderr itself. */
-  private static boolean isTerminal(@Nullable String launcherAnswer) {
-    if (launcherAnswer != null) {
-      return launcherAnswer.equals("1");
+  private static boolean isTerminal(@Nullable String scriptAnswer) {
+    if (scriptAnswer != null) {
+      return scriptAnswer.equals("1");
     }
     return Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
   }

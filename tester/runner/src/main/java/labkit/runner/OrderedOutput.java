@@ -57,7 +57,7 @@ final class OrderedOutput {
       print(next);
     }
     if (pending == liveRun) {
-      printFinished(); // the live run is the last, so there is nothing left to wait for
+      printFinished(); // no other run will finish, so there is nothing left to wait for
     }
   }
 
@@ -68,7 +68,7 @@ final class OrderedOutput {
     }
   }
 
-  /** Stops holding back the lines of this run, which must be the last one to be reported. */
+  /** Stops holding back this run's lines. Only for a command's sole run, or on shutdown. */
   void printLive(PendingRun pending) {
     printStart(pending);
     liveRun = pending;

@@ -39,7 +39,7 @@ public final class ScriptPlayer implements AutoCloseable {
    * The result of a script.
    *
    * @param failureLines why the script failed or could not run; empty if it passed
-   * @param printed the solution's output
+   * @param printed the first lines of the solution's output
    * @param timelineJson the timeline's JSON, for {@link PlaygroundPage}; empty if there is none
    */
   public record Result(List<String> failureLines, List<String> printed, String timelineJson) {
@@ -57,19 +57,18 @@ public final class ScriptPlayer implements AutoCloseable {
   private final Flags flags;
   private final Path timelineFile;
   private final List<String> printed = new ArrayList<>();
-  private final WorkerSlot slot;
+  private final WorkerSlot slot; // holds the current worker, and replaces it when needed
   private Grammar grammar = Grammar.ALL_LABS;
 
   /**
    * Starts the worker, which can boot while the solution is still compiling.
    *
    * @param flags must name the lab's test class for scripts, and put the solution on the class path
-   * @param folder where to put temporary files
    */
-  public ScriptPlayer(Flags flags, Path folder) throws Worker.NotStartedException {
+  public ScriptPlayer(Flags flags, Path tempFolder) throws Worker.NotStartedException {
     this.flags = flags;
     timelineFile =
-        folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
+        tempFolder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     timelineFile.toFile().deleteOnExit();
     WorkerSetup setup = flags.workerSetup().forPlayground(timelineFile, HANG_TIMEOUT);
     slot = WorkerSlot.interactive(flags, setup, new Output());

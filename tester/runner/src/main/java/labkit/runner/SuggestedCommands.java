@@ -23,7 +23,7 @@ final class SuggestedCommands {
     this.scriptCommand = findScriptCommand(flags);
   }
 
-  /** The command that reruns a test in the same mode. The caller supplies the seed. */
+  /** The command that reruns a test with the same options, still without a seed. */
   ReplayLine replay(String test) {
     List<String> variables =
         switch (flags.processes) {
@@ -42,12 +42,13 @@ final class SuggestedCommands {
 
   /**
    * How to run a script (a saved fault scenario) on this solution. The command names the regular
-   * lab even after a torture test, because the torture targets cannot run scripts.
+   * lab even after a torture (stress) test, whose make target cannot run scripts.
    */
   private static @Nullable ScriptCommand findScriptCommand(Flags flags) {
     if (flags.replayTarget == null) {
       return null;
     }
+    // replayTarget is make variables followed by the lab, such as "SOLUTION=mine rsm1".
     String makeVariables = flags.replayTarget.substring(0, flags.replayTarget.lastIndexOf(' ') + 1);
     String races = flags.simulation.race ? "RACE=1 " : "";
     try {

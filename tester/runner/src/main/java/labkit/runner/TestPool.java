@@ -1,9 +1,13 @@
 package labkit.runner;
 
-/** The worker JVMs that run a command's tests, and the policy for assigning runs to them. */
+/**
+ * The worker JVMs that run a command's tests. {@link ParallelPool} runs real-time tests
+ * concurrently, as far as the machine's load allows. {@link WorkerPool} handles all other commands,
+ * and hands out runs in order.
+ */
 sealed interface TestPool extends RunShutdown.Stopper permits WorkerPool, ParallelPool {
 
-  /** The slot of the worker that lists the tests. It can start before they are compiled. */
+  /** Holds the worker that lists the tests, which can start before they are compiled. */
   WorkerSlot firstSlot();
 
   /** Runs and reports the selected tests, until a result or a signal stops the command. */

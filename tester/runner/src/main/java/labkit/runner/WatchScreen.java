@@ -13,8 +13,8 @@ import java.util.Optional;
 
 /**
  * The display of {@code -watch}: as much of the first failure as fits, and a count of the others.
- * Each save starts a round of tests. On a terminal, a round clears the screen and the last line
- * shows progress.
+ * Saving a source file starts a round of tests. On a terminal, a round clears the screen and the
+ * last line shows progress.
  */
 public final class WatchScreen {
 
@@ -63,7 +63,6 @@ public final class WatchScreen {
     failedTests.add(test);
   }
 
-  /** Shows a problem other than a test failure. */
   synchronized void showError(String message) {
     showStatus("");
     show(message.lines().toList());
@@ -84,9 +83,9 @@ public final class WatchScreen {
         .forEach(line -> print(line + "\n"));
   }
 
-  synchronized void showProgress(int done, int all) {
-    finishedRuns = done;
-    totalRuns = all;
+  synchronized void showProgress(int finished, int total) {
+    finishedRuns = finished;
+    totalRuns = total;
     showActivity("");
   }
 
@@ -106,7 +105,7 @@ public final class WatchScreen {
     showStatus("A file changed; restarting.\n");
   }
 
-  synchronized void showSummary(int passed) {
+  synchronized void showSummary(int passedCount) {
     double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1e3;
     String verdict = failedTests.isEmpty() ? "PASS" : "FAIL";
     String failures =
@@ -115,7 +114,7 @@ public final class WatchScreen {
             : ", %d failed: %s".formatted(failedTests.size(), String.join(", ", failedTests));
     String summary =
         String.format(
-            Locale.ROOT, "%s: %d tests passed%s (%.1f s)", verdict, passed, failures, seconds);
+            Locale.ROOT, "%s: %d tests passed%s (%.1f s)", verdict, passedCount, failures, seconds);
     showStatus(summary + ". Waiting for the next save.\n");
   }
 

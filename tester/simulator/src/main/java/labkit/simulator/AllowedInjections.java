@@ -4,7 +4,7 @@ import java.util.Set;
 
 /**
  * Selects which of a seed's faults and delays are injected; the other {@link Choices} take their
- * defaults. Minimization uses this to find the injections that a failure needs.
+ * defaults. Rerunning a failed seed with fewer injections reveals which ones the failure needs.
  */
 @SuppressWarnings("ClassInitializationDeadlock") // the records have no static initializers
 public sealed interface AllowedInjections {
@@ -12,7 +12,6 @@ public sealed interface AllowedInjections {
   /** The seed's normal run. */
   record All() implements AllowedInjections {}
 
-  /** A run in which every choice takes its default. */
   record None() implements AllowedInjections {}
 
   record Kinds(Set<ChoiceKind> kinds) implements AllowedInjections {
@@ -36,12 +35,12 @@ public sealed interface AllowedInjections {
   AllowedInjections NONE = new None();
 
   /** {@code drawIndex} is the number of injections drawn earlier in the run, allowed or not. */
-  default boolean allows(long drawIndex, long id, ChoiceKind kind) {
+  default boolean allows(long drawIndex, long choiceId, ChoiceKind kind) {
     return switch (this) {
       case All _ -> true;
       case None _ -> false;
       case Kinds allowed -> allowed.kinds.contains(kind);
-      case Only allowed -> allowed.ids.contains(id);
+      case Only allowed -> allowed.ids.contains(choiceId);
       case Prefix prefix -> drawIndex < prefix.count;
     };
   }

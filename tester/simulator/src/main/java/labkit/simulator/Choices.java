@@ -12,8 +12,8 @@ import java.util.function.ToIntFunction;
  * Makes every nondeterministic choice in a run. A choice has a <em>default</em> value, such as
  * typical latency or no loss, and a value drawn from a hash of the seed and the choice's ID. If the
  * two differ, using the drawn value is an <em>injection</em>: an injected fault or delay. The ID
- * combines the kind, the {@link Chooser} and a per-kind counter, so resetting one choice to its
- * default does not change the others.
+ * combines the kind, the {@link Chooser} (the thread or simulated machine concerned) and a per-kind
+ * counter, so resetting one choice to its default does not change the others.
  *
  * <p>Random numbers for the solution and the test are keyed by thread in the same way, but have no
  * default.
@@ -41,15 +41,14 @@ public final class Choices {
     this.timers = timers;
   }
 
-  /** The key for a new host's (simulated machine's) choice IDs. A reused name gets a new key. */
+  /** The key for a new simulated machine's choice IDs. A reused name gets a new key. */
   long hostKey(String name) {
     int instance = hostCounts.merge(name, 1, Integer::sum);
     return HashRandom.mix(HashRandom.mix(HOST_SALT, name.hashCode()), instance);
   }
 
-  /** The random bits for a choice, which depend only on the seed and the choice's ID. */
-  long hashFor(long id) {
-    return HashRandom.mix(seed, id);
+  long hashFor(long choiceId) {
+    return HashRandom.mix(seed, choiceId);
   }
 
   /** Returns whether the caller may inject the fault or delay that it drew; if so, records it. */
@@ -82,7 +81,7 @@ public final class Choices {
     return drawn != defaultValue && tryInject(chooser, id, kind, drawn) ? drawn : defaultValue;
   }
 
-  /** Draws a duration uniformly from a range. The default is the midpoint. */
+  /** Like {@link #choose}, for a uniform draw from min to max. The default is the midpoint. */
   long chooseDuration(Chooser chooser, ChoiceKind kind, long min, long max) {
     long id = chooser.nextChoiceId(kind);
     long defaultValue = min + (max - min) / 2;

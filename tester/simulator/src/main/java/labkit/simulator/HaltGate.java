@@ -20,7 +20,7 @@ final class HaltGate {
 
   private volatile boolean isHaltRequested;
 
-  /** Called on the scheduler's thread when a run starts. */
+  /** The scheduler's thread calls this when a run starts, and {@link #end} when it ends. */
   void begin() {
     runLock.lock();
   }

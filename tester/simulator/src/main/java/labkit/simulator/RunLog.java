@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Logs every context switch, and checksums of the RPC messages and the persisted Raft state. Two
- * runs of the same seed must produce equal logs.
+ * runs of the same seed must produce equal logs. Every log keeps a running hash of its events.
  */
 final class RunLog {
 
@@ -23,8 +23,7 @@ final class RunLog {
   /** Null if only the hash is kept. */
   private final @Nullable List<Event> events;
 
-  /** The log of an earlier run to compare against, if any. */
-  private final @Nullable RunLog expected;
+  private final @Nullable RunLog expected; // an earlier run's log to compare with
 
   private final Map<Long, String> threadNames = new HashMap<>();
 
@@ -40,7 +39,6 @@ final class RunLog {
     this.expected = expected;
   }
 
-  /** Keeps the hash only. */
   static RunLog hashing() {
     return new RunLog(null, null);
   }
@@ -93,13 +91,14 @@ final class RunLog {
         : Optional.of(events.get(index));
   }
 
-  private String describeDifference(RunLog earlier, String now) {
-    String before =
+  private String describeDifference(RunLog earlier, String second) {
+    String first =
         earlier
             .event(eventCount)
             .map(event -> describe(event, earlier.threadNames.getOrDefault(event.value, "")))
             .orElse("the run had ended");
-    return "event %,d: in the first run, %s; in the second, %s".formatted(eventCount, before, now);
+    return "event %,d: in the first run, %s; in the second, %s"
+        .formatted(eventCount, first, second);
   }
 
   private static String describe(Event event, String thread) {

@@ -37,19 +37,16 @@ public final class SimulatedHost extends Chooser {
   private final OptionalInt server;
   private final Scheduler scheduler;
 
-  /** 1 for an exact clock. */
-  private final double clockRate;
+  private final double clockRate; // 1 for an exact clock
 
   /** The total of all {@link #advanceClock} calls. */
   private long aheadNanos;
 
-  /** Tells the race detector that the server's construction happens-before calls to it. */
   private @Nullable SyncObject constructionSync;
 
   private boolean crashed;
   private boolean isPausedByFault;
 
-  /** The number of {@link #suspend} calls in effect. */
   private int suspendCount;
 
   /** Runnable threads that are waiting for the host to resume. */
@@ -75,7 +72,6 @@ public final class SimulatedHost extends Chooser {
     return percent / 100.0;
   }
 
-  /** Draws a value, or returns the default if {@link AllowedInjections} rules it out. */
   private int choose(ChoiceKind kind, int defaultValue, ToIntFunction<Random> draw) {
     return scheduler.choices.choose(this, kind, defaultValue, draw);
   }
@@ -91,7 +87,7 @@ public final class SimulatedHost extends Chooser {
     RaceDetector.acquireConstruction(constructionSync);
   }
 
-  /** Records that the server's construction happens-before all later work on this host. */
+  /** Orders the server's construction before all later work on this host, for race detection. */
   public void publishConstruction() {
     constructionSync = RaceDetector.publishConstruction();
   }
@@ -111,7 +107,7 @@ public final class SimulatedHost extends Chooser {
     deferred.clear();
   }
 
-  /** The number of the server that runs here, if any. */
+  /** The ID of the server that runs here, if any. */
   public OptionalInt server() {
     return server;
   }
@@ -131,7 +127,7 @@ public final class SimulatedHost extends Chooser {
     return crashed;
   }
 
-  /** Holds back a runnable thread if the host is suspended or crashed. Returns whether it did. */
+  /** Holds back a runnable thread if the host cannot run it, and returns whether it did. */
   boolean deferIfSuspended(SimulatedThread thread) {
     boolean isSuspended = isPausedByFault || suspendCount > 0;
     if (isSuspended && !crashed) {
@@ -150,12 +146,11 @@ public final class SimulatedHost extends Chooser {
     return host::resume;
   }
 
-  /** Suspends each of the host's threads when it next yields or blocks, until {@link #resume}. */
+  /** Suspends each thread when it next yields or blocks, until a matching {@link #resume}. */
   public void suspend() {
     suspendCount++;
   }
 
-  /** Undoes one {@link #suspend}. */
   public void resume() {
     suspendCount--;
     releaseDeferred();
@@ -216,7 +211,7 @@ public final class SimulatedHost extends Chooser {
         : 0;
   }
 
-  // ---- Pauses
+  // ---- Pauses: injected faults that freeze the host at random times
 
   private void schedulePause() {
     Random random = new Random(scheduler.choices.nextRandom(this));
@@ -233,7 +228,7 @@ public final class SimulatedHost extends Chooser {
     if (crashed) {
       return;
     }
-    if (ms > 0) { // zero if the run does not allow this pause
+    if (ms > 0) { // zero if AllowedInjections rules out this pause
       isPausedByFault = true;
       scheduler.timers.runAfter(ms * NANOS_PER_MS, this::endPause);
     } else {

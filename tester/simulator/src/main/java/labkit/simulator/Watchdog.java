@@ -61,7 +61,6 @@ public final class Watchdog {
     Thread.ofPlatform().daemon().name("simulation-watchdog").start(watchdog::watch);
   }
 
-  /** Returns after reporting a hang or being interrupted, or immediately under a debugger. */
   private void watch() {
     if (isDebugged()) {
       return;

@@ -41,7 +41,7 @@ public final class ServiceAnswers extends Monitor
   private final AppliedOperations operations;
 
   /** For each Put, how many of its requests could have added it to the log. */
-  private final Map<KvOperation, Integer> attempts = new HashMap<>();
+  private final Map<KvOperation, Integer> putAttempts = new HashMap<>();
 
   /** By server, the keys that it has served correctly since it restored a snapshot. */
   private final Map<Integer, Set<String>> keysCorrectSinceSnapshot = new HashMap<>();
@@ -49,7 +49,7 @@ public final class ServiceAnswers extends Monitor
   /** By server, the store that it would have if it had ignored all snapshots since its start. */
   private final Map<Integer, KvModelState> storesWithoutSnapshot = new HashMap<>();
 
-  /** Replies to Puts that came before anything was applied. Wrong only if the service has a log. */
+  /** Replies to Puts sent before anything was applied. Wrong if the service proves to use a log. */
   private final Map<Request, String> earlyReplies = new LinkedHashMap<>();
 
   /** By server, the last index of the snapshot that it restored. */
@@ -98,7 +98,7 @@ public final class ServiceAnswers extends Monitor
               .flatMap(ServiceAnswers::toRequest)
               .map(Request::operation)
               .filter(KvOperation::isPut)
-              .ifPresent(put -> attempts.merge(put, 1, Integer::sum));
+              .ifPresent(put -> putAttempts.merge(put, 1, Integer::sum));
       case Event.Answered _ ->
           facts
               .clientRequest()
@@ -133,7 +133,7 @@ public final class ServiceAnswers extends Monitor
     KvOperation operation = request.operation;
     if (rpc.isWrongLeader() && server.leadership().term < 0) {
       // The server never led, so it appended nothing.
-      attempts.computeIfPresent(operation, (_, count) -> count - 1);
+      putAttempts.computeIfPresent(operation, (_, count) -> count - 1);
     }
     if (!server.isUp()
         || facts.areRequestsForwarded()
@@ -142,6 +142,7 @@ public final class ServiceAnswers extends Monitor
         || rpc.isWrongLeader()) {
       return;
     }
+    // Until the log has shown this kind of operation, there is nothing to compare with.
     if (!(operation.isPut() ? operations.hasPuts : operations.hasGets)) {
       if (operation.isPut() && !operations.hasLog()) {
         earlyReplies.put(request, replyCode);
@@ -186,7 +187,7 @@ public final class ServiceAnswers extends Monitor
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
               || (isWronglyRejected
                   && !facts.mayHaveDuplicates()
-                  && attempts.getOrDefault(operation, 0) == 1);
+                  && putAttempts.getOrDefault(operation, 0) == 1);
       evidence
           .involvingEntries(relatedEntries(operation, applications.getFirst().index))
           .because(
@@ -198,7 +199,7 @@ public final class ServiceAnswers extends Monitor
     }
   }
 
-  /** The log indexes of an operation, the previous Put to its key, and the last successful Put. */
+  /** The log indexes of an operation, and of the last Put and last successful Put to its key. */
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {

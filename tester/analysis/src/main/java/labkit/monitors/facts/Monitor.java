@@ -21,10 +21,7 @@ public abstract class Monitor {
   /** The sender and the receiver of requests between two servers. */
   public record Link(int from, int to) {}
 
-  /**
-   * Marks a monitor that is dropped from each group's monitors if there are several groups, as in
-   * Lab 5, because it must see all operations.
-   */
+  /** Marks a monitor that must see all operations. It is off if there are several Raft groups. */
   public interface SingleGroup {}
 
   /** A placeholder until {@link Subscribers} injects the shared instance. */
@@ -37,6 +34,7 @@ public abstract class Monitor {
     return id;
   }
 
+  /** Sets the ID to a constant, through which other code gives this monitor special treatment. */
   public final Monitor identifiedAs(RuleId ruleId) {
     id = ruleId;
     return this;

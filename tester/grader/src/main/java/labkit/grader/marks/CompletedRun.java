@@ -9,7 +9,7 @@ import labkit.runner.execution.Failure;
 /**
  * One finished run of one test with one seed, stored as a line of the {@link RunJournal}.
  *
- * @param kind the kind of failure; empty if the run passed
+ * @param kind the kind of failure, such as {@code PANIC}; empty if the run passed
  * @param reason the failure message, in one line
  * @param firstWrong the first invariant violation; empty if unknown
  * @param hash a hash of the run's events; empty if the run never reached its end
@@ -59,10 +59,7 @@ public record CompletedRun(
     FAILED,
     /** The worker process died or had to be killed. */
     CRASHED,
-    /**
-     * The run does not apply: the solution never reached the state that the test checks, so it
-     * neither passed nor failed.
-     */
+    /** Neither passed nor failed: the solution never reached the state that the test checks. */
     SKIPPED
   }
 

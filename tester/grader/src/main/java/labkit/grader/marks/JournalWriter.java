@@ -17,8 +17,7 @@ import java.nio.file.StandardOpenOption;
  */
 public final class JournalWriter implements AutoCloseable {
 
-  // Guarded by this.
-  private final FileChannel file;
+  private final FileChannel file; // guarded by this
 
   private JournalWriter(FileChannel file) {
     this.file = file;

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Computes the points for a part of a lab, such as 4A, and explains the arithmetic.
  *
- * @param earned the points earned by the part's tests that count, out of {@code possible}
+ * @param earned the points earned, out of {@code possible}, on the tests that were not excluded
  * @param floor the points that those tests would earn even if the part were unimplemented
  * @param maxPoints what the whole part is worth
  * @param multiplier the penalty factor for failed runs; 1 if there is no penalty

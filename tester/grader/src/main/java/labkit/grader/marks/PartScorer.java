@@ -20,7 +20,6 @@ final class PartScorer {
   private final TestList testList;
   private final Map<String, ScoredTest> tests;
 
-  /** Tests that the plan waives for this submission. */
   private final List<String> waived;
 
   private final Map<String, PartResult> results = new LinkedHashMap<>();
@@ -61,12 +60,12 @@ final class PartScorer {
             .filter(test -> !counted.contains(test) || !result(test).hasPassed())
             .toList());
     List<String> unmetPrerequisites =
-        part.needs().stream().filter(name -> !hasHalfItsPoints(name)).toList();
+        part.needs().stream().filter(name -> !earnedAtLeastHalf(name)).toList();
     results.put(
         part.name(),
         unmetPrerequisites.isEmpty()
             ? partResult(part, eligible, counted)
-            : withUnmetPrerequisite(part, unmetPrerequisites));
+            : scoreAsZero(part, unmetPrerequisites));
   }
 
   private ScoredTest scored(PlannedTest test) {
@@ -117,12 +116,12 @@ final class PartScorer {
 
   // ---- Prerequisites
 
-  private boolean hasHalfItsPoints(String earlierPart) {
+  private boolean earnedAtLeastHalf(String earlierPart) {
     PartResult prerequisite = Objects.requireNonNull(results.get(earlierPart));
     return prerequisite.points() * 2 >= prerequisite.maxPoints();
   }
 
-  private PartResult withUnmetPrerequisite(LabPart part, List<String> unmetPrerequisites) {
+  private PartResult scoreAsZero(LabPart part, List<String> unmetPrerequisites) {
     String points = PlainText.formatNumber(points(part.tests()), 4);
     String why =
         "Your %s points in %s do not count until you earn at least half of the points in %s."

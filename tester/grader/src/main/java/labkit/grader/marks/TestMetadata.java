@@ -19,7 +19,7 @@ import org.apache.commons.lang3.Validate;
  * format.
  *
  * @param namePattern matches the names of the tests that the line applies to
- * @param line has a named group for each setting, such as {@code after}
+ * @param line the parsed line, with a named regex group for each setting
  */
 record TestMetadata(Pattern namePattern, MatchResult line) {
 
@@ -48,7 +48,7 @@ record TestMetadata(Pattern namePattern, MatchResult line) {
     }
   }
 
-  /** The tests that the file assigns to a part, such as 3C. Others go by their names' suffix. */
+  /** The tests listed for a lab part, such as 3C. Other tests' names end with their part. */
   static List<String> testsAssignedTo(String part) {
     return ALL.stream()
         .filter(test -> part.equals(test.line.group("in")))
@@ -68,8 +68,8 @@ record TestMetadata(Pattern namePattern, MatchResult line) {
 
   private static Optional<String> attribute(String test, String key) {
     return ALL.stream()
-        .filter(known -> known.namePattern.matcher(test).matches())
-        .flatMap(known -> Stream.ofNullable(known.line.group(key)))
+        .filter(entry -> entry.namePattern.matcher(test).matches())
+        .flatMap(entry -> Stream.ofNullable(entry.line.group(key)))
         .findFirst();
   }
 }

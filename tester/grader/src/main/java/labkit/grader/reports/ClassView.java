@@ -60,7 +60,7 @@ public final class ClassView {
     return PlainText.sanitizeLine(plans, MAX_MESSAGE_LENGTH);
   }
 
-  /** The versions of the kit that ran the tests, such as {@code 1.1.0, not recorded}. */
+  /** The versions of the kit that ran the tests, separated by commas. */
   public String kitVersions() {
     return all.results().stream()
         .map(FeedbackText::kitVersion)
@@ -101,7 +101,7 @@ public final class ClassView {
 
   // ---- Failures
 
-  /** The submissions with unimplemented lab parts, keyed by those parts: {@code 3C to 3D}. */
+  /** The submissions with unimplemented lab parts, keyed by a text such as {@code 3C to 3D}. */
   public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
         .filter(result -> !missingParts.describeUnimplemented(result).isEmpty())
@@ -111,10 +111,9 @@ public final class ClassView {
   }
 
   /**
-   * Failures with a common cause, described by one of them.
+   * Failed runs with a common cause, described by one of them.
    *
    * @param violation the first invariant violation; empty if none was detected
-   * @param runs the number of failed runs
    * @param replay the command that reproduces one of the failures
    */
   public record Bug(
@@ -176,7 +175,7 @@ public final class ClassView {
    * @param submissions the number of submissions that have a result for the test
    * @param failing how many of those did not pass every run
    * @param neverPassing how many of those passed no run at all
-   * @param passPercent the mean pass rate of those submissions
+   * @param passPercent the mean pass rate of all submissions that have a result
    */
   public record TestRow(
       String name,
@@ -292,9 +291,9 @@ public final class ClassView {
   // ---- Cost
 
   /**
-   * What it cost to grade the class.
+   * The CPU time that grading took. The minutes are per submission.
    *
-   * @param slowest the submission that took the most CPU time; null if there are no results
+   * @param slowest null if there are no results
    */
   public record Cost(
       int runs,

@@ -35,9 +35,9 @@ final class PrairieLearnOutput {
   /** A result without a grade is reported as not gradable, so the student loses no attempt. */
   static String format(SubmissionResult result) {
     String status = FeedbackText.describeStatus(result);
-    // Shorten the messages until the file fits. The score is always kept.
+    // Shorten the tests' details until the file fits; as a last resort, omit the tests.
     return IntStream.of(FeedbackText.MAX_MESSAGE_LENGTH, 500, 100, 0)
-        .mapToObj(maxLength -> toJson(result, status, tests(result, maxLength)))
+        .mapToObj(maxDetailLength -> toJson(result, status, tests(result, maxDetailLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
         .orElseGet(() ->
@@ -48,7 +48,7 @@ final class PrairieLearnOutput {
     return text.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES;
   }
 
-  private static List<Test> tests(SubmissionResult result, int maxLength) {
+  private static List<Test> tests(SubmissionResult result, int maxDetailLength) {
     return result.tests().stream()
         .map(test ->
             new Test(
@@ -56,7 +56,7 @@ final class PrairieLearnOutput {
                 test.maxPoints(),
                 test.points(),
                 FeedbackText.describeOutcome(test),
-                FeedbackText.describeDetails(test, maxLength)))
+                FeedbackText.describeDetails(test, maxDetailLength)))
         .toList();
   }
 

@@ -12,7 +12,7 @@ import labkit.solution.VerifierCommand;
  * Runs the verifier, which checks that a submission's bytecode follows the submission rules, as
  * {@code make check-submission} does. Each broken rule is a <em>refusal</em>.
  *
- * @param mainClass the verifier's, unless a test substitutes another
+ * @param mainClass the verifier's main class; the kit's own tests substitute another
  */
 public record SandboxedVerifier(Sandbox sandbox, String mainClass) {
 

@@ -19,8 +19,9 @@ import labkit.grader.submissions.SubmissionContent.SourceFile;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Finds a submission's source roots: the folders that contain lab packages. If several archives
- * contain the same package, the most recent one counts.
+ * Finds a submission's source roots: the folders that contain lab packages. A single Maven source
+ * root wins, then a root that encloses all others. Otherwise each package comes from the most
+ * recent root that has it.
  *
  * @param notes receives an explanation of each choice between several candidates
  */
@@ -33,8 +34,8 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
   /** What browsers and learning management systems append to a duplicate file name. */
   private static final Pattern DUPLICATE_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
 
-  /** A source root, its files by relative path, and the lab packages that it contains. */
-  private record Root(String path, SortedMap<String, SourceFile> files, List<String> labs) {
+  /** A source root, its files by relative path, and its lab packages. */
+  private record Root(String path, SortedMap<String, SourceFile> files, List<String> packages) {
 
     long lastModified() {
       return files.values().stream().mapToLong(SourceFile::modifiedMillis).max().orElse(0);
@@ -49,7 +50,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
 
     /** Whether this root encloses the other one and has all of its lab packages. */
     boolean covers(Root other) {
-      return other.path.startsWith(path) && labs.containsAll(other.labs);
+      return other.path.startsWith(path) && packages.containsAll(other.packages);
     }
   }
 
@@ -93,7 +94,6 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
 
   // ---- Several source roots
 
-  /** Takes each package from the most recent root that has it. */
   private SortedMap<String, SourceFile> merge(List<Root> roots) throws SubmissionRejectedException {
     List<Root> oldestFirst =
         roots.stream()
@@ -103,7 +103,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
             .toList();
     SortedMap<String, SourceFile> merged = new TreeMap<>();
     for (Root root : oldestFirst) {
-      root.labs().forEach(labPackage -> FileNames.filesUnder(labPackage, merged).clear());
+      root.packages().forEach(labPackage -> FileNames.filesUnder(labPackage, merged).clear());
       merged.putAll(root.files());
     }
     for (String labPackage : content.labPackages().stream().sorted().toList()) {
@@ -119,7 +119,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
   private void noteGradedVersion(String labPackage, List<Root> oldestFirst)
       throws SubmissionRejectedException {
     List<Root> candidates =
-        oldestFirst.stream().filter(root -> root.labs().contains(labPackage)).toList();
+        oldestFirst.stream().filter(root -> root.packages().contains(labPackage)).toList();
     if (candidates.stream().map(root -> root.contentsOf(labPackage)).distinct().count() < 2) {
       return;
     }
@@ -148,7 +148,7 @@ record SourceRoots(SubmissionContent content, List<String> notes) {
 
   // ---- Files without folders
 
-  /** Places files by their package declarations, because uploaded files arrive without folders. */
+  /** Places files by their package declarations, for files uploaded without folders. */
   private SortedMap<String, SourceFile> placeByPackage() throws SubmissionRejectedException {
     SortedMap<String, SourceFile> placed = new TreeMap<>();
     Map<String, String> origins = new HashMap<>();

@@ -25,13 +25,14 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 
 /**
- * The top-level entries of the folder or zip that holds a course's submissions. If a folder
- * contains nothing but such a zip or folder, the inner one is opened instead.
+ * The top-level entries of the folder or zip that holds a course's submissions, often an export
+ * from a learning management system (LMS). If a folder's only submission is itself such a zip or
+ * folder, the inner one is opened instead.
  *
  * @param labPackages the packages of all labs, which mark a folder as a solution
  * @param entries sorted by name
  * @param submitters maps each submission folder to its students, in a Gradescope export
- * @param zip stays open until the entries have been read
+ * @param zip empty for a folder; must stay open until the entries have been read
  */
 record SubmissionsFolder(
     Set<String> labPackages,
@@ -48,7 +49,7 @@ record SubmissionsFolder(
 
   private static final int MAX_METADATA_BYTES = 16 << 20;
 
-  /** Lists the entries. The caller must close the result after reading them. */
+  /** Lists the entries. A source that holds lab packages directly becomes the only entry. */
   static SubmissionsFolder open(ProjectLayout project, Path source) throws IOException {
     boolean isFolder = Files.isDirectory(source);
     if (!isFolder
@@ -84,7 +85,7 @@ record SubmissionsFolder(
     return submissions.size() == 1 ? found.unwrap(submissions.getFirst()).orElse(found) : found;
   }
 
-  /** Opens a folder's only entry, if that entry holds all students' submissions. */
+  /** Opens a folder's only submission, if it actually holds the whole course's. */
   private Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
     boolean isStudentUpload =
         LmsFileName.parse(only.name(), /* isCanvas= */ true).isPresent()

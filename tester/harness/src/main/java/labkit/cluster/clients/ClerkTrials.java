@@ -30,17 +30,17 @@ public final class ClerkTrials {
   private enum KeyState {
     MATCHING_VERSION,
     WRONG_VERSION,
+    /** The key is missing, and the Put passes version 1, which fails with ErrNoKey. */
     MISSING,
-    /** The key is missing, and the Put creates it with version 0. */
+    /** The key is missing, and the Put passes version 0, which creates it. */
     NEW
   }
 
   /** What another client does before the clerk retries. */
   private enum Interference {
     NOTHING,
-    PUT,
-    /** It puts the same value. */
-    SAME_PUT
+    PUT_OTHER_VALUE,
+    PUT_SAME_VALUE
   }
 
   /** One trial. {@code losses} says what is lost in each successive attempt of the Put. */
@@ -63,10 +63,10 @@ public final class ClerkTrials {
           Case.of(KeyState.MATCHING_VERSION, REQUEST, REQUEST, REQUEST, REQUEST, REQUEST),
           Case.of(KeyState.WRONG_VERSION, REPLY),
           Case.of(KeyState.MISSING, REQUEST),
-          new Case(KeyState.MATCHING_VERSION, Interference.PUT, List.of(REQUEST)),
-          new Case(KeyState.MATCHING_VERSION, Interference.PUT, List.of(REPLY)),
-          new Case(KeyState.MATCHING_VERSION, Interference.SAME_PUT, List.of(REQUEST)),
-          new Case(KeyState.NEW, Interference.SAME_PUT, List.of(REQUEST)),
+          new Case(KeyState.MATCHING_VERSION, Interference.PUT_OTHER_VALUE, List.of(REQUEST)),
+          new Case(KeyState.MATCHING_VERSION, Interference.PUT_OTHER_VALUE, List.of(REPLY)),
+          new Case(KeyState.MATCHING_VERSION, Interference.PUT_SAME_VALUE, List.of(REQUEST)),
+          new Case(KeyState.NEW, Interference.PUT_SAME_VALUE, List.of(REQUEST)),
           // Retries of earlier Puts must not turn these results into ErrMaybe.
           Case.of(KeyState.WRONG_VERSION),
           Case.of(KeyState.MISSING));
@@ -99,17 +99,13 @@ public final class ClerkTrials {
     this.term = term;
   }
 
-  /**
-   * Checks that each Put returns its true outcome, or ErrMaybe if the clerk cannot know it.
-   *
-   * @param afterEach runs after each Put
-   */
-  public void checkPuts(Runnable afterEach) {
+  /** Checks that each Put returns its true outcome, or ErrMaybe if the clerk cannot know it. */
+  public void checkPuts(Runnable afterEachPut) {
     for (Case trial : PUT_CASES) {
       while (!tryPut(trial)) {
         // The leader changed, so repeat the trial.
       }
-      afterEach.run();
+      afterEachPut.run();
     }
   }
 
@@ -147,8 +143,8 @@ public final class ClerkTrials {
   }
 
   /**
-   * Sets up the Put's key. A Get lets the clerk find the leader, and confirms that Gets work, which
-   * the check depends on.
+   * Sets up a new key, and returns the Put to try on it. A Get lets the clerk find the leader, and
+   * confirms that Gets work, which the check depends on.
    */
   private KvInput.Put prepare(KeyState state) {
     String key = "k" + nextKeyNumber++;
@@ -163,7 +159,8 @@ public final class ClerkTrials {
     if (what != Interference.NOTHING) {
       isExecuted.set(isExecuted(put));
       long version = isExecuted.get() ? put.version() + 1 : put.version();
-      otherClerk.put(put.key(), what == Interference.SAME_PUT ? CLERK_VALUE : "other", version);
+      otherClerk.put(
+          put.key(), what == Interference.PUT_SAME_VALUE ? CLERK_VALUE : "other", version);
     }
   }
 
@@ -173,7 +170,7 @@ public final class ClerkTrials {
     return found.version() == put.version() + 1 && found.value().equals(CLERK_VALUE);
   }
 
-  /** The true outcome is always allowed, and so is ErrMaybe if a retry may have been rejected. */
+  /** The true outcome is always allowed, and so is ErrMaybe if a retry may have hidden it. */
   private Set<Err> allowedResults(Case trial, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
       return hasRetried && relay.mayHaveMissedReply()

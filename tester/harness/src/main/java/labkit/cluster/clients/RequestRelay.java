@@ -15,7 +15,7 @@ public interface RequestRelay {
   /** A serialized request to a server, with the names of its argument and reply types. */
   record Request(String server, String method, String argsType, String replyType, byte[] message) {
 
-    /** Sends the request over the given connections, and returns the reply or null. */
+    /** Sends the request over the connections, and returns the reply, or null if none came. */
     public byte @Nullable [] sendBy(Servers connections) throws InterruptedException {
       return connections.named(server).transport().exchange(method, argsType, replyType, message);
     }

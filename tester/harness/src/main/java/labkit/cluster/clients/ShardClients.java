@@ -11,14 +11,10 @@ public interface ShardClients {
 
   ShardController controller(Servers connections);
 
-  /** Creates a clerk with its own controller. */
+  /** Creates a clerk with its own controller, from which it learns where the shards are. */
   VersionedStore clerk(Servers connections);
 
-  /**
-   * Builds the clients from a solution's factories.
-   *
-   * @param configStoreClerks creates clerks for the configuration store
-   */
+  /** Builds the clients from a solution's factories. */
   static ShardClients of(
       Function<Servers, VersionedStore> configStoreClerks,
       ShardController.Factory controllers,

@@ -9,16 +9,15 @@ import java.util.TreeMap;
 /**
  * The files of a simulated test.
  *
- * <p>Threading: any thread. No method blocks, so a crash can never leave the lock held.
+ * <p>Threading: the store's lock guards all files. No method blocks while holding it, so a
+ * simulated crash can never leave it held.
  */
 public final class FilesInMemory implements FileStore {
 
-  /** Guarded by this. */
   private final SortedMap<String, Content> files = new TreeMap<>();
 
   private final class Content implements Output {
 
-    /** Guarded by the store. */
     private final StringBuilder text = new StringBuilder();
 
     @Override

@@ -7,12 +7,12 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 
 /**
- * Records operations for failure reports and for the timeline, a run's HTML visualization. If
- * clients are not numbered, each running operation gets the lowest free lane (row) on the timeline.
+ * Records operations for failure reports and for the timeline, a run's HTML visualization, which
+ * shows each operation in a lane (row).
  *
  * <p>Threading: thread-safe.
  */
-@SuppressWarnings("deprecation") // custom labs may declare variables with the earlier types
+@SuppressWarnings("deprecation") // implements the old interfaces, which custom labs may still use
 public final class OperationRecorder implements labkit.cluster.network.OperationRecorder {
 
   private final EventLog events;
@@ -27,16 +27,16 @@ public final class OperationRecorder implements labkit.cluster.network.Operation
     nextOperationId = new AtomicInteger(firstId);
   }
 
-  /** Records the start of an operation, which the timeline shows with this label. */
+  /** Records the start of an operation, in the lowest free lane. */
   @Override
   public Running call(String label) {
     return call(takeLane(), label);
   }
 
-  /** The same, in the lane of a client that has no other operation in progress. */
+  /** Records the start of an operation in its client's lane, which must be free. */
   public Running call(int client, String label) {
     Running running = new Running(this, nextOperationId.getAndIncrement(), client);
-    events.add(new Event.Called(client, running.operation, "", label));
+    events.add(new Event.Called(client, running.operation, /* key= */ "", label));
     return running;
   }
 

@@ -13,10 +13,9 @@ import labkit.simulator.WaitGraph.Resource;
 import labkit.simulator.WaitGraph.Wait;
 
 /**
- * Server threads that are stuck in a real-time test, either in a lock cycle or behind a lock holder
- * that is waiting without a timeout.
+ * Server threads that are stuck in a real-time (unsimulated) test, either in a cycle of waits or
+ * behind a lock holder that is waiting without a timeout.
  *
- * @param summary one sentence
  * @param details one line per thread in a cycle, or a note on what cannot be determined
  * @param waits the waits involved, which confirm the deadlock if they are still there later
  */
@@ -39,7 +38,7 @@ public record RealTimeDeadlock(
     return later.waits.containsAll(waits);
   }
 
-  /** The first deadlock that also appeared in the earlier sample of the threads. */
+  /** The first current deadlock that includes all the waits of an earlier one. */
   public static Optional<RealTimeDeadlock> firstPersistent(
       List<RealTimeDeadlock> earlier, List<RealTimeDeadlock> now) {
     return now.stream()

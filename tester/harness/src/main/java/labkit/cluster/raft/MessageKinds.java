@@ -32,7 +32,7 @@ final class MessageKinds {
 
   private final Map<Integer, RaftGroup> groups = new ConcurrentHashMap<>();
 
-  /** The last result of each server's getState(), by {@link ServerId}. */
+  /** Whether each server was the leader when last polled, by {@link ServerId}. */
   private final Map<Integer, Boolean> isLeader = new ConcurrentHashMap<>();
 
   /** The kinds that have been recognized by name, and so are never guessed. */
@@ -41,7 +41,7 @@ final class MessageKinds {
   /** The methods that clients have called, in lower case. */
   private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
 
-  /** The method of the first request between servers, since Raft begins with an election. */
+  /** Taken to be the method of the first request between servers, as Raft begins with a vote. */
   private volatile String voteMethod = "";
 
   static RaftMessage parse(Request request) {
@@ -72,7 +72,7 @@ final class MessageKinds {
     }
   }
 
-  /** Called for every request, before it is matched. */
+  /** Learns the solution's method names. Must see every request before it is matched. */
   void observe(Request request) {
     if (request.from().kind() != Caller.Kind.SERVER) {
       if (request.from().number() != Caller.TESTER) {

@@ -44,7 +44,7 @@ import rsm.SubmitResult;
  */
 final class RemoteNode extends Connection implements ProcessControl {
 
-  /** Each pending call from the node holds a thread. RPCs to cut-off peers pile up by hundreds. */
+  /** Each pending call holds a thread, but RPCs to cut-off peers pile up by the hundreds. */
   private static final int MAX_INCOMING_CALLS = 5_000;
 
   private static final int DRAIN_TIMEOUT_MS = 2_000;
@@ -158,7 +158,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     if (isKill(method)) {
       return callKill(objectId, method);
     }
-    int submitCount = method.getReturnType() == SubmitResult.class ? 1 : 0;
+    int submitCount = method.getReturnType() == SubmitResult.class ? 1 : 0; // 1 for submit()
     pendingSubmits.addAndGet(submitCount);
     try {
       return callOrFallBack(objectId, method, arguments);
@@ -185,7 +185,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     return resultAfterExit(method);
   }
 
-  /** What a call returns once the node is gone, if its interface has a way to say so. */
+  /** What a call returns once the node is gone. Throws if no return value can express that. */
   private @Nullable Object resultAfterExit(Method method) {
     Class<?> type = method.getReturnType();
     if (runsClients()) { // client processes exit only when the test is over
@@ -195,7 +195,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
-      // whyNoHandler() gives a reason, and handle() no reply. handlerTypes() throws below.
+      // whyNoHandler() returns the String, and handle() null. handlerTypes(), a map, throws below.
       return type == String.class ? "its process has exited" : null;
     }
     if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
@@ -237,7 +237,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     return elapsed / loadFactor() >= time.toNanos();
   }
 
-  /** How overloaded the machine is: runnable threads per CPU, from 1 to a limit. */
+  /** How overloaded the machine is: its load average per CPU, clamped. */
   private static double loadFactor() {
     OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
     double load = system.getSystemLoadAverage() / system.getAvailableProcessors();
@@ -305,7 +305,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     } catch (BadFrameException e) {
       onBadFrame(e);
     } finally {
-      synchronized (reports) { // a failure being reported must precede close()'s errors
+      synchronized (reports) { // let a report in progress finish before close() fails the calls
         close();
       }
       reports.readyNanos.completeExceptionally(new ProcessGoneException());

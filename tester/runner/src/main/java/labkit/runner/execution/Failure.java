@@ -24,7 +24,7 @@ public record Failure(
     String firstViolation,
     Cause cause) {
 
-  /** The kind of failure, which determines the message's prefix. */
+  /** Determines the message's prefix, such as {@code panic: }. */
   public enum Kind {
     /** One of the kit's checks failed. */
     FATAL("Fatal: "),
@@ -64,8 +64,8 @@ public record Failure(
   }
 
   /**
-   * A copy whose report shows the first invariant violation below the reason. If another violation
-   * says that a server's state changed across a restart, that one follows.
+   * A copy whose report shows the first invariant violation below the reason. The next violation
+   * about a server's state changing across a restart follows, if there is one.
    *
    * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
    */
@@ -116,7 +116,7 @@ public record Failure(
     return kind == Kind.RACE ? summary() : groupingKey(headlines().getFirst());
   }
 
-  /** Masks the numbers and quoted strings in a line. */
+  /** Masks a line's numbers, and everything between its first and last quotation marks. */
   public static String groupingKey(String line) {
     return line.replaceAll("[0-9]+", "#").replaceAll("\".*\"", "\"...\"");
   }

@@ -3,7 +3,7 @@ package labkit.runner.execution;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A test, as a worker process describes it to its parent.
+ * A test, as a worker (a JVM that runs tests) describes it to its parent process.
  *
  * @param disabledReason why it is disabled; null if it is enabled
  * @param measuresSpeed whether it is tagged {@code speed}, so that no other test may run beside it

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 
-/** Poses as a worker process but runs on a thread, so that an IDE's debugger sees the tests. */
+/** Poses as a JVM that runs tests, but uses a thread, so that an IDE's debugger sees the tests. */
 final class InProcessWorker extends Process {
 
   private final Pipe requests = Pipe.open();
@@ -52,6 +52,6 @@ final class InProcessWorker extends Process {
 
   @Override
   public void destroy() {
-    // It ends with this process.
+    // The worker is a daemon thread, so it ends with this JVM.
   }
 }

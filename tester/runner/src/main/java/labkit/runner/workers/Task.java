@@ -4,11 +4,11 @@ import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A request to run one test with one seed.
+ * A request to a worker JVM to run one test with one seed.
  *
  * @param number identifies the task, so that its result can be matched to it
- * @param replay the replay command to show in the timeline
- * @param script the script to run; null to use one from the worker's setup, if it has any
+ * @param replay the command that repeats the run, for its HTML timeline
+ * @param script the fault scenario to run; null to use one from the worker's setup, if it has any
  */
 public record Task(
     long number, String test, long seed, ReplayLine replay, @Nullable ScriptFile script) {

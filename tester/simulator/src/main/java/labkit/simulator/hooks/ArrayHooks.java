@@ -4,8 +4,9 @@ import java.lang.reflect.Array;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Race detection hooks that precede array accesses. Each element is a separate variable; see {@link
- * IndexedElements}. A <em>site</em> is the ID of the {@link AccessSite} that makes the access.
+ * Race detection hooks that precede array accesses. Each element is a separate variable, whose
+ * access history is kept in the array's <em>shadow</em> state. A <em>site</em> is the ID of the
+ * {@link AccessSite} that makes the access.
  */
 public final class ArrayHooks {
 

@@ -8,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Race detection hooks around calls to collections that are not thread-safe. To the detector, a
  * collection has one variable for its <em>structure</em> (which elements exist), one for each
- * element, and {@link CollectionElements} for bulk reads.
+ * element, and {@link CollectionElements} for bulk reads. These are kept in its <em>shadow</em>
+ * state.
  *
  * <p>The object that a hook receives may be a collection, a view of one, or neither. A
  * <em>site</em> is the ID of the {@link AccessSite} that makes the access.
@@ -113,7 +114,7 @@ public final class CollectionHooks {
   }
 
   /** Reads the structure, and accesses the element with the given key if there is one. */
-  @SuppressWarnings("ReferenceEquality") // collections go by identity
+  @SuppressWarnings("ReferenceEquality") // a view may equal its collection
   private static void access(
       @Nullable Object object, @Nullable Object key, int site, Access.Kind kind) {
     ThreadState thread = RaceDetector.running;

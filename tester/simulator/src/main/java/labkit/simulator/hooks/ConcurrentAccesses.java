@@ -4,8 +4,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A set of mutually concurrent accesses: none happens-before another. Each is stored as its epoch
- * (thread and logical time), its {@link AccessSite} ID and its context (thread and locks).
+ * For race detection, a set of accesses of which none happens-before another. Each is stored as its
+ * epoch (thread and logical time), its {@link AccessSite} ID and its context (thread and locks).
  */
 final class ConcurrentAccesses {
 

@@ -47,6 +47,7 @@ public final class Hooks {
     return running != REAL && Thread.currentThread().isVirtual() ? running : REAL;
   }
 
+  /** In a simulation, throws because the operation is unsupported. */
   public static void refuse(String operation) {
     active().refuse(operation);
   }
@@ -63,8 +64,9 @@ public final class Hooks {
   }
 
   /**
-   * The JDK's own clock reads, which cost no virtual time. The JDK reads the clock more often in a
-   * process's first run, while it initializes classes, and that must not change the run.
+   * For the JDK's own clock reads, which unlike others cost no virtual time. The JDK reads the
+   * clock more often in a process's first run, while it initializes classes, and that must not
+   * change the run.
    */
   public static long nanoTimeInJdk() {
     return active().nanoTime();
@@ -287,7 +289,7 @@ public final class Hooks {
     }
   }
 
-  /** The rewritten classes that were initialized before the first simulation. */
+  /** The rewritten classes that were initialized while no simulation was running. */
   public static List<Class<?>> initializedEarly() {
     return List.copyOf(INITIALIZED_EARLY);
   }

@@ -5,7 +5,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** Names locks, arrays and collections after the first field in which they are stored. */
+/** Names locks, arrays and collections, for race reports, after the first field to hold them. */
 public final class ObjectNames {
 
   // The JDK tracks ownership on a lock's synchronizer, not on the lock itself.

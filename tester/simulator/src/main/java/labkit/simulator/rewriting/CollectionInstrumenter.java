@@ -29,7 +29,7 @@ final class CollectionInstrumenter {
   private final int siteId;
   private final HookEmitter.Arguments arguments;
   private final int receiverSlot;
-  private final int sizeSlot;
+  private final int sizeSlot; // holds the collection's size before the call
 
   /**
    * Starts emitting at once, by moving the call's arguments into local variables.
@@ -106,7 +106,7 @@ final class CollectionInstrumenter {
     }
   }
 
-  /** Pushes the collection, then the first argument if it could be a key, or else null. */
+  /** Pushes the collection, then the first argument if it could be a key or index, or else null. */
   private CodeBuilder loadReceiverAndKey() {
     code.aload(receiverSlot);
     ClassDesc type = arguments.types.isEmpty() ? ConstantDescs.CD_void : arguments.types.getFirst();

@@ -158,11 +158,11 @@ public final class ConcurrencyRewriter {
   }
 
   /**
-   * Whether a class's volatile accesses create edges. A synchronizer's do not, because waiting in
-   * its queue publishes nothing; its state is hooked separately.
+   * Whether a class's volatile accesses create edges. AQS's do not, because waiting in its queue
+   * publishes nothing; its state is hooked separately.
    */
   private static boolean hasEdges(String owner) {
-    // Only @SimulatedTest (standalone mode) supports fork/join tasks, whose joins need edges.
+    // Fork/join tasks, whose joins need edges, work only in standalone mode (@SimulatedTest).
     String excludedForkJoinPrefix = JUC + (Standalone.isOn() ? "ForkJoinPool" : "ForkJoin");
     return owner.startsWith(JUC)
         && !owner.startsWith(AQS)
@@ -193,10 +193,7 @@ public final class ConcurrencyRewriter {
     return HookEmitter.beforeReturn(code -> HookEmitter.call(code.aload(0), hook));
   }
 
-  /**
-   * Calls the hook on return if the result means success: a positive int (or true), or a long that
-   * is not negative.
-   */
+  /** Calls the hook on return after a success: true, a positive int or a nonnegative long. */
   private static CodeTransform onSuccess(String hook) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction end) {

@@ -22,8 +22,8 @@ import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
 /**
- * Decides which calls in the code under test are replaced by hooks (the simulator's static methods)
- * or get preemption points, at which the simulator may switch threads.
+ * Decides which calls and method references in the code under test are replaced by hooks (the
+ * simulator's static methods) or get preemption points, at which the simulator may switch threads.
  */
 final class HookedCalls {
 
@@ -42,7 +42,7 @@ final class HookedCalls {
           .map(name -> "java/util/" + name)
           .collect(Collectors.toUnmodifiableSet());
 
-  /** Not hooked under {@code @SimulatedTest}, which sees the real properties and environment. */
+  /** Not hooked in standalone mode ({@code @SimulatedTest}), which sees the real environment. */
   private static final Set<String> ENVIRONMENT_METHODS =
       Set.of("getBoolean", "getInteger", "getLong", "getProperty", "getenv");
 
@@ -145,7 +145,6 @@ final class HookedCalls {
     return HookEmitter.find(hook, type.insertParameterTypes(0, owner));
   }
 
-  /** The hook that replaces a call, if any. */
   static Optional<Hook> replacement(ClassFiles classes, InvokeInstruction call) {
     return replacement(
         classes,
@@ -155,7 +154,6 @@ final class HookedCalls {
         call.opcode() == Opcode.INVOKESTATIC);
   }
 
-  /** The hook that replaces a method reference, if any. */
   static Optional<Hook> replacement(ClassFiles classes, DirectMethodHandleDesc method) {
     if (!method.lookupDescriptor().startsWith("(")) { // a handle to a field, as in a record
       return Optional.empty();
