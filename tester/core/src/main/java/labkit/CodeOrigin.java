@@ -86,8 +86,8 @@ public enum CodeOrigin {
       List.of("com.google.gson.", "org.apache.commons.lang3.", "org.apache.commons.text.");
 
   /**
-   * Logging libraries are never simulated, even if a solution brings them. Their classes may come
-   * partly from the kit and partly from the solution, and must be treated alike.
+   * A lab run never simulates logging libraries, even if a solution brings them. Their classes may
+   * come partly from the kit and partly from the solution, and must be treated alike.
    */
   private static final List<String> LOGGING =
       List.of("ch.qos.logback.", "org.apache.log4j.", "org.apache.logging.", "org.slf4j.");
@@ -100,8 +100,8 @@ public enum CodeOrigin {
   /** Helpers that count as {@link #USER}, so they are simulated and reported like lab tests. */
   private static final String TEST_HELPERS_PACKAGE = "labkit.cluster.clients.";
 
-  /** Prefixes that count as {@link #KIT}, even inside a simulated package. */
-  private static final List<String> OBSERVERS =
+  /** These count as {@link #KIT}, although their packages would be classified otherwise. */
+  private static final List<String> UNSIMULATED_KIT_PREFIXES =
       List.of("labkit.cluster.raft.RetainedObjects", "labrpc.json.MemberHandles", "runner.");
 
   /** The kit's classes in packages that are otherwise the user's. */
@@ -127,7 +127,7 @@ public enum CodeOrigin {
     if (!Standalone.hasLabHarness()) {
       return className.startsWith(KIT_PREFIX) ? KIT : USER;
     }
-    if (isInAny(OBSERVERS, className)) {
+    if (isInAny(UNSIMULATED_KIT_PREFIXES, className)) {
       return KIT;
     }
     if (className.startsWith(TEST_HELPERS_PACKAGE)) {
@@ -147,7 +147,6 @@ public enum CodeOrigin {
         : isInAny(LIBRARIES, className);
   }
 
-  /** Whether a class belongs to a logging library, and so is not simulated. */
   public static boolean isLogging(String className) {
     return isInAny(LOGGING, className);
   }

@@ -15,10 +15,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/**
- * Heuristic checks on when elections begin. They report suspicions: behavior that a correct run
- * rarely shows.
- */
+/** Heuristics on when elections begin. A suspicion is behavior that a correct run rarely shows. */
 final class ElectionSuspicions {
 
   private ElectionSuspicions() {}
@@ -47,10 +44,10 @@ final class ElectionSuspicions {
     private static final Pattern FORCED_ELECTION = Pattern.compile("(try )?(campaign|elect) .*");
 
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
-    private final Map<Integer, Campaigns> campaigns = new HashMap<>();
+    private final Map<Integer, LastElection> lastElections = new HashMap<>();
 
-    /** When a server last started an election, and how many in a row started too quickly. */
-    private record Campaigns(long lastNanos, int backToBackCount) {}
+    /** {@code backToBackCount} is how many in a row started too soon after the one before. */
+    private record LastElection(long startNanos, int backToBackCount) {}
 
     /** By term and candidate, when the candidate first asked for votes. */
     private final Map<Integer, Map<Integer, Long>> startNanosByTerm = new HashMap<>();
@@ -58,11 +55,10 @@ final class ElectionSuspicions {
     /** The servers on the majority side of the partition, or empty until the first partition. */
     private Set<Integer> majoritySide = Set.of();
 
-    private final Set<Integer> failedElectionTerms = new HashSet<>();
+    private final Set<Integer> termsWithoutLeader = new HashSet<>();
     private long leaderlessSinceNanos;
 
-    /** Whether a script is forcing an election, regardless of timeouts. */
-    private boolean isForced;
+    private boolean isElectionForcedByScript;
 
     private int electionsRightAfterHeartbeat;
     private int consecutiveTies;
@@ -71,7 +67,7 @@ final class ElectionSuspicions {
     public void onEvent(Event event) {
       switch (event) {
         case Event.PartitionChanged(List<List<Integer>> sides) -> {
-          majoritySide = new HashSet<>(List.of(-1)); // nonempty even without a majority
+          majoritySide = new HashSet<>(List.of(-1)); // no such server; keeps the set nonempty
           sides.stream()
               .filter(side -> side.size() >= facts.majority())
               .forEach(majoritySide::addAll);
@@ -80,13 +76,13 @@ final class ElectionSuspicions {
         case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ ->
             restartLeaderlessPeriod();
         case Event.ScriptLine(int _, String text) ->
-            isForced = FORCED_ELECTION.matcher(text).matches();
+            isElectionForcedByScript = FORCED_ELECTION.matcher(text).matches();
         default -> {}
       }
     }
 
     private void restartLeaderlessPeriod() {
-      failedElectionTerms.clear();
+      termsWithoutLeader.clear();
       leaderlessSinceNanos = facts.nowNanos();
     }
 
@@ -108,7 +104,7 @@ final class ElectionSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (isForced) {
+      if (isElectionForcedByScript) {
         return;
       }
       if (from.isNewElection(rpc)) {
@@ -124,7 +120,7 @@ final class ElectionSuspicions {
       if (startTimes.putIfAbsent(from.id, facts.nowNanos()) != null) {
         return;
       }
-      failedElectionTerms.add(rpc.term);
+      termsWithoutLeader.add(rpc.term);
       countTies(rpc.term, startTimes);
       if (facts.isNetworkModeOn(Event.NetworkMode.UNRELIABLE)
           || facts.isNetworkModeOn(Event.NetworkMode.LONG_REORDERING)) {
@@ -137,12 +133,12 @@ final class ElectionSuspicions {
                 "%d times in a row, two started within 10 ms of each other; randomize the"
                     + " election timeout to avoid split votes",
                 consecutiveTies);
-      } else if (failedElectionTerms.size() >= FAILED_ELECTIONS_TO_REPORT
+      } else if (termsWithoutLeader.size() >= FAILED_ELECTIONS_TO_REPORT
           && facts.nowNanos() - leaderlessSinceNanos > MAX_LEADERLESS_NANOS) {
         reportSuspicion(Evidence.of(ViolationKind.ENDLESS_ELECTIONS).involving(from.id))
             .because(
                 "%d elections since %.3f s, although a majority of the servers can communicate",
-                failedElectionTerms.size(), leaderlessSinceNanos / 1e9)
+                termsWithoutLeader.size(), leaderlessSinceNanos / 1e9)
             .since(leaderlessSinceNanos);
       }
     }
@@ -172,11 +168,11 @@ final class ElectionSuspicions {
     }
 
     private void checkBackToBack(ServerFacts from) {
-      Campaigns before =
-          campaigns.getOrDefault(from.id, new Campaigns(-MIN_ELECTION_TIMEOUT_NANOS, 0));
-      long pauseNanos = facts.nowNanos() - before.lastNanos;
+      LastElection before =
+          lastElections.getOrDefault(from.id, new LastElection(-MIN_ELECTION_TIMEOUT_NANOS, 0));
+      long pauseNanos = facts.nowNanos() - before.startNanos;
       int count = pauseNanos < MIN_ELECTION_TIMEOUT_NANOS ? before.backToBackCount + 1 : 0;
-      campaigns.put(from.id, new Campaigns(facts.nowNanos(), count));
+      lastElections.put(from.id, new LastElection(facts.nowNanos(), count));
       if (count == EARLY_ELECTIONS_TO_REPORT) {
         reportSuspicion(from, ViolationKind.ELECTIONS_WITHOUT_PAUSE)
             .because(
@@ -217,7 +213,10 @@ final class ElectionSuspicions {
 
     private static final long MAX_QUIET_NANOS = 3_000_000_000L;
 
-    /** Each running server's last election timer reset, by a clock that skips suspensions. */
+    /**
+     * When each running server last had reason to reset its election timer, in unpaused time: a
+     * clock that skips periods in which the real machine was suspended.
+     */
     private final Map<Integer, Long> quietSinceNanos = new HashMap<>();
 
     /** The latest term that each server has received or started. */
@@ -227,7 +226,7 @@ final class ElectionSuspicions {
     private boolean hasAnyServerLed;
     private boolean hasSeenLeaderRpc;
 
-    /** False in labs without Raft, which hold no elections. */
+    /** False until Raft shows itself, and so always false in labs that hold no elections. */
     private boolean hasRaft;
 
     @Override
@@ -276,9 +275,9 @@ final class ElectionSuspicions {
     }
 
     @Override
-    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+    public void onReplySent(RaftExchange rpc, ServerFacts voter) {
       if (rpc.isVoteGranted()) {
-        resetTimer(receiver.id);
+        resetTimer(voter.id);
       }
     }
 

@@ -30,7 +30,7 @@ public final class GuardedMonitors implements EventListener {
    * Creates the monitors for one run.
    *
    * @param pace whether servers may pause for a long time, which rules out most timing checks
-   * @param noteSink receives a line for the user whenever a monitor is disabled
+   * @param noteSink receives a line for the user whenever a monitor is switched off
    */
   public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> noteSink) {
     this.noteSink = noteSink;
@@ -55,7 +55,7 @@ public final class GuardedMonitors implements EventListener {
     try {
       monitors.onEvent(recorded);
     } catch (RuntimeException | Error thrown) {
-      disable(thrown);
+      disableAll(thrown);
     }
   }
 
@@ -90,12 +90,12 @@ public final class GuardedMonitors implements EventListener {
     try {
       return query.get();
     } catch (RuntimeException | Error thrown) {
-      disable(thrown);
+      disableAll(thrown);
       return fallback;
     }
   }
 
-  private void disable(Throwable thrown) {
+  private void disableAll(Throwable thrown) {
     if (!areAllDisabled) {
       areAllDisabled = true;
       noteSink.accept(formatNote("its monitors", thrown));

@@ -24,6 +24,7 @@ final class LogRules {
   private LogRules() {}
 
   static List<Monitor> createMonitors() {
+    // A monitor needs a RuleId constant only if other code treats its violations specially.
     return List.of(
         new LogMatching(),
         new AcknowledgedEntries(),
@@ -238,9 +239,9 @@ final class LogRules {
    * announced the commit index (Figure 2); or a leader's snapshot covers the entry. An entry that
    * really is committed is always allowed.
    *
-   * <p>Cannot detect a wrong commit index that is never sent. Checks nothing unless indices start
-   * at 1, messages have prevLogIndex and success, and servers use only the paper's RPCs and
-   * PreVote.
+   * <p>Cannot detect a wrong commit index that is never sent. Checks nothing unless there are
+   * several servers, indices start at 1, messages have prevLogIndex and success, followers
+   * acknowledge whole requests, and servers use only the paper's RPCs and PreVote.
    */
   static final class CommitRule extends Monitor implements Listener.RequestSent, Listener.Applied {
 
@@ -258,7 +259,7 @@ final class LogRules {
       }
     }
 
-    /** Returns evidence for a more specific cause, or else the fallback. */
+    /** Returns evidence for a specific cause, or else the fallback, with an explanation added. */
     private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence fallback) {
       int leaderTerm = leader.leadership().term;
       int term = leader.leadership().termAt(index);
@@ -291,7 +292,7 @@ final class LogRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (!canCheck()
-          // A shortcut: maxLegalCommitIndex() is at least as high, but slower to compute.
+          // A shortcut for the next line, which also counts unanswered requests and is slower.
           || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
           || facts.committed.mayApply(index, server.log.termAt(index))) {
@@ -348,14 +349,14 @@ final class LogRules {
      */
     private Evidence diagnoseLoss(RaftExchange rpc, ServerFacts leader, int index) {
       Set<Integer> voters = leader.voters(rpc.term);
-      boolean hasOtherHolder =
+      boolean isHeldByAVoter =
           voters.stream()
               .map(facts::server)
               .anyMatch(voter -> voter.log.termAt(index) == facts.committed.termAt(index));
       return facts
           .committed
           .restartedCommitter(index)
-          .filter(committer -> !hasOtherHolder && voters.contains(committer.id))
+          .filter(committer -> !isHeldByAVoter && voters.contains(committer.id))
           .map(committer ->
               evidenceAbout(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
           .orElseGet(

@@ -10,7 +10,7 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.Subscribers;
 import org.apache.commons.lang3.exception.ExceptionUtils;
 
-/** Runs all monitors (checks of invariants and progress) on the events of one Raft group. */
+/** Runs all monitors (checks of invariants and progress) on one server group's events. */
 public final class MonitorRunner implements EventListener {
 
   private final ClusterFacts facts = new ClusterFacts();
@@ -53,7 +53,9 @@ public final class MonitorRunner implements EventListener {
     void monitorThrew(Monitor monitor, Throwable thrown);
   }
 
-  /** Removes the monitors that need one log to hold all operations, which is not so in Lab 5. */
+  /**
+   * Removes the monitors that assume that one log holds all operations, which is false in Lab 5.
+   */
   void dropSingleGroupMonitors() {
     monitors.removeIf(Monitor.SingleGroup.class::isInstance);
   }

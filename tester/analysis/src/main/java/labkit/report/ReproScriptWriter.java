@@ -21,8 +21,9 @@ import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /**
- * Turns a run's faults and requests into a playground script. Message timing differs in the script,
- * so actions that may fail start with {@code try}, which lets the script continue.
+ * Turns a run's faults and requests into a script, a scenario that the user can replay and edit in
+ * the playground. Message timing differs in the script, so actions that may fail start with {@code
+ * try}, which lets the script continue.
  */
 final class ReproScriptWriter {
 
@@ -39,8 +40,7 @@ final class ReproScriptWriter {
   private final ScriptLines lines = new ScriptLines();
   private final Set<Integer> started = new HashSet<>();
 
-  /** By client, when its last operation returned. */
-  private final Map<Integer, Long> returnedNanos = new HashMap<>();
+  private final Map<Integer, Long> lastReturnNanos = new HashMap<>(); // by client
 
   /** By group, the current partition line, or an empty string if there is no partition. */
   private final Map<Integer, String> partitionLines = new HashMap<>();
@@ -58,8 +58,8 @@ final class ReproScriptWriter {
   /** Returns the script to write to {@code file}, or empty if no script can express the run. */
   static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scriptCommand();
-    boolean isScript = timeline.events(Event.ScriptLine.class).findAny().isPresent();
-    if (command == null || isScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
+    boolean isAlreadyScript = timeline.events(Event.ScriptLine.class).findAny().isPresent();
+    if (command == null || isAlreadyScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
       return Optional.empty();
     }
     List<String> lines = new ArrayList<>();
@@ -111,7 +111,7 @@ final class ReproScriptWriter {
   }
 
   private void addElectionIfWon(RecordedEvent entry, ServerState before) {
-    int server = entry.event().laneServer().orElseThrow(); // an event's lane is its server's ID
+    int server = entry.event().laneServer().orElseThrow(); // the server that the event is about
     ServerState now = states.stateOf(server);
     if (now.isLeader() && !now.hasSameRoleAndTerm(before)) {
       names.server(server).ifPresent(name -> lines.addElection(entry.nanos(), "try elect " + name));
@@ -143,11 +143,11 @@ final class ReproScriptWriter {
       case Event.Returned(int operation, Event.Answer _, String _) ->
           timeline
               .operation(operation)
-              .ifPresent(call -> returnedNanos.put(call.called().client(), entry.nanos()));
-      case Event.ClientReachChanged reaches ->
+              .ifPresent(call -> lastReturnNanos.put(call.called().client(), entry.nanos()));
+      case Event.ClientReachChanged change ->
           names
-              .assignClient(reaches.client(), entry.nanos())
-              .flatMap(client -> clients.connectionLine(client, reaches))
+              .assignClient(change.client(), entry.nanos())
+              .flatMap(client -> clients.connectionLine(client, change))
               .ifPresent(line -> lines.add(entry.nanos(), line));
       default -> {}
     }
@@ -162,7 +162,7 @@ final class ReproScriptWriter {
     all.addAll(clients.linesForCall(client.get(), called));
     // A client's back-to-back operations need no wait between them.
     boolean isBackToBack =
-        entry.nanos() - returnedNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
+        entry.nanos() - lastReturnNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
     long nanos = isBackToBack ? lines.lastActionNanos(entry.nanos()) : entry.nanos();
     all.forEach(line -> lines.add(nanos, line));
   }

@@ -123,7 +123,7 @@ final class TraceEvents {
     String name = "S" + server.number();
     nameThread(track, name);
     List<Phase> roles = server.roles();
-    List<Progress> terms = new ArrayList<>(); // each "index" is a term
+    List<Progress> terms = new ArrayList<>(); // here, Progress.index holds a term
     for (int i = 0; i < roles.size(); i++) {
       Phase phase = roles.get(i);
       long untilMicros = i + 1 < roles.size() ? roles.get(i + 1).atMicros() : timeline.endMicros();
@@ -145,7 +145,7 @@ final class TraceEvents {
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
-      } else { // attach it to the process; on the client's track, later arrows would bind to it
+      } else { // use process scope ("p"); on the client's track, later arrows would bind to it
         beginEvent("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
       }
     }

@@ -18,18 +18,18 @@ public record FirstDifference(long atMicros, String here, String there) {
 
   private static final int MAX_TEXT_LENGTH = 160;
 
-  /** The first difference; empty if both runs have the same events. */
+  /** Empty if both runs have the same events. */
   public static Optional<FirstDifference> of(Timeline first, Timeline other) {
     EventFormatter formatter = new EventFormatter(first);
     EventFormatter otherFormatter = new EventFormatter(other);
     List<RecordedEvent> entries = first.entries();
     List<RecordedEvent> others = other.entries();
     for (int i = 0; i < Math.max(entries.size(), others.size()); i++) {
-      String here = line(formatter, entries, i);
-      String there = line(otherFormatter, others, i);
+      String here = lineAt(formatter, entries, i);
+      String there = lineAt(otherFormatter, others, i);
       if (!here.equals(there)) {
         String instead =
-            i < entries.size() ? outcomeIn(other, entries.get(i).event()).orElse(there) : there;
+            i < entries.size() ? replyIn(other, entries.get(i).event()).orElse(there) : there;
         long micros = Math.min(micros(entries, i), micros(others, i));
         return Optional.of(new FirstDifference(micros, here, instead));
       }
@@ -38,7 +38,7 @@ public record FirstDifference(long atMicros, String here, String there) {
   }
 
   /** If the event is the loss of an RPC, describes the reply that it got in the other run. */
-  private static Optional<String> outcomeIn(Timeline other, Event event) {
+  private static Optional<String> replyIn(Timeline other, Event event) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();
     }
@@ -48,16 +48,16 @@ public record FirstDifference(long atMicros, String here, String there) {
             time(entry) + " #" + number + " gets its reply: " + rpc.get().describeOutcome());
   }
 
-  private static long micros(List<RecordedEvent> entries, int position) {
-    return position < entries.size() ? entries.get(position).micros() : Long.MAX_VALUE;
+  private static long micros(List<RecordedEvent> entries, int index) {
+    return index < entries.size() ? entries.get(index).micros() : Long.MAX_VALUE;
   }
 
-  private static String line(EventFormatter formatter, List<RecordedEvent> entries, int position) {
-    if (position >= entries.size()) {
+  private static String lineAt(EventFormatter formatter, List<RecordedEvent> entries, int index) {
+    if (index >= entries.size()) {
       return "nothing further";
     }
-    Event event = entries.get(position).event();
-    return time(entries.get(position))
+    Event event = entries.get(index).event();
+    return time(entries.get(index))
         + " "
         + OneLine.of(formatter.laneName(event) + " " + formatter.describe(event), MAX_TEXT_LENGTH);
   }

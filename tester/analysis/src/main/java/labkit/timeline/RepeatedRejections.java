@@ -36,8 +36,7 @@ public final class RepeatedRejections {
 
   private final Map<Link, Streak> currentStreaks = new HashMap<>();
 
-  /** By RPC number, each rejection's position in its streak. */
-  private final Map<Long, Integer> positions = new HashMap<>();
+  private final Map<Long, Integer> positionByRpc = new HashMap<>();
 
   private final List<Streak> streaks = new ArrayList<>();
 
@@ -47,7 +46,7 @@ public final class RepeatedRejections {
 
   /** The rejection's position in its streak, from 1; 0 if the RPC is not part of a streak. */
   public int positionInStreak(RecordedRpc rpc) {
-    return positions.getOrDefault(rpc.number(), 0);
+    return positionByRpc.getOrDefault(rpc.number(), 0);
   }
 
   /** The longest streak, if it is long enough to matter. */
@@ -76,7 +75,7 @@ public final class RepeatedRejections {
       currentStreaks.put(link, streak);
     }
     streak.rpcs.add(rpc);
-    positions.put(rpc.number(), streak.rpcs.size());
+    positionByRpc.put(rpc.number(), streak.rpcs.size());
   }
 
   private static boolean hasSameTermAndPrevIndex(RaftMessage one, RaftMessage other) {

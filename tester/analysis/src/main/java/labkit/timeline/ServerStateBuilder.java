@@ -12,8 +12,8 @@ import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Infers one server's state, event by event, from its own requests and replies. The server is
- * assumed to adopt a higher term only once its own messages show that term.
+ * Infers one server's state, event by event, from its messages, saves and applied entries. The
+ * server is assumed to adopt a higher term only once its own messages or {@code getState} show it.
  *
  * <p>Unlike the invariant monitors, which use only certain facts, this class makes a best guess for
  * display. It also works if the event log has evicted some events.
@@ -50,7 +50,7 @@ final class ServerStateBuilder {
   private SavedSnapshot snapshot = new SavedSnapshot();
 
   /** True once events were evicted, since they may have included saves. */
-  private boolean mayHaveSaved;
+  private boolean mayHaveMissedSaves;
 
   /** The first entry that the server has acknowledged but not persisted, so a crash loses it. */
   private int firstUnsavedIndex = Integer.MAX_VALUE;
@@ -115,7 +115,7 @@ final class ServerStateBuilder {
 
   /** Called after a gap in the events. If the server was down, it may have started since. */
   void onEventsDropped() {
-    mayHaveSaved = true;
+    mayHaveMissedSaves = true;
     isRoleInitialized &= role != ServerRole.DOWN;
   }
 
@@ -178,7 +178,7 @@ final class ServerStateBuilder {
 
   /** A restarted server has only what it persisted. */
   private void forgetUnsaved() {
-    if (snapshot.stateBytes() <= 0 && !mayHaveSaved) {
+    if (snapshot.stateBytes() <= 0 && !mayHaveMissedSaves) {
       term = UNKNOWN;
       votedFor = UNKNOWN;
       lastAppendTerm = UNKNOWN;
@@ -194,7 +194,7 @@ final class ServerStateBuilder {
   private void onSent(RaftMessage message) {
     ServerState before = state();
     if (role != ServerRole.DOWN && message.hasTerm() && message.term >= term) {
-      onSentInCurrentTerm(message);
+      learnFromOwnRequest(message);
     }
     if (!state().hasSameRoleAndTerm(before)) {
       matchIndex.clear();
@@ -204,7 +204,7 @@ final class ServerStateBuilder {
     }
   }
 
-  private void onSentInCurrentTerm(RaftMessage message) {
+  private void learnFromOwnRequest(RaftMessage message) {
     adoptTerm(message.term);
     if (message.isFromLeader()) {
       role = ServerRole.LEADER;
@@ -245,7 +245,7 @@ final class ServerStateBuilder {
         && rpc.delivered().filter(it -> it.number() > lastSaveEventNumber).isPresent()) {
       firstUnsavedIndex = Math.min(firstUnsavedIndex, firstNew);
     }
-    if (reply.isYes()) {
+    if (reply.isYes()) { // success or voteGranted is true
       log.learnFrom(request);
     } else if (reply.isNo() && reply.term() == request.term && mayHaveLostPrevEntry(request)) {
       lastIndex = request.prevLogIndex - 1;

@@ -11,16 +11,13 @@ import labkit.events.ServerId;
 /**
  * Formats the servers' state at a test's failure as a table:
  *
- * <pre>
- * server  role       term  votedFor  log        commit  applied
- * S0      leader        7  S0        [1..14]        11       11
- * S1      follower      7  S0        [1..12]        10       10  was told that 11 is committed
- * S2      down          6  S1        [1..9]          9        9
- * </pre>
+ * <pre> server  role       term  votedFor  log        commit  applied S0      leader        7  S0
+ * [1..14]        11       11 S1      follower      7  S0        [1..12]        10       10  was
+ * told that 11 is committed S2      down          6  S1        [1..9]          9        9 </pre>
  *
- * <p>A {@code -} means unknown. The table shows what the servers' messages and applied commands
- * revealed, not what is in their memory. Removed groups are omitted, and a snapshot column appears
- * if any server has a snapshot.
+ * <p>A {@code -} means unknown. The table shows what the recorded events revealed, not what is in
+ * their memory. Removed groups are omitted, and a snapshot column appears if any server has a
+ * snapshot.
  */
 public final class ServerTable {
 
@@ -34,7 +31,6 @@ public final class ServerTable {
   /** With more servers than this in all, a group whose servers agree is collapsed to one row. */
   private static final int MANY_SERVERS = 12;
 
-  /** A server, or a whole group. */
   private record Row(String name, String role, ServerState state) {
 
     static Row of(int server, ServerState state) {
@@ -70,14 +66,14 @@ public final class ServerTable {
   /** Servers without a log can only be up, down or isolated. */
   private static List<String> tableWithoutLogs(ServerStates servers, List<Integer> shown) {
     List<String> lines = new ArrayList<>(List.of("server  role"));
-    boolean isAnyFaulty = false;
+    boolean isAnyUnavailable = false;
     for (int server : shown) {
       ServerState state = servers.stateOf(server);
-      isAnyFaulty |= state.isDown() || state.isCutOff();
+      isAnyUnavailable |= state.isDown() || state.isCutOff();
       String line = "%-6s  %-9s  %s".formatted("S" + server, state.role().label(), remark(state));
       lines.add(line.stripTrailing());
     }
-    return isAnyFaulty ? lines : List.of();
+    return isAnyUnavailable ? lines : List.of();
   }
 
   private static List<String> tableWithLogs(
@@ -125,7 +121,7 @@ public final class ServerTable {
     return rows;
   }
 
-  /** Whether one server leads, and the others follow it with the same state and no remarks. */
+  /** Whether one server leads, all agree on term and indexes, and none has a remark. */
   private static boolean areAlike(List<ServerState> states) {
     ServerState first = states.getFirst();
     return states.stream().filter(ServerState::isLeader).count() == 1

@@ -22,12 +22,11 @@ public final class History<I, O> {
   /** The counter that orders calls and returns; see {@link Operation}. Guarded by this. */
   private long nextStamp;
 
-  /** Creates an empty history whose times are measured from now. */
   public History() {
     this(System::nanoTime, System.nanoTime());
   }
 
-  /** Creates an empty history whose times are measured from {@code startNanos} on this clock. */
+  /** Times are measured from {@code startNanos} on this clock. */
   public History(LongSupplier nanoClock, long startNanos) {
     this.nanoClock = nanoClock;
     this.startNanos = startNanos;
@@ -60,16 +59,11 @@ public final class History<I, O> {
       this.id = id;
     }
 
-    /** The operation's id, unique in its history. */
     public int id() {
       return id;
     }
 
-    /**
-     * Records that the operation has returned.
-     *
-     * @throws IllegalStateException if it had already returned
-     */
+    /** Records that the operation has returned. Throws IllegalStateException the second time. */
     public void returned(O output) {
       synchronized (History.this) {
         Operation<I, O> called = operations.get(id);

@@ -23,48 +23,46 @@ import labkit.events.OperationText;
  */
 public final class KvChecker {
 
-  /** Which faults the run had, used to rule out causes. Empty if that is unknown. */
+  /** Which faults the run had, so that explanations can rule out causes. Empty if unknown. */
   private final Optional<Set<RunCondition>> conditions;
 
   public KvChecker() {
     conditions = Optional.empty();
   }
 
-  /** Creates a checker whose explanations take the conditions of the run into account. */
   public KvChecker(Set<RunCondition> conditions) {
     this.conditions = Optional.of(Set.copyOf(conditions));
   }
 
   /**
-   * Checks the history of a whole run. Operations may be pending.
+   * Checks all clients' operations in a whole run. They may be pending, and in any order.
    *
-   * @param history the operations of all clients, in any order
    * @throws IllegalArgumentException if two operations have the same id
    */
   public CheckResult check(List<Operation<KvInput, KvOutput>> history) {
     if (history.stream().mapToInt(Operation::id).distinct().count() < history.size()) {
       throw new IllegalArgumentException("two operations in the history have the same id");
     }
-    Map<String, List<KeyOperation>> keys = new LinkedHashMap<>();
+    Map<String, List<KeyOperation>> byKey = new LinkedHashMap<>();
     history.stream()
         .sorted(Comparator.comparingLong(Operation::call))
         .forEach(operation ->
-            keys.computeIfAbsent(operation.input().key(), _ -> new ArrayList<>())
+            byKey.computeIfAbsent(operation.input().key(), _ -> new ArrayList<>())
                 .add(KeyOperation.of(operation)));
-    List<KeyExplainer> illegal = new ArrayList<>();
-    keys.forEach((key, operations) -> {
+    List<KeyExplainer> badKeys = new ArrayList<>();
+    byKey.forEach((key, operations) -> {
       if (!new VersionFacts(operations).isLinearizable()) {
-        illegal.add(new KeyExplainer("key \"" + key + '"', operations));
+        badKeys.add(new KeyExplainer("key \"" + key + '"', operations));
       }
     });
-    return illegal.isEmpty() ? new CheckResult.Legal(keys.size()) : explainFirst(illegal);
+    return badKeys.isEmpty() ? new CheckResult.Legal(byKey.size()) : explainFirst(badKeys);
   }
 
   /** Explains the key with the earliest violation, and only lists the others. */
-  private CheckResult.Illegal explainFirst(List<KeyExplainer> illegal) {
-    illegal.sort(Comparator.comparingLong(KeyExplainer::firstIllegalStamp));
+  private CheckResult.Illegal explainFirst(List<KeyExplainer> badKeys) {
+    badKeys.sort(Comparator.comparingLong(KeyExplainer::firstIllegalStamp));
     List<String> others =
-        illegal.stream().skip(1).map(KeyExplainer::keyLabel).map(OperationText::truncate).toList();
-    return illegal.getFirst().explain(others, conditions);
+        badKeys.stream().skip(1).map(KeyExplainer::keyLabel).map(OperationText::truncate).toList();
+    return badKeys.getFirst().explain(others, conditions);
   }
 }

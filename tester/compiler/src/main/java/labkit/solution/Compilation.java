@@ -27,7 +27,7 @@ import labkit.SourceText;
  * classes on the source path.
  *
  * @param solution the solution's files, whose declarations {@link DeclarationCheck} also checks
- * @param libraries additional jars and class folders
+ * @param libraries jars and class folders to add to the class path
  */
 public record Compilation(
     ProjectLayout project,

@@ -73,7 +73,7 @@ public record CodePosition(String thread, List<String> lines) {
   /** The lines that the student has source for, or else the innermost line in a solution's jar. */
   private static List<String> userLines(Stream<StackFrame> frames) {
     List<String> lines = new ArrayList<>();
-    String libraryLine = "";
+    String lineInJar = "";
     for (Iterator<StackFrame> all = frames.iterator();
         all.hasNext() && lines.size() < MAX_LINES; ) {
       StackFrame frame = all.next();
@@ -83,12 +83,12 @@ public record CodePosition(String thread, List<String> lines) {
                 frame.getClassName(), frame.getFileName(), frame.getLineNumber());
         if (UserCode.jarOf(frame.getClassName()).isEmpty()) {
           lines.add(place);
-        } else if (libraryLine.isEmpty()) {
-          libraryLine = place;
+        } else if (lineInJar.isEmpty()) {
+          lineInJar = place;
         }
       }
     }
-    return lines.isEmpty() && !libraryLine.isEmpty() ? List.of(libraryLine) : lines;
+    return lines.isEmpty() && !lineInJar.isEmpty() ? List.of(lineInJar) : lines;
   }
 
   // Avoids computeIfAbsent, which may lock even though most classes are already cached.

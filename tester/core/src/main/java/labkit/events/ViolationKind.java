@@ -278,6 +278,8 @@ public enum ViolationKind {
   // ---- Shards. Keep this section last: see isAboutSharding.
 
   MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
+
+  /** It installs a shard in a group other than the one that the stored configuration names. */
   MOVED_FOR_UNSTORED_CONFIG("a controller contradicts the stored configuration %d"),
   CONFIG_ROLLED_BACK("a controller overwrites configuration %d with the older configuration %d"),
   FROZEN_SHARD_READ("group %d serves a Get after freezing shard %d"),
@@ -347,7 +349,7 @@ public enum ViolationKind {
     return new Subject(position, false);
   }
 
-  /** The servers and log indexes among a headline's values. */
+  /** The servers and log indexes that this kind declares among its headline values. */
   public Violation.Subjects subjects(@Nullable Object... values) {
     return new Violation.Subjects(numbers(false, values), numbers(true, values));
   }

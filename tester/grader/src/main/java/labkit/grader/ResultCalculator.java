@@ -75,11 +75,14 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     return scorer.score(intake, runs);
   }
 
-  /** Reads the runs that count: those with the same files, run settings, kit and seed key. */
-  private RunJournal journal(String id, String filesHash) throws IOException {
+  /**
+   * Reads the runs that count: those with the same files, run settings, kit and seed key (the
+   * secret from which the seeds are derived).
+   */
+  private RunJournal journal(String id, String submissionHash) throws IOException {
     return RunJournal.read(
         resultsFolder.submissionFolder(id),
-        scorer.gradingIdentity(filesHash),
+        scorer.gradingIdentity(submissionHash),
         scorer.plan().isolation());
   }
 
@@ -112,8 +115,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   /**
    * Writes a result. If runs are missing because the plan has changed or the journal is corrupt,
-   * any existing grade for the same files, kit and seed key (the secret from which the seeds are
-   * derived) is kept instead.
+   * any existing grade for the same files, kit and seed key is kept instead.
    *
    * @return messages about corrupt journal lines, if the result is incomplete
    */

@@ -45,15 +45,15 @@ record ResultsFolder(Path path) {
   private static final String SET_ASIDE_FOLDER = ".left";
 
   /**
-   * The hashes of the kit and the seed key that produced the runs.
+   * The hashes of the kit and of the seed key (the secret behind the seeds) that produced the runs.
    *
    * @param kitVersion null if that kit did not record its version
    */
   record Metadata(
       @SerializedName("kit") String kitHash, String keyHash, @Nullable String kitVersion) {
 
-    Metadata(String kit, String keyHash) {
-      this(kit, keyHash, KitVersion.number());
+    Metadata(String kitHash, String keyHash) {
+      this(kitHash, keyHash, KitVersion.number());
     }
   }
 
@@ -69,7 +69,7 @@ record ResultsFolder(Path path) {
 
   /**
    * Throws if a stored file has a format that this kit does not support. Commands call this before
-   * changing anything.
+   * changing anything. A journal is a submission's log of finished runs.
    */
   void requireSupportedFormats(boolean includingJournals) throws IOException {
     JsonFile.requireSupported(planFile());
@@ -168,8 +168,8 @@ record ResultsFolder(Path path) {
   }
 
   /**
-   * Returns a note for each id under the plan's "allowed" that matches no submission. Otherwise a
-   * typo would silently have no effect.
+   * Returns a note for each id under the plan's "allowed" (its waivers) that matches no submission.
+   * Otherwise a typo would silently have no effect.
    */
   List<String> unknownIdNotes(Plan plan, Collection<String> rosterIds) throws IOException {
     Set<String> known = new TreeSet<>(rosterIds);

@@ -11,7 +11,7 @@ final class Signals {
 
   private Signals() {}
 
-  /** If true, {@link System#exit} would block forever. */
+  /** Whether a signal interrupted the work. If so, {@link System#exit} would block forever. */
   static boolean isShuttingDown() {
     return isShuttingDown;
   }

@@ -24,20 +24,20 @@ final class SolutionLeaks {
   /**
    * Checks the contracts, which are the interfaces and message types that students receive. Any
    * file in an {@code rpc} package counts as a contract, so a solution's file could end up there by
-   * accident; it is suspect if no skeleton, test or other contract uses it. All labs are checked,
-   * because every handout's {@code kit.jar} has all contracts.
+   * accident; it is suspect if no skeleton (starter code), test or other contract uses it. All labs
+   * are checked, because every handout's {@code kit.jar} has all contracts.
    */
   SolutionLeaks(ProjectLayout project) throws IOException {
     this.project = project;
     List<String> listedFiles = Files.readAllLines(project.buildFile("kit-files"));
     List<String> publicSources = new ArrayList<>();
-    Map<Path, String> implicitContracts = new HashMap<>();
+    Map<Path, String> unlistedRpcFiles = new HashMap<>();
     List<Path> contracts =
         javaFiles(project.mainSources()).stream().filter(KitFiles::isContract).toList();
     for (Path file : contracts) {
       String text = text(project.mainSources().resolve(file));
       if (isInRpcPackage(file) && !listedFiles.contains(file.toString())) {
-        implicitContracts.put(file, text);
+        unlistedRpcFiles.put(file, text);
       } else {
         publicSources.add(text);
       }
@@ -51,7 +51,7 @@ final class SolutionLeaks {
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
 
-    for (Path file : SourceUses.unused(publicSources, implicitContracts)) {
+    for (Path file : SourceUses.unused(publicSources, unlistedRpcFiles)) {
       // A lab that keeps its whole contract in rpc may deliberately provide message types that no
       // test uses.
       boolean mayBeIntended =
@@ -79,9 +79,9 @@ final class SolutionLeaks {
   }
 
   /**
-   * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests}. A
-   * package from which that file lists no test is entirely public. Paths are relative to the source
-   * root.
+   * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests},
+   * unless a public test uses them. A package from which that file lists no test is entirely
+   * public. Paths are relative to the source root.
    */
   Set<Path> privateTests() throws IOException {
     List<Path> tests =
@@ -92,7 +92,7 @@ final class SolutionLeaks {
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
     List<String> publicSources = new ArrayList<>();
-    // Each lab's own test classes are always public, so treat their names as mentions.
+    // Each lab's own test classes are always public. Adding their names makes them count as used.
     for (Lab lab : Lab.all(project)) {
       publicSources.add(lab.testClass());
       lab.withScriptTestClass().ifPresent(scripts -> publicSources.add(scripts.testClass()));

@@ -23,10 +23,8 @@ final class SourceUses {
   private SourceUses() {}
 
   /**
-   * The candidate files that none of the roots uses, directly or through other candidates.
-   *
-   * @param roots the source code to start from
-   * @param candidates the source code of each candidate file
+   * The candidate files that no root uses, directly or through other candidates. Both arguments
+   * hold source text.
    */
   static SortedSet<Path> unused(Collection<String> roots, Map<Path, String> candidates) {
     SortedSet<Path> unused = new TreeSet<>(candidates.keySet());

@@ -37,12 +37,12 @@ import org.jspecify.annotations.Nullable;
  * cluster belongs to the {@link TestRun} of the thread that creates it, and is closed when that run
  * ends.
  *
- * <p>Targeted fault injection may take over the cluster ({@link TestRun#takeOver}). Methods that
- * check for this then throw, to stop the test's own threads.
+ * <p>When a test is rerun to inject faults where an invariant broke, the injector takes over the
+ * cluster ({@link TestRun#takeOver}). Methods that check for this then throw, to stop the test's
+ * own threads.
  */
 public final class Cluster {
 
-  /** Whether the network delays and loses messages. */
   public enum Net {
     RELIABLE,
     UNRELIABLE
@@ -85,8 +85,8 @@ public final class Cluster {
   /** In a simulation, the simulator decides the network's faults. */
   private FaultInjector faultInjector() {
     return Simulation.isRunning()
-        ? (decision, usual, draw) ->
-            Simulation.choose(ChoiceKind.valueOf(decision.name()), usual, draw)
+        ? (decision, faultFreeValue, draw) ->
+            Simulation.choose(ChoiceKind.valueOf(decision.name()), faultFreeValue, draw)
         : FaultInjector.of(run.random());
   }
 
@@ -145,7 +145,7 @@ public final class Cluster {
     return group;
   }
 
-  /** Returns an existing group, or throws IllegalStateException if there is none. */
+  /** Throws IllegalStateException if there is no such group. */
   public synchronized ServerGroup group(int group) {
     run.checkNotTakenOver();
     ServerGroup found = groupsByNumber.get(group);
@@ -194,7 +194,7 @@ public final class Cluster {
     return makeConnections(Caller.TESTER);
   }
 
-  /** Creates RPC endpoints for the numbered client's clerk, one for each server in group 0. */
+  /** Creates an RPC endpoint to each server in group 0 for a client's clerk (client library). */
   public ClerkConnections makeClerkEnds(int client) {
     List<String> names = servers.all().stream().map(servers::serverName).toList();
     return new ClerkConnections(makeConnections(client), run.events(), names);
@@ -225,11 +225,10 @@ public final class Cluster {
     }
   }
 
-  /** The body of a test's client. */
   @FunctionalInterface
   public interface Client {
 
-    /** Runs on its own thread. An exception fails the test. */
+    /** The body of a test's client. It runs on its own thread, and an exception fails the test. */
     void run(int client) throws Exception;
   }
 
@@ -312,7 +311,7 @@ public final class Cluster {
     return Simulation.isRunning();
   }
 
-  /** Whether the simulator adds faults to the test's own, as the FAULTS= option requests. */
+  /** Whether the simulator adds faults to the test's own, as chosen by FAULTS= or by the seed. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areRequested();
   }

@@ -7,7 +7,10 @@ import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
 import labrpc.Network;
 
-/** Injects the network faults that the FAULTS= option asks for; the simulator injects the rest. */
+/**
+ * Injects the network faults that FAULTS= or the seed adds to the test's own. The simulator injects
+ * the other kinds.
+ */
 final class ExtraFaults {
 
   private static final int MAX_CUT_INTERVAL_MS = 3_000;
@@ -15,25 +18,26 @@ final class ExtraFaults {
 
   private ExtraFaults() {}
 
-  private static Set<Fault> requested() {
+  private static Set<Fault> enabled() {
     return Simulation.isRunning() ? Simulation.faults() : Set.of();
   }
 
-  /** Whether any extra faults are enabled, including the simulator's own. */
+  /** Whether any extra faults are enabled, including kinds that the simulator injects. */
   static boolean areRequested() {
-    return !requested().isEmpty();
+    return !enabled().isEmpty();
   }
 
   static void begin(TestRun run, Network network, ServerGroup servers) {
-    Set<Fault> faults = requested();
+    Set<Fault> faults = enabled();
     network.duplicating(faults.contains(Fault.DUPLICATE));
     if (faults.contains(Fault.ONE_WAY) && servers.size() > 1) {
-      run.fork("one-way cuts", () -> cutOneWay(servers, run.random()));
+      run.fork("one-way cuts", () -> cutLinksForever(servers, run.random()));
     }
   }
 
-  /** Never returns. Its thread is abandoned when the simulation ends. */
-  private static Void cutOneWay(ServerGroup servers, Random random) throws InterruptedException {
+  /** Its thread is abandoned when the simulation ends. */
+  private static Void cutLinksForever(ServerGroup servers, Random random)
+      throws InterruptedException {
     while (true) {
       Thread.sleep(random.nextInt(MAX_CUT_INTERVAL_MS));
       if (Simulation.areFaultsSuspended()) {

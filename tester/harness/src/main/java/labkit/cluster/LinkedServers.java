@@ -19,8 +19,9 @@ import labrpc.Network;
 
 /**
  * The network side of a group of servers: their names, and which of them can reach each other. Each
- * pair of servers has two links, one in each direction. A link lasts as long as the server instance
- * that sends on it. {@link ServerGroup} starts and stops the servers.
+ * pair of servers has two links, one in each direction. A link lasts as long as the server that
+ * sends on it keeps running. {@link ServerGroup} starts and stops the servers. Methods identify a
+ * server by its number within the group.
  *
  * <p>Threading: thread-safe; changes are made one at a time.
  */
@@ -38,11 +39,11 @@ public abstract class LinkedServers {
   /** Each server's endpoint names, one per peer including itself. Empty while it is down. */
   private final List<List<String>> endpointNames;
 
-  /** Whether the link from one server to another is enabled. */
+  /** Whether each link is enabled, indexed by sender and then receiver. */
   private final boolean[][] enabled;
 
   private final SortedSet<Integer> connected = new TreeSet<>();
-  private List<List<Integer>> lastComponents = List.of();
+  private List<List<Integer>> lastSides = List.of();
   private boolean hasBeenPartitioned;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
@@ -204,7 +205,7 @@ public abstract class LinkedServers {
     recordPartition();
   }
 
-  /** Enables or disables the links between a server and others, in both directions. */
+  /** Affects both directions of each link. */
   private void setLinksEnabled(int server, Collection<Integer> others, boolean isEnabled) {
     for (int other : others) {
       // While the group starts, some links do not exist yet.
@@ -234,16 +235,16 @@ public abstract class LinkedServers {
 
   /** Records a partition event if connectivity has changed and there is or was a partition. */
   final void recordPartition() {
-    List<List<Integer>> now = new ArrayList<>();
+    List<List<Integer>> sides = new ArrayList<>();
     List<Integer> remaining = new ArrayList<>(running());
     while (!remaining.isEmpty()) {
-      now.add(removeComponent(remaining));
+      sides.add(removeComponent(remaining));
     }
-    hasBeenPartitioned |= now.size() > 1;
-    if (!now.equals(lastComponents) && (now.size() > 1 || lastComponents.size() > 1)) {
-      run.events().add(new Event.PartitionChanged(now));
+    hasBeenPartitioned |= sides.size() > 1;
+    if (!sides.equals(lastSides) && (sides.size() > 1 || lastSides.size() > 1)) {
+      run.events().add(new Event.PartitionChanged(sides));
     }
-    lastComponents = now;
+    lastSides = sides;
   }
 
   /** Removes the first server's connected component from the list, and returns its IDs. */
@@ -284,7 +285,7 @@ public abstract class LinkedServers {
     }
   }
 
-  /** Starts saving requests to servers, so that {@link #bringOldRequest} can redeliver them. */
+  /** Starts saving the requests sent to servers, for {@link #bringOldRequest} to redeliver. */
   public void keepOldRequests() {
     recorder.oldRequests().startRecording();
   }

@@ -18,7 +18,8 @@ import labkit.events.Plurals;
 
 /**
  * Finds a server's threads, however they were started, in order to interrupt them on a crash,
- * report where they are waiting, and warn about leaks.
+ * report where they are waiting, and warn about leaks. A thread's owner is a test or a server
+ * instance (a server from start to crash).
  *
  * <p>Without the JVM flags that {@link AllThreads} needs, it simply finds no threads.
  */
@@ -27,7 +28,7 @@ final class ServerThreads {
   /** How long the threads of killed servers may take to end. */
   private static final Duration EXIT_GRACE_PERIOD = Duration.ofSeconds(1);
 
-  private static final Duration POLL = Duration.ofMillis(5);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(5);
   private static final int MAX_LINES = 8;
   private static final int MAX_SERVERS_SHOWN = 3;
 
@@ -42,10 +43,9 @@ final class ServerThreads {
       return threads.stream().map(AllThreads::userCodeLocationOf).collect(Collectors.toSet());
     }
 
-    /** Summarizes the threads, and mentions how many other servers look the same. */
-    String line(int others) {
+    String line(int similarServers) {
       return owner
-          + (others > 0 ? " and " + others + " more like it" : "")
+          + (similarServers > 0 ? " and " + similarServers + " more like it" : "")
           + ": "
           + AllThreads.summary(threads);
     }
@@ -61,7 +61,7 @@ final class ServerThreads {
         .forEach(Thread::interrupt);
   }
 
-  /** Gives killed servers' threads a moment to end, then warns about any that remain. */
+  /** Waits briefly for killed servers' threads to end, then warns about any that remain. */
   static void warnOfLeakedThreads(TestRun run) throws InterruptedException {
     Predicate<ThreadOwner> isServerExpectedToEnd =
         owner ->
@@ -71,7 +71,7 @@ final class ServerThreads {
     long deadline = System.nanoTime() + EXIT_GRACE_PERIOD.toNanos();
     List<OwnedThread> survivors = find(isServerExpectedToEnd);
     while (!survivors.isEmpty() && System.nanoTime() < deadline) {
-      Thread.sleep(POLL);
+      Thread.sleep(POLL_INTERVAL);
       survivors = find(isServerExpectedToEnd);
     }
     byOwner(survivors)
@@ -116,7 +116,7 @@ final class ServerThreads {
     return lines;
   }
 
-  /** Lists service threads that received from Raft, but have exited while their server runs. */
+  /** Lists service threads that read Raft's applied messages, but exited while their server ran. */
   private static Optional<String> describeExitedReceivers(List<OwnedThread> running) {
     String ended =
         running.stream()

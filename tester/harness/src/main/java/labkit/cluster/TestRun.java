@@ -33,6 +33,9 @@ import trace.Probe;
  * <p>The test's body runs on its own thread, so a body that hangs in a student's code cannot delay
  * the verdict. The test ends as soon as the body returns, a check fails on any thread, an uncaught
  * exception kills a thread of the code under test, or time runs out.
+ *
+ * <p><em>Targeted fault injection</em> reruns a test up to the point where a server broke an
+ * invariant, then takes over and injects faults to turn that into a visible failure.
  */
 public final class TestRun extends ThreadOwner {
 
@@ -83,8 +86,8 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * The same, for a method of a test class. A server in its own process loads that class to find
-   * the code under test.
+   * Like {@link #execute(String, RunSettings, Body)}, for a method of {@code testClass}. A server
+   * in its own process loads that class to find the code under test.
    */
   public static void execute(String testClass, String name, RunSettings settings, Body body)
       throws Throwable {
@@ -161,12 +164,12 @@ public final class TestRun extends ThreadOwner {
     }
   }
 
-  /** Records an event that says what the test is doing. */
+  /** Adds what the test is now doing to the event log. */
   public void step(String what) {
     events.add(new Event.Step(what, Event.StepResult.NONE));
   }
 
-  /** Records a check that has passed. */
+  /** Logs that one check has passed. This does not decide the verdict. */
   public void passed(String what) {
     events.add(new Event.Step(what, Event.StepResult.OK));
   }
@@ -336,6 +339,7 @@ public final class TestRun extends ThreadOwner {
     isOver = true;
   }
 
+  /** Interrupts the test's threads, waits briefly for the body, and runs the cleanup actions. */
   void stop(Thread bodyThread) throws InterruptedException {
     markOver();
     testThreads.forEach(Thread::interrupt);

@@ -28,7 +28,7 @@ public final class NodePool {
     return SHARED;
   }
 
-  /** Sets the total number of processes, idle or in use, and starts any that are missing. */
+  /** Sets the target number of processes, idle or in use. Starts or closes idle ones to meet it. */
   public synchronized void resize(int processes) {
     targetSize = processes;
     while (!idle.isEmpty() && idle.size() + inUse > targetSize) {

@@ -17,8 +17,8 @@ import javax.management.ObjectName;
 /** Resets global JDK state that tests and libraries often change, which could affect later runs. */
 final class JvmState {
 
-  private static final Locale LOCALE = Locale.getDefault();
-  private static final TimeZone TIME_ZONE = TimeZone.getDefault();
+  private static final Locale INITIAL_LOCALE = Locale.getDefault();
+  private static final TimeZone INITIAL_TIME_ZONE = TimeZone.getDefault();
   private static final String JDK_MBEAN_DOMAINS = "JMImplementation|(java|jdk|com\\.sun)\\..*";
   private static final OutputStream STDOUT = new FileOutputStream(FileDescriptor.out);
 
@@ -51,8 +51,8 @@ final class JvmState {
     // A new stream, since a thread abandoned by the previous run may still hold the old one's lock.
     System.setOut(new PrintStream(TEST_OUTPUT, true, UTF_8));
     System.setErr(System.out);
-    Locale.setDefault(LOCALE);
-    TimeZone.setDefault(TIME_ZONE);
+    Locale.setDefault(INITIAL_LOCALE);
+    TimeZone.setDefault(INITIAL_TIME_ZONE);
     MBeanServerFactory.findMBeanServer(null).forEach(JvmState::unregisterBeans);
   }
 

@@ -16,7 +16,7 @@ import labkit.simulator.Simulation;
 import labkit.simulator.Watchdog;
 import org.jspecify.annotations.Nullable;
 
-/** The simulator's JVM: reads jobs from standard input, and prints a verdict for each. */
+/** The simulator's JVM: reads jobs (tests to simulate) from JUnit's, and prints their verdicts. */
 final class SimulatorMain {
 
   /** The real time without progress after which a simulation counts as hung. */

@@ -27,7 +27,10 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * Compiles a solution for one lab and runs the lab's tests.
  *
- * @param minimizesThoroughly whether {@code make why} asked for the faults that a failure needs
+ * @param variables the command's NAME=value settings, such as SEED=3
+ * @param flags the runner's flags, in the style of {@code go test}
+ * @param minimizesThoroughly whether to search hard for the fewest injected faults that cause a
+ *     failure, as {@code make why} does
  */
 record LabRun(
     Lab lab,
@@ -49,7 +52,8 @@ record LabRun(
     List<String> workerOptions = new ArrayList<>();
     int port = debugPort();
     boolean serversAreProcesses = variables.isOn("PROCESS");
-    // The debugger attaches to the JVM that runs the solution: a server's, or else the worker's.
+    // The debugger attaches to the JVM that runs the solution: a server's own process, or else
+    // the worker (the child JVM that runs the tests).
     if (port != 0 && !serversAreProcesses) {
       workerOptions.add(
           "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
@@ -101,7 +105,7 @@ record LabRun(
     return Flags.parse(values, arguments, launch);
   }
 
-  /** The flags for watch mode and the playground, which simulate and choose their own seeds. */
+  /** The flags for watch mode and the playground, which always simulate and choose their seeds. */
   Flags simulatedFlags(SolutionBuild build) {
     if (variables.get(FOLDER_VARIABLE).isPresent()) {
       throw realTimeOnlyError();

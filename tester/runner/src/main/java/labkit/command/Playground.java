@@ -54,7 +54,7 @@ final class Playground {
     }
   }
 
-  /** The contents of the script that SCRIPT names, or an empty string. */
+  /** The contents of the script that the SCRIPT variable names, or an empty string. */
   private String initialScript() {
     Optional<Path> script = labRun.variables().get("SCRIPT").map(Path::of);
     try {
@@ -66,6 +66,7 @@ final class Playground {
     }
   }
 
+  /** Publishes a new version of the solution to the page: its script runner, or its errors. */
   private void compile() throws IOException {
     try {
       SolutionBuild build = labRun.newBuild().inNewFolder();

@@ -18,8 +18,8 @@ import org.apache.commons.lang3.StringUtils;
 /**
  * {@code make check}: checks whether a {@link HistoryFile} is linearizable.
  *
- * <p>Exits with 0 if it is, with 1 if it is not, and with 2 if the file is unreadable or no
- * operation ever returned.
+ * <p>Exits with 0 if it is, with 1 if it is not, and with 2 if it cannot be checked, as when the
+ * file is unreadable or no operation ever returned.
  */
 public record CheckHistoryCommand(PrintStream out, PrintStream err) {
 
@@ -31,7 +31,6 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
     Runtime.getRuntime().halt(run(arguments));
   }
 
-  /** Returns the exit status. */
   public static int run(String... arguments) {
     Locale.setDefault(Locale.US);
     return new CheckHistoryCommand(System.out, System.err).checkFile(arguments);

@@ -13,6 +13,7 @@ import labkit.runner.execution.TestMethod;
  */
 final class StartOrder {
 
+  /** {@code index} is the position in the {@link RunList}, not in the start order. */
   record Entry(long index, Run run, boolean runsAlone) {}
 
   private final RunList runs;

@@ -14,7 +14,7 @@ import java.util.Locale;
  * @param nanos virtual time since the start of the run
  * @param chooserName the thread or simulated machine that drew it; empty unless details are kept
  * @param place the thread's source location, or empty
- * @param rpc the RPC concerned, or empty
+ * @param rpc the name of the RPC concerned, or empty
  */
 public record Injection(
     long drawIndex,

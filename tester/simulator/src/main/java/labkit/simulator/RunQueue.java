@@ -5,9 +5,10 @@ import java.util.List;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
- * The runnable threads, in the order they will run. Each random decision has its own ID and random
- * number, so changing one does not shift the others. A preemption or a random departure from FIFO
- * order is an injected delay, which {@link Choices} may veto to minimize a failure.
+ * The runnable threads, in the order they will run. Each random decision (a <em>choice</em>) has
+ * its own ID and random number, so changing one does not shift the others. A preemption or a random
+ * departure from FIFO order is an injected delay, which {@link Choices} may veto to minimize a
+ * failure.
  */
 final class RunQueue {
 
@@ -94,7 +95,7 @@ final class RunQueue {
     return thread;
   }
 
-  /** Draws a new thread's first time slice and its priority. Does not queue it. */
+  /** Draws a new thread's first time slice and its rank or weight. Does not queue it. */
   void register(SimulatedThread thread) {
     if (threads.size() >= MAX_RUNNABLE_THREADS) {
       throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_RUNNABLE_THREADS));
@@ -178,7 +179,7 @@ final class RunQueue {
     threads.add(position, thread);
   }
 
-  /** The position after all threads of lower or equal rank. */
+  /** The position after all threads whose rank number is lower or equal. */
   private int rankPosition(SimulatedThread thread) {
     int position = threads.size();
     while (position > 0 && threads.get(position - 1).rank > thread.rank) {
@@ -207,6 +208,7 @@ final class RunQueue {
     long id = thread.sliceEndId;
     // Mixing this hash with 1, 2 and 3 below yields three independent random numbers.
     long hash = choices.hashFor(id);
+    // A stall (ChoiceKind.ABSENCE) keeps the thread out of the queue for a while.
     double stallProbability = thread.meanSliceSteps / parameters.stepsPerStall();
     drawTimeSlice(thread);
     if (HashRandom.toUnitInterval(HashRandom.mix(hash, 1)) < stallProbability) {
@@ -255,7 +257,7 @@ final class RunQueue {
     return isPreempted ? 0 : NOT_PREEMPTED;
   }
 
-  /** Under EVENT_PRIORITIES: preempts if the new rank is behind a queued thread or a due timer. */
+  /** Preempts if the new rank is behind a queued thread, or a due timer (at the default rank). */
   private long preemptByFreshRank(SimulatedThread thread, long id, double rank) {
     boolean isPreempted =
         (!threads.isEmpty() && threads.getFirst().rank < rank)

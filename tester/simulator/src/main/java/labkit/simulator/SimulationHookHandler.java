@@ -18,8 +18,9 @@ import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Implements the hooks for simulated threads; {@link HookHandler} documents each one. A
- * <em>twin</em> is the virtual thread that runs in place of a platform thread.
+ * Implements the hooks, which rewritten code calls, for simulated threads; {@link HookHandler}
+ * documents each one. A <em>twin</em> is the virtual thread that runs in place of a platform
+ * thread.
  */
 final class SimulationHookHandler extends HookHandler {
 
@@ -249,6 +250,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
+    // Warns if this thread made an RPC on behalf of a thread that waited while holding a lock.
     if (me != null && me.kitCalls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
       threads.find(thread).ifPresent(woken -> scheduler.warnings.onUnpark(me, woken));
     }

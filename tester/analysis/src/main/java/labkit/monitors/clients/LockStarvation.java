@@ -9,7 +9,10 @@ import labkit.monitors.clients.LockRules.Write;
 import labkit.monitors.facts.Evidence;
 import org.jspecify.annotations.Nullable;
 
-/** Explains why a client is waiting for a lock that nobody holds. */
+/**
+ * Explains why acquire() is blocked although no client is between acquire() and release(). The
+ * server may still record the lock as held.
+ */
 final class LockStarvation {
 
   private LockStarvation() {}
@@ -45,7 +48,7 @@ final class LockStarvation {
         : null;
   }
 
-  /** Handles the case in which the last Put came from release(). */
+  /** The last Put came from release(), so the lock is free. */
   private static @Nullable Evidence explainFreeLock(int waiterId, Client waiter, Write lastWrite) {
     long version = OperationText.versionIn(lastWrite.putText()) + 1;
     Put put = waiter.lastPut;

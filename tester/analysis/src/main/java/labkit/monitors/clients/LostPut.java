@@ -14,7 +14,6 @@ import labkit.monitors.facts.Evidence;
  * it.
  *
  * @param latestPut the Put that the operation should have seen
- * @param request the operation's request
  * @param answeredAt when and where the request was answered
  * @param value the value that the operation found if it is a Get; empty if it is a Put
  * @param version the version that the operation found
@@ -28,8 +27,8 @@ record LostPut(
     long version) {
 
   /**
-   * Finds what lost the Put. Any explanation in the result starts with "; ", because the caller
-   * appends it to its own.
+   * Finds what lost the Put. Any explanation ({@code because}) in the result starts with "; ",
+   * because the caller appends it to its own.
    *
    * @param restart the group's last restart since the Put
    * @param customRequests the solution's own RPCs, which may move shards unobserved
@@ -43,15 +42,15 @@ record LostPut(
     }
     Optional<StepRecord> install =
         shard.installThatDelivered(key, value, version, latestPut.eventNumber());
-    Optional<Evidence> installFault = install.flatMap(this::diagnoseInstall);
-    if (installFault.isPresent()) {
-      return installFault.get();
+    Optional<Evidence> installBug = install.flatMap(this::diagnoseInstall);
+    if (installBug.isPresent()) {
+      return installBug.get();
     }
-    Optional<String> repeatedMethod =
+    Optional<String> duplicatedRpc =
         customRequests.methodOfRequestSpanning(group, latestPut.eventNumber(), key);
-    if (repeatedMethod.isPresent()) {
+    if (duplicatedRpc.isPresent()) {
       return answeredAt.evidence(
-          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, repeatedMethod.get());
+          ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, shard.number, duplicatedRpc.get());
     }
     if (latestPut.group() != group && customRequests.hasAny() && install.isEmpty()) {
       return answeredAt

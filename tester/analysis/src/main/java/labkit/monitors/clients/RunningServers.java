@@ -26,7 +26,7 @@ final class RunningServers {
   /** By group, the last server to send an AppendEntries. */
   private final Map<Integer, Leader> leaders = new TreeMap<>();
 
-  void onEvent(Event event, long nanos) {
+  void onEvent(Event event, long nowNanos) {
     switch (event) {
       case Event.Started(int server) -> running.add(server);
       case Event.Crashed(int server) -> running.remove(server);
@@ -41,26 +41,27 @@ final class RunningServers {
               && kindsByMethod.computeIfAbsent(sent.method(), RaftMessage::kindOf)
                   == RaftMessage.Kind.APPEND_ENTRIES ->
           leaders.put(
-              ServerId.groupOf(sent.from().number()), new Leader(sent.from().number(), nanos));
+              ServerId.groupOf(sent.from().number()), new Leader(sent.from().number(), nowNanos));
       default -> {}
     }
   }
 
-  Optional<Integer> leaderOf(int group, long nanos) {
+  /** The group's last sender of an AppendEntries, unless it is down or has fallen silent. */
+  Optional<Integer> leaderOf(int group, long nowNanos) {
     return Optional.ofNullable(leaders.get(group))
         .filter(leader -> running.contains(leader.server))
-        .filter(leader -> nanos - leader.lastSentNanos < MAX_LEADER_SILENCE_NANOS)
+        .filter(leader -> nowNanos - leader.lastSentNanos < MAX_LEADER_SILENCE_NANOS)
         .map(Leader::server);
   }
 
-  boolean isLeader(int server, long nanos) {
-    return leaderOf(ServerId.groupOf(server), nanos).equals(Optional.of(server));
+  boolean isLeader(int server, long nowNanos) {
+    return leaderOf(ServerId.groupOf(server), nowNanos).equals(Optional.of(server));
   }
 
   /** The Lab 5 groups that have a leader, except group 0, which stores the configuration. */
-  List<Integer> groupsWithLeader(long nanos) {
+  List<Integer> groupsWithLeader(long nowNanos) {
     return leaders.keySet().stream()
-        .filter(group -> group > 0 && leaderOf(group, nanos).isPresent())
+        .filter(group -> group > 0 && leaderOf(group, nowNanos).isPresent())
         .toList();
   }
 

@@ -23,7 +23,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
 
   private record KeyVersion(String key, long version) {}
 
-  private final AppliedOperations operations;
+  private final AppliedOperations appliedOperations;
 
   private final Map<KeyVersion, Executed> executed = new HashMap<>();
 
@@ -34,34 +34,37 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   /** The versions with which each key and value has been put. */
   private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
-  /** The text of each operation that the test called on a client. Empty if it mocks the server. */
-  private final Set<String> calledOperations = new HashSet<>();
+  /**
+   * The text of each Get and Put in the test's recorded history. Any other Put, such as one that a
+   * mock server answers, is not checked.
+   */
+  private final Set<String> operationsInHistory = new HashSet<>();
 
-  public SingleServerPuts(AppliedOperations operations) {
-    this.operations = operations;
+  public SingleServerPuts(AppliedOperations appliedOperations) {
+    this.appliedOperations = appliedOperations;
   }
 
   @Override
   public void onEvent(Event event) {
-    if (operations.hasLog()) {
+    if (appliedOperations.hasLog()) {
       return;
     }
     switch (event) {
-      case Event.Called call when !call.key().isEmpty() -> calledOperations.add(call.text());
+      case Event.Called call when !call.key().isEmpty() -> operationsInHistory.add(call.text());
       case Event.Sent _ ->
           facts
               .clientRequest()
               .flatMap(it -> it.operation)
-              .filter(this::isPutCalledByTest)
+              .filter(this::isPutInHistory)
               .ifPresent(this::recordVersion);
       case Event.Answered _ ->
-          facts.clientRequest().filter(ClientExchange::isOk).ifPresent(this::onReplySent);
+          facts.clientRequest().filter(ClientExchange::isOk).ifPresent(this::onOkReply);
       default -> {}
     }
   }
 
-  private boolean isPutCalledByTest(KvOperation operation) {
-    return operation.isPut() && calledOperations.contains(operation.describe());
+  private boolean isPutInHistory(KvOperation operation) {
+    return operation.isPut() && operationsInHistory.contains(operation.describe());
   }
 
   private void recordVersion(KvOperation put) {
@@ -70,11 +73,11 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
         .add(put.version());
   }
 
-  private void onReplySent(ClientExchange request) {
+  private void onOkReply(ClientExchange request) {
     request.operation.ifPresent(operation -> {
       if (!operation.isPut()) {
         checkGet(facts.server(request.server), operation, request.replyFields());
-      } else if (isPutCalledByTest(operation)) {
+      } else if (isPutInHistory(operation)) {
         checkPut(facts.server(request.server), operation, request.deliveryEventNumber());
       }
     });
@@ -105,7 +108,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   }
 
   private void checkPut(ServerFacts server, KvOperation put, long deliveryEventNumber) {
-    operations.markExecuted(put);
+    appliedOperations.markExecuted(put);
     Executed other =
         executed.putIfAbsent(
             new KeyVersion(put.key(), put.version()), new Executed(put, facts.eventNumber()));

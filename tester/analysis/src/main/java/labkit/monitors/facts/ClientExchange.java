@@ -27,7 +27,7 @@ public final class ClientExchange {
   /** The Get or Put that the request carries, if any. */
   public final Optional<KvOperation> operation;
 
-  /** The step of a Lab 5 shard move that the request carries, if any. */
+  /** The step of a Lab 5 shard move (freeze, install or delete) that it carries, if any. */
   public final Optional<ShardStep> shardStep;
 
   public final long sentEventNumber;
@@ -137,7 +137,7 @@ public final class ClientExchange {
     }
   }
 
-  /** Whether no more events will follow. After a disconnection, the server may still reply. */
+  /** Whether no more events will follow. After a CUT (a disconnection or crash), a reply may. */
   private boolean isLostForGood() {
     return loss != null && (isAnswered || loss != Event.Loss.CUT);
   }

@@ -9,7 +9,8 @@ import labkit.timeline.MessageFields;
  * with those fields.
  *
  * @param term -1 if unknown
- * @param vote the {@link ServerId} of the candidate, {@link #NOBODY} or {@link #UNKNOWN_VOTE}
+ * @param vote the {@link ServerId} of the candidate voted for, {@link #NOBODY} or {@link
+ *     #UNKNOWN_VOTE}
  */
 public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) {
 

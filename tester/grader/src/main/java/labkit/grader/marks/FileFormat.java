@@ -10,7 +10,7 @@ import java.util.List;
 
 /**
  * Versions the grader's stored files. The format number is the first field of each JSON file and
- * journal line, and defaults to 1. The grader never changes a file in a newer format.
+ * journal line, and defaults to 1. The grader never overwrites a file whose format is too new.
  *
  * <p>Format 2 adds skipped runs, in which the solution never reached the state that the test
  * checks: the outcome {@code SKIPPED} in a journal, and the field {@code skipped} in a result. Only
@@ -88,7 +88,7 @@ public final class FileFormat {
     return json;
   }
 
-  /** Adds the fields that an earlier format did not have, and returns the modified argument. */
+  /** Adds the fields that earlier kits did not write, and returns the modified argument. */
   static JsonElement upgrade(JsonElement json, Class<? extends Record> type) {
     if (type == SubmissionResult.class && json instanceof JsonObject result) {
       if (!result.has(SKIPPED_FIELD)) {

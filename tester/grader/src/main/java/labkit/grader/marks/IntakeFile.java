@@ -8,9 +8,9 @@ import java.util.Optional;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /**
- * {@code OUT/ID/intake.json}: the outcome of reading, compiling and verifying a submission. With
- * it, results can be recomputed without the submission's files. The hash of those files is empty if
- * the upload was refused before compiling.
+ * {@code intake.json} in a submission's results folder: the outcome of reading, compiling and
+ * verifying a submission. With it, results can be recomputed without the submission's files. {@code
+ * submissionHash}, the hash of those files, is empty if the upload was refused before compiling.
  *
  * @param source the path of the folder or archive that was submitted
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise

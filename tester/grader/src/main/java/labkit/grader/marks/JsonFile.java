@@ -84,7 +84,9 @@ public final class JsonFile {
     writeText(file, toJson(GSON, content));
   }
 
-  /** Like {@link #write}, but puts everything on one line. */
+  /**
+   * Like {@link #write}, but on one line. Omits null fields, and cannot store an OptionalDouble.
+   */
   public static void writeCompact(Path file, Record content) throws IOException {
     writeText(file, toJson(COMPACT_GSON, content));
   }
@@ -142,7 +144,7 @@ public final class JsonFile {
     }
   }
 
-  /** Returns a file's JSON as one line, without adding or removing fields. */
+  /** Returns a file's JSON as one line, with its format number but without null fields. */
   public static String readAsOneLine(Path file) throws BrokenFileException {
     return COMPACT_GSON.toJson(readJson(file));
   }

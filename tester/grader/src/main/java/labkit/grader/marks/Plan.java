@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  * A grading plan: which tests run, and what they are worth. Its given packages are those that
  * students received precompiled; a submission that lacks one is graded with the kit's.
  *
- * @param name the hidden seeds are derived from this name, so renaming the plan changes them
+ * @param name the secret seeds are derived from this name, so renaming the plan changes them
  * @param isolation the weakest acceptable sandbox for running submissions
  * @param allowed waivers by submission id: forbidden classes and members that it may use, and tests
  *     that do not count for it
@@ -47,7 +47,6 @@ public record Plan(
     givenPackages = List.copyOf(givenPackages);
   }
 
-  /** A plan with no per-student waivers and no precompiled packages. */
   public Plan(
       String name,
       RaftSetting raft,
@@ -66,7 +65,7 @@ public record Plan(
    *     its points
    * @param withFailures multiplies the part's points if any run fails. If set, the tests' floors
    *     ({@link PlannedTest#floor}) are deducted from the part's total instead of from each test.
-   *     If null, the field is left out of the JSON, so older plans keep their hash.
+   *     If null, it counts as 1 and is left out of the JSON, so older plans keep their hash.
    */
   public record LabPart(
       String name, List<String> needs, @Nullable Double withFailures, List<PlannedTest> tests) {
@@ -80,14 +79,12 @@ public record Plan(
       return new LabPart(name, needs, withFailures, tests.stream().map(change).toList());
     }
 
-    /** A copy in which each test's number of seeds is computed from its name. */
-    LabPart withSeeds(ToIntFunction<String> seeds) {
+    LabPart withSeeds(ToIntFunction<String> seedsByName) {
       return mapTests(test ->
           new PlannedTest(
-              test.name, test.points, seeds.applyAsInt(test.name), test.floor, test.after));
+              test.name, test.points, seedsByName.applyAsInt(test.name), test.floor, test.after));
     }
 
-    /** The factor applied to the part's points if any of its runs fails. */
     public double failureMultiplier() {
       return withFailures == null ? 1 : withFailures;
     }
@@ -111,7 +108,6 @@ public record Plan(
   public record PlannedTest(
       String name, double points, int seeds, double floor, @Nullable String after) {
 
-    /** A test that depends on no earlier part. */
     public PlannedTest(String name, double points, int seeds, double floor) {
       this(name, points, seeds, floor, null);
     }
@@ -136,10 +132,10 @@ public record Plan(
     @SerializedName("both")
     BOTH(RaftImplementation.OWN, RaftImplementation.GIVEN);
 
-    private final List<RaftImplementation> choices;
+    private final List<RaftImplementation> implementations;
 
-    RaftSetting(RaftImplementation... choices) {
-      this.choices = List.of(choices);
+    RaftSetting(RaftImplementation... implementations) {
+      this.implementations = List.of(implementations);
     }
   }
 
@@ -164,8 +160,8 @@ public record Plan(
     public static final RunLimits DEFAULT = new RunLimits(20, 1024, 500);
 
     private static final long MIN_SILENCE_SECONDS = 60;
-    private static final long TIMEOUTS_PER_SILENCE = 3;
-    private static final long TIMEOUTS_PER_RUN = 180;
+    private static final long MAX_SILENCE_IN_TIMEOUTS = 3;
+    private static final long MAX_RUN_TIME_IN_TIMEOUTS = 180;
 
     public Duration timeout() {
       return Duration.ofSeconds(timeoutSeconds);
@@ -173,7 +169,7 @@ public record Plan(
 
     /** The limit on a whole run: an hour by default, far more than any terminating run needs. */
     public Duration maxRunTime() {
-      return Duration.ofSeconds(TIMEOUTS_PER_RUN * timeoutSeconds);
+      return Duration.ofSeconds(MAX_RUN_TIME_IN_TIMEOUTS * timeoutSeconds);
     }
 
     /**
@@ -182,7 +178,7 @@ public record Plan(
      */
     public Duration maxSilence() {
       return Duration.ofSeconds(
-          Math.max(MIN_SILENCE_SECONDS, TIMEOUTS_PER_SILENCE * timeoutSeconds));
+          Math.max(MIN_SILENCE_SECONDS, MAX_SILENCE_IN_TIMEOUTS * timeoutSeconds));
     }
   }
 
@@ -199,7 +195,6 @@ public record Plan(
     public static final StopRules DEFAULT = new StopRules(10, 3);
   }
 
-  /** The settings that affect a run's outcome. Points and the number of seeds do not. */
   private record RunSettings(String name, RunLimits limits) {}
 
   /** Hashes the whole plan, except the per-student waivers ({@code allowed}). */
@@ -235,7 +230,7 @@ public record Plan(
     return item.matches("Test\\w*");
   }
 
-  /** Changing this hash invalidates stored runs. It omits points, floors and seed counts. */
+  /** Hashes the settings that affect a run's outcome. Stored runs with another hash are invalid. */
   public String runSettingsHash() {
     return ShortHash.of(GSON.toJson(new RunSettings(name, limits)));
   }
@@ -250,7 +245,7 @@ public record Plan(
 
   /** The Raft implementations that a lab's tests run on. Lab 3 always uses the submission's own. */
   public List<RaftImplementation> rafts(Lab lab) {
-    return buildsOnRaft(lab) ? raftSetting.choices : List.of(RaftImplementation.OWN);
+    return buildsOnRaft(lab) ? raftSetting.implementations : List.of(RaftImplementation.OWN);
   }
 
   public Set<RaftImplementation> rafts(TestList testList) {

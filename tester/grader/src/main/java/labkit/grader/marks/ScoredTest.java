@@ -11,8 +11,8 @@ import java.util.Optional;
 record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
 
   /**
-   * The most frequent reason for skipping if all runs were skipped; empty if the test counts toward
-   * the grade. Results in file format 1 stored skipped runs as failures.
+   * The most frequent reason for skipping if no run counted; empty if the test counts toward the
+   * grade. The fallback covers results in file format 1, which stored skipped runs as failures.
    */
   Optional<String> skipReason() {
     return result.seeds() == 0

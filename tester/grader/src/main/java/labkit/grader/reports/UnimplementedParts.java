@@ -36,24 +36,24 @@ final class UnimplementedParts {
 
   private static final String PERSISTENCE_PART = "3C";
 
-  /** {@code part} is the lab part that its placeholder names; empty if it has no placeholder. */
+  /** {@code part} is the lab part, such as 3A, that its placeholder comment names, or empty. */
   private record Method(String bodyWithoutComments, String part) {}
 
-  /** The skeleton's files, relative to the source root. */
-  private final List<Path> files;
+  /** Relative to the source root. */
+  private final List<Path> skeletonFiles;
 
   private final Map<String, Method> skeleton;
 
   /** Reads the skeleton. If it is missing, no part counts as unimplemented. */
   UnimplementedParts(Path skeletonRoot) throws IOException {
-    files = javaFiles(skeletonRoot);
-    skeleton = parseMethods(skeletonRoot, files);
+    skeletonFiles = javaFiles(skeletonRoot);
+    skeleton = parseMethods(skeletonRoot, skeletonFiles);
     skeleton.values().removeIf(method -> method.part().isEmpty());
   }
 
   /** The parts, such as 3D, whose methods in these sources are still as in the skeleton. */
   SortedSet<String> unchangedIn(Path sources) throws IOException {
-    Map<String, Method> methods = parseMethods(sources, files);
+    Map<String, Method> methods = parseMethods(sources, skeletonFiles);
     SortedSet<String> unchanged = new TreeSet<>();
     SortedSet<String> changed = new TreeSet<>();
     skeleton.forEach((name, original) -> {
@@ -73,9 +73,9 @@ final class UnimplementedParts {
   /** The parts whose package is missing. Empty if the source folder itself does not exist. */
   SortedSet<String> notSubmitted(Path sources) {
     SortedSet<String> parts = new TreeSet<>();
-    skeleton.forEach((name, method) -> {
+    skeleton.forEach((key, method) -> {
       // A method's key starts with the path of its file.
-      Path packageFolder = sources.resolve(name.replaceFirst("/.*", ""));
+      Path packageFolder = sources.resolve(key.replaceFirst("/.*", ""));
       if (Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
         parts.add(method.part());
       }

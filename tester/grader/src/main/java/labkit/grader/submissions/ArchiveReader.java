@@ -62,7 +62,7 @@ final class ArchiveReader {
     return matcher.matches() ? matcher.group(1) : name;
   }
 
-  /** Adds the archive's contents, prefixing each path. */
+  /** Adds the archive's entries to {@code content}, with {@code prefix} before each path. */
   static void read(
       String name, IOSupplier<SeekableByteChannel> bytes, SubmissionContent content, String prefix)
       throws SubmissionRejectedException {

@@ -2,7 +2,10 @@ package labkit.grader.submissions;
 
 import java.util.List;
 
-/** The check of a submission's bytecode. Any refusal (a broken rule) keeps it from running. */
+/**
+ * The result of checking a submission's bytecode. Any refusal (a broken rule) keeps it from
+ * running; notes are only warnings.
+ */
 record VerifierResult(List<String> refusals, List<String> notes) {
 
   static VerifierResult refused(String why) {

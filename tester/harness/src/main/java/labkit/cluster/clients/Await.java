@@ -8,7 +8,7 @@ import labkit.cluster.environment.CalmPeriod;
 /** Waits for a condition that a test needs, when the time it takes depends on the solution. */
 public final class Await {
 
-  private static final Duration POLL = Duration.ofMillis(2);
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(2);
 
   private Await() {}
 
@@ -20,26 +20,26 @@ public final class Await {
       if (System.nanoTime() - deadline >= 0) {
         return false;
       }
-      Thread.sleep(POLL);
+      Thread.sleep(POLL_INTERVAL);
     }
     return true;
   }
 
   /**
    * Like {@link #until}, for a deadline stated in a lab's instructions. Such a deadline applies
-   * only to servers that are up and can communicate, so if the simulator has been injecting faults,
-   * the wait starts over with faults suspended.
+   * only to servers that are up and can communicate, so if it expires in a run with injected
+   * faults, the wait starts over with those faults suspended.
    */
-  public static boolean byDeadline(Cluster cluster, Duration deadline, BooleanSupplier condition)
+  public static boolean byDeadline(Cluster cluster, Duration timeLimit, BooleanSupplier condition)
       throws InterruptedException {
-    if (until(deadline, condition)) {
+    if (until(timeLimit, condition)) {
       return true;
     }
     if (!cluster.hasExtraFaults()) {
       return false;
     }
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      return until(deadline, condition);
+      return until(timeLimit, condition);
     }
   }
 }

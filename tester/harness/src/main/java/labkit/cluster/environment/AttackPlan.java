@@ -7,7 +7,6 @@ import labkit.events.Violation;
  * the same violation again, then inject faults to turn that violation into a failure that clients
  * can see.
  *
- * @param violation the violation to wait for
  * @param next what happens to the offending server afterward
  */
 public record AttackPlan(Violation violation, Next next) {

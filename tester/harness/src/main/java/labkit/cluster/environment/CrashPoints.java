@@ -40,7 +40,6 @@ public final class CrashPoints {
     SENT
   }
 
-  /** What a test does when the moment arrives. */
   @FunctionalInterface
   public interface Action {
 
@@ -57,10 +56,8 @@ public final class CrashPoints {
   }
 
   /**
-   * Starts watching for a moment.
-   *
-   * @param servers the servers to watch
-   * @param nth which occurrence to wait for, counted across these servers; 1 is the first
+   * Starts watching for the nth occurrence (from 1) of a moment, counted across these servers.
+   * Replaces any earlier watch.
    */
   public Watch watch(Collection<Integer> servers, Moment moment, int nth) {
     Watch next = new Watch(Set.copyOf(servers), moment, nth);
@@ -110,11 +107,7 @@ public final class CrashPoints {
       timesLeft = new AtomicInteger(nth);
     }
 
-    /**
-     * Waits for the moment, and performs an action when it arrives.
-     *
-     * @return whether the moment arrived; if not, the action was not called
-     */
+    /** Waits for the moment and performs the action. On a timeout, skips it and returns false. */
     public boolean await(Duration timeout, Action action) throws InterruptedException {
       try {
         action.at(serverAtMoment.get(timeout.toNanos(), TimeUnit.NANOSECONDS));

@@ -9,7 +9,7 @@ import labkit.events.Event;
 import labkit.simulator.RaceReport;
 import labkit.simulator.Simulation;
 
-/** Thrown when the running test has data races. Any of them fails it, as a failed check does. */
+/** The failure of a test in which the simulator has found data races. */
 public final class DataRaces extends AssertionError {
 
   private static final int MAX_DETAILED = 3;

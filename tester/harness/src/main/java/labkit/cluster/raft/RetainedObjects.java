@@ -15,7 +15,7 @@ public final class RetainedObjects {
 
   private final Queue<Tracked> tracked = new ConcurrentLinkedQueue<>();
 
-  /** Starts tracking the object at a log index. */
+  /** Starts tracking an object, such as a command, that belongs to the log entry at this index. */
   public void add(int index, Object object) {
     tracked.add(new Tracked(index, new WeakReference<>(object)));
   }

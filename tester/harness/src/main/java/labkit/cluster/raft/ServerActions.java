@@ -32,7 +32,7 @@ import raft.RaftState;
 /** Executes a scenario script's actions on Raft servers. Each {@code id} is a {@link ServerId}. */
 public final class ServerActions {
 
-  private static final Optional<String> DONE = Optional.empty(); // no error message
+  private static final Optional<String> NO_ERROR = Optional.empty();
 
   private final Map<Integer, RaftGroup> groups = new TreeMap<>();
   private final NetworkActions network;
@@ -53,7 +53,7 @@ public final class ServerActions {
   /** Executes one script line, and returns what went wrong; empty on success. */
   public Optional<String> perform(Action.OfServers action) throws InterruptedException {
     return switch (action) {
-      case Action.Servers _ -> DONE;
+      case Action.Servers _ -> NO_ERROR; // a setting, not something to execute
       case Partition(var sides) -> partition(sides);
       case Heal() -> heal();
       case Crash(var ids) ->
@@ -66,7 +66,9 @@ public final class ServerActions {
       case Campaign(int id) -> election(id).campaign();
       case Elect(int id) -> election(id).elect();
       case ExpectLeader(int id, boolean shouldLead) ->
-          election(id).isLeader() == shouldLead ? DONE : Optional.of(describeLeaders(groupOf(id)));
+          election(id).isLeader() == shouldLead
+              ? NO_ERROR
+              : Optional.of(describeLeaders(groupOf(id)));
       case ExpectPersisted(int id, String command) -> expectPersisted(id, command);
       case ExpectAgreement() -> agree();
     };
@@ -81,7 +83,7 @@ public final class ServerActions {
     Pattern asValue =
         Pattern.compile(Pattern.quote(new String(Json.encode(command), UTF_8)) + "(?!:)");
     return asValue.matcher(new String(state, UTF_8)).find()
-        ? DONE
+        ? NO_ERROR
         : Optional.of("S%d's persisted state does not contain it".formatted(id));
   }
 
@@ -103,17 +105,16 @@ public final class ServerActions {
       return Optional.of("S%d is not running".formatted(id));
     }
     action.accept(servers, ServerId.numberOf(id));
-    return DONE;
+    return NO_ERROR;
   }
 
   private Optional<String> partition(List<List<Integer>> sides) {
     ServerGroup servers = groupOf(sides.getFirst().getFirst()).servers();
     partitions.put(servers.number(), sides.stream().map(ServerActions::numbersInGroup).toList());
     applyPartition(servers);
-    return DONE;
+    return NO_ERROR;
   }
 
-  /** The sides of a group's partition; empty if there is none. */
   private List<List<Integer>> sides(ServerGroup servers) {
     return partitions.getOrDefault(servers.number(), List.of());
   }
@@ -138,7 +139,7 @@ public final class ServerActions {
   private Optional<String> heal() {
     partitions.clear();
     groups.values().forEach(group -> group.servers().connectAll());
-    return DONE;
+    return NO_ERROR;
   }
 
   private Optional<String> restart(List<Integer> ids) {
@@ -150,10 +151,10 @@ public final class ServerActions {
       numbersInGroup(members).forEach(server -> servers.start(server, sideOf(servers, server)));
       applyPartition(servers);
     }
-    return DONE;
+    return NO_ERROR;
   }
 
-  /** Heals all faults, and waits for each group to agree on a new command. */
+  /** Resumes, restarts and reconnects all servers, then has each group agree on a new command. */
   private Optional<String> agree() throws InterruptedException {
     partitions.clear();
     for (RaftGroup group : groups.values()) {
@@ -165,7 +166,7 @@ public final class ServerActions {
     for (RaftGroup group : groups.values()) {
       group.agree();
     }
-    return DONE;
+    return NO_ERROR;
   }
 
   /** Such as {@code S0 is the leader of term 3}. */

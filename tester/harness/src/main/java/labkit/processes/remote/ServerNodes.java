@@ -10,9 +10,10 @@ import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerProcesses;
 
 /**
- * Runs a custom lab's servers in separate processes, by serializing their factory. {@code
- * labkit.cluster} loads this class as a service. A factory that captures the test's objects cannot
- * be sent, so its servers stay in this process unless it uses {@link ServerPrograms#servers}.
+ * Runs the servers of an instructor's custom lab in separate processes (nodes), by serializing
+ * their factory. {@code labkit.cluster} loads this class as a service. A factory that captures the
+ * test's objects cannot be sent, so its servers stay in this process unless the test uses {@link
+ * ServerPrograms#servers}.
  */
 public final class ServerNodes implements ServerProcesses {
 

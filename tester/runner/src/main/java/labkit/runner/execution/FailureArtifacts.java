@@ -22,13 +22,12 @@ import org.jspecify.annotations.Nullable;
  * timeline, an HTML visualization of the run. An error here is reported in one line and never
  * changes the verdict.
  *
- * @param timelineFile the timeline's file; null for one file per test
+ * @param timelineFile where to write the timeline; null for a default file per test
  * @param rpcDetail how fully the text log shows RPCs that are not in the Raft paper
  */
 public record FailureArtifacts(
     TimelinePolicy timelinePolicy, @Nullable String timelineFile, MessageDetail rpcDetail) {
 
-  /** Which runs get a timeline. */
   public enum TimelinePolicy {
     ALL,
     FAILED,

@@ -40,7 +40,7 @@ public final class FailureText {
       case DeadlockError check -> ofCheck(Kind.STANDSTILL, check);
       case CheckFailedError check -> ofCheck(Kind.FATAL, check);
       case DataRaces races ->
-          new Failure(Kind.RACE, races.summary(), races.place(), truncate(races.lines()));
+          new Failure(Kind.RACE, races.summary(), races.place(), truncateAndClean(races.lines()));
       case AssertionError failed -> ofAssertion(failed);
       default ->
           new Failure(
@@ -53,7 +53,7 @@ public final class FailureText {
 
   private static Failure ofCheck(Kind kind, CheckFailedError check) {
     List<String> places =
-        framesWithSource(check).map(frame -> INDENT + UserCode.describeLocation(frame)).toList();
+        preferredFrames(check).map(frame -> INDENT + UserCode.describeLocation(frame)).toList();
     return new Failure(
         kind,
         firstLine(message(check)),
@@ -79,7 +79,7 @@ public final class FailureText {
   public static Failure ofFatalError(String reason, Throwable thrown) {
     List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + reason));
     lines.addAll(frames(thrown));
-    return new Failure(Kind.PANIC, reason, topLocation(thrown), truncate(lines));
+    return new Failure(Kind.PANIC, reason, topLocation(thrown), truncateAndClean(lines));
   }
 
   /** An error that the kit raises itself, so its stack trace would not help the user. */
@@ -100,13 +100,13 @@ public final class FailureText {
       lines.addAll(frames(cause));
       cause = cause.getCause();
     }
-    // Races that were found in a test that has failed for another reason.
+    // A test that failed for another reason carries its data races as a suppressed exception.
     for (Throwable suppressed : thrown.getSuppressed()) {
       if (suppressed instanceof DataRaces races) {
         lines.addAll(races.lines());
       }
     }
-    return truncate(lines);
+    return truncateAndClean(lines);
   }
 
   private static void addMessage(List<String> lines, String prefix, String message) {
@@ -124,7 +124,7 @@ public final class FailureText {
   }
 
   private static String topLocation(Throwable thrown) {
-    return framesWithSource(thrown).findFirst().map(UserCode::describeLocation).orElse("");
+    return preferredFrames(thrown).findFirst().map(UserCode::describeLocation).orElse("");
   }
 
   /**
@@ -134,7 +134,7 @@ public final class FailureText {
   private static String locationAndCaller(Throwable thrown) {
     String where = topLocation(thrown);
     String file = StringUtils.substringBefore(where, ":") + ":";
-    return framesWithSource(thrown)
+    return preferredFrames(thrown)
         .map(UserCode::describeLocation)
         .filter(place -> !place.startsWith(file))
         .findFirst()
@@ -143,10 +143,10 @@ public final class FailureText {
   }
 
   private static List<String> frames(Throwable thrown) {
-    return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::line).toList();
+    return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::describeFrame).toList();
   }
 
-  private static String line(StackTraceElement frame) {
+  private static String describeFrame(StackTraceElement frame) {
     String jar = UserCode.jarOf(frame.getClassName());
     return INDENT + frame + (jar.isEmpty() ? "" : " of " + jar);
   }
@@ -159,18 +159,18 @@ public final class FailureText {
   }
 
   /** The user's stack frames, preferring those whose source files the user has. */
-  private static Stream<StackTraceElement> framesWithSource(Throwable thrown) {
+  private static Stream<StackTraceElement> preferredFrames(Throwable thrown) {
     return UserCode.preferFramesWithSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
   }
 
-  private static List<String> truncate(List<String> lines) {
-    List<String> first = new ArrayList<>();
+  private static List<String> truncateAndClean(List<String> lines) {
+    List<String> shown = new ArrayList<>();
     for (String line : lines.subList(0, Math.min(MAX_LINES, lines.size()))) {
-      first.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), MAX_LINE_LENGTH));
+      shown.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), MAX_LINE_LENGTH));
     }
     if (lines.size() > MAX_LINES) {
-      first.add("    ... and " + (lines.size() - MAX_LINES) + " more lines");
+      shown.add("    ... and " + (lines.size() - MAX_LINES) + " more lines");
     }
-    return first;
+    return shown;
   }
 }

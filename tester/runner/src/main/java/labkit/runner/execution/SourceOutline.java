@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 
 /**
  * Parses a test's source file into a {@link ClassOutline}, for callers that have no solution to
- * compile it against. It treats the file as one class, and finds only the supertypes that have a
- * source file among the tests.
+ * compile it against. It counts the tests of nested classes as the top-level class's, and finds
+ * only the supertypes that have a source file among the tests.
  */
 final class SourceOutline extends TreeScanner<Void, Void> {
 

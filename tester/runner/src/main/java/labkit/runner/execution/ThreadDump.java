@@ -65,17 +65,17 @@ public final class ThreadDump {
 
   /** Sorted by name, which puts the test's thread first because its name is capitalized. */
   private static List<String> realThreadLines() {
-    Map<Activity, List<String>> names = new LinkedHashMap<>();
+    Map<Activity, List<String>> threadNames = new LinkedHashMap<>();
     AllThreads.stream()
         .sorted(
             Comparator.comparing((Thread thread) -> thread.getName().isEmpty())
                 .thenComparing(Thread::getName))
         .forEach(thread ->
-            names
+            threadNames
                 .computeIfAbsent(Activity.of(thread), _ -> new ArrayList<>())
                 .add(thread.getName()));
     List<String> lines = new ArrayList<>();
-    names.forEach((activity, group) -> {
+    threadNames.forEach((activity, group) -> {
       if (activity.frames.stream().anyMatch(Activity::isUserCode)
           && activity.state != Thread.State.TERMINATED) {
         String name = group.getFirst().isEmpty() ? "(unnamed)" : group.getFirst();

@@ -10,10 +10,12 @@ import labkit.simulator.Injection;
  * still cause it.
  *
  * @param verdict the finding, as a sentence for the user
- * @param injections the faults and delays that the failure needs; empty if none, or too many to list
+ * @param injections the faults and delays that the failure needs; empty if none, or too many to
+ *     list
  * @param comparisons lines that compare failure rates across seeds
  * @param seed the seed of the run to show: the original, or a simpler run that also fails
- * @param only the only faults to inject in that run, as a {@link InjectionList}; empty for all
+ * @param only the only faults and delays to inject in that run, in {@link InjectionList} syntax;
+ *     empty for all
  */
 record FailureExplanation(
     Kind kind,
@@ -23,7 +25,7 @@ record FailureExplanation(
     long seed,
     String only) {
 
-  /** What minimization found. The verdict says the same in words. */
+  /** What minimization found. */
   enum Kind {
     /** The failure happens with no fault or delay injected. */
     NOTHING_INJECTED,

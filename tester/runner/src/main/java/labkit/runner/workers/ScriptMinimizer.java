@@ -28,7 +28,7 @@ final class ScriptMinimizer {
     this.failureKeyOf = failureKeyOf;
   }
 
-  /** Saves the shortened script and returns lines that describe it; empty if the script passes. */
+  /** Returns a report, and saves the script if it got shorter; empty if the script passes. */
   Optional<List<String>> minimize(ScriptFile script) {
     List<String> all = script.actions();
     return failureKeyOf
@@ -54,13 +54,13 @@ final class ScriptMinimizer {
   }
 
   private static List<String> mergeConsecutiveWaits(List<String> lines) {
-    List<String> joined = new ArrayList<>();
+    List<String> merged = new ArrayList<>();
     for (String line : lines) {
       boolean followsWait =
-          line.startsWith(WAIT) && !joined.isEmpty() && joined.getLast().startsWith(WAIT);
-      joined.add(followsWait ? WAIT + seconds(joined.removeLast()).add(seconds(line)) : line);
+          line.startsWith(WAIT) && !merged.isEmpty() && merged.getLast().startsWith(WAIT);
+      merged.add(followsWait ? WAIT + seconds(merged.removeLast()).add(seconds(line)) : line);
     }
-    return joined;
+    return merged;
   }
 
   private static BigDecimal seconds(String wait) {

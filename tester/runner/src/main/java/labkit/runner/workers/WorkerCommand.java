@@ -17,8 +17,8 @@ public final class WorkerCommand {
   /** Enough for any test, and capped because a sweep over many seeds has several workers. */
   private static final int SWEEP_HEAP_MB = 1024;
 
-  /** A real-time worker's heap, which holds all servers' persisted state and the events. */
-  private static final int TEST_HEAP_MB = 512;
+  /** The heap that a real-time worker needs for all servers' persisted state and the events. */
+  private static final int REAL_TIME_HEAP_MB = 512;
 
   private static final int NON_HEAP_MB = 256;
 
@@ -54,7 +54,7 @@ public final class WorkerCommand {
         flags.add(NO_OPTIMIZING_JIT);
       }
       if (extraOptions.isEmpty()) {
-        flags.addAll(Cache.RUN.options());
+        flags.addAll(Cache.RUN.options()); // the ahead-of-time class cache
       }
     }
     flags.addAll(extraOptions);
@@ -83,14 +83,16 @@ public final class WorkerCommand {
     return command(flags, classPath);
   }
 
-  /** For a real-time worker whose servers run as separate processes. */
+  /**
+   * For a real-time worker whose servers run as separate processes. {@code serverLaunchOption} is
+   * the JVM option that tells it how to start them.
+   */
   public static List<String> forProcessMode(String classPath, String serverLaunchOption) {
     List<String> flags = new ArrayList<>(Cache.RUN.options());
-    flags.addAll(List.of(NO_OPTIMIZING_JIT, "-Xmx" + TEST_HEAP_MB + "m", serverLaunchOption));
+    flags.addAll(List.of(NO_OPTIMIZING_JIT, "-Xmx" + REAL_TIME_HEAP_MB + "m", serverLaunchOption));
     return command(flags, classPath);
   }
 
-  /** Adds JIT options to a simulating worker's command. */
   public static List<String> withJit(Jit jit, List<String> command) {
     List<String> tuned = new ArrayList<>(command);
     tuned.addAll(Math.max(0, command.indexOf("-cp")), jit.options());
@@ -115,7 +117,7 @@ public final class WorkerCommand {
 
   /** How many real-time tests this computer has memory for. Servers as processes need more. */
   public static int maxParallelTests(Which processes) {
-    return workersThatFitInMemory(processes == Which.NONE ? TEST_HEAP_MB : SWEEP_HEAP_MB);
+    return workersThatFitInMemory(processes == Which.NONE ? REAL_TIME_HEAP_MB : SWEEP_HEAP_MB);
   }
 
   private static int workersThatFitInMemory(int heapMb) {

@@ -6,7 +6,8 @@ import org.jspecify.annotations.Nullable;
  * Race detection hooks for field accesses. The rewriter gives each non-final field a hidden
  * <em>shadow field</em> that holds its {@link VariableState}. A hook receives null for that state
  * if the field's object is null, in which case the access itself throws. A <em>site</em> is the ID
- * of the {@link AccessSite} that makes the access.
+ * of the {@link AccessSite} that makes the access. A null {@code object} means a static field. An
+ * <em>edge</em> is a happens-before edge.
  */
 public final class FieldHooks {
 
@@ -47,8 +48,6 @@ public final class FieldHooks {
 
   /**
    * After a volatile read. If the hook ran first, it could miss a write that the read then sees.
-   *
-   * @param object the receiver; null for a static field
    */
   public static void afterVolatileRead(@Nullable VariableState variable, @Nullable Object object) {
     ThreadState thread = RaceDetector.running;
@@ -71,7 +70,6 @@ public final class FieldHooks {
     }
   }
 
-  /** After a VarHandle read. In all three handle hooks, a null object means a static field. */
   public static void afterHandleRead(@Nullable Object object) {
     HappensBeforeHooks.acquire(object == null ? STATIC_RECEIVER : object);
   }

@@ -92,7 +92,7 @@ public final class IdentityHashes {
     return System.identityHashCode(object);
   }
 
-  /** Derives an enum constant's hash from its name, because the constant outlives the run. */
+  /** Derives a non-JDK enum constant's hash from its name, because it outlives the run. */
   public static int hashOfEnum(Enum<?> constant) {
     Class<?> type = constant.getDeclaringClass();
     return type.getClassLoader() == null
@@ -143,12 +143,12 @@ public final class IdentityHashes {
       MarkWord.setHash(object, hash);
     }
     if (hashed.size() >= pruneAtSize) {
-      prune();
+      forgetCollected();
     }
     hashed.add(new WeakReference<>(object));
   }
 
-  private static void prune() {
+  private static void forgetCollected() {
     List<WeakReference<Object>> alive = new ArrayList<>();
     for (WeakReference<Object> reference : hashed) {
       if (reference.get() != null) {

@@ -45,6 +45,7 @@ final class IndexedElements {
     return found;
   }
 
+  /** Records an access to every element of {@code container} from one code location. */
   void accessAll(Access.Kind kind, ThreadState thread, int siteId, @Nullable Object container) {
     shared().access(kind, thread, siteId, container, VariableState.NO_INDEX);
     for (int pageIndex = 0; pageIndex < pages.length; pageIndex++) {

@@ -9,14 +9,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The race detection hook that precedes encoding a message. Encoding reads the whole message, so it
- * races if the message shares mutable state with its sender.
+ * races if the message shares mutable state with its sender. The reads are attributed to {@code
+ * siteId}, the ID of the code location that encodes it.
  */
 public final class MessageHooks {
 
   /** Bounds the walk through a message, which may be cyclic. */
   private static final int MAX_DEPTH = 6;
 
-  /** A class's reference fields, including the hidden ones that hold a {@link VariableState}. */
+  /** A class's non-String reference fields, including hidden {@link VariableState} shadows. */
   private static final ClassValue<Field[]> FIELDS =
       new ClassValue<>() {
         @Override

@@ -13,6 +13,8 @@ import labkit.simulator.hooks.InitializerHooks;
 /**
  * Calls {@link InitializerHooks} to initialize a class anew in each run, wherever the JVM would: on
  * entry to its static methods and constructors, and before each access to one of its static fields.
+ *
+ * @param hasStaticState whether the class has a static initializer or assignable static fields
  */
 record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodModel method)
     implements CodeTransform {

@@ -18,8 +18,8 @@ import labkit.simulator.hooks.KitMethod;
 
 /**
  * Instruments a class for race detection, if that is on. User classes report their accesses; see
- * {@link UserMethodInstrumenter}. Kit classes suppress their happens-before edges, because logging
- * or the simulated network would otherwise hide a solution's races.
+ * {@link UserMethodInstrumenter}. Kit and logging classes suppress their happens-before edges,
+ * because logging or the simulated network would otherwise hide a solution's races.
  */
 final class RaceInstrumenter {
 
@@ -110,7 +110,10 @@ final class RaceInstrumenter {
     return ((CodeAttribute) method.code().orElseThrow()).maxLocals();
   }
 
-  /** Must come first in the method, even before its monitor is entered. */
+  /**
+   * Makes edges count again in a method that builds a string. Must come first in the method, even
+   * before its monitor is entered.
+   */
   void emitPrologue(CodeBuilder code, MethodModel method) {
     if (buildsString(method)) {
       HookEmitter.call(code, "enterToString");
@@ -118,7 +121,7 @@ final class RaceInstrumenter {
     }
   }
 
-  /** Adds the code that must come last, right before each return. */
+  /** Undoes {@link #emitPrologue} right before each return. */
   CodeTransform withEpilogue(CodeTransform base, MethodModel method) {
     return buildsString(method)
         ? base.andThen(

@@ -61,7 +61,7 @@ public final class RewrittenClassCache {
             Runtime.version(), System.getProperty("java.home"), kit.length(), kit.lastModified());
   }
 
-  /** Whether the cache exists and is up to date. */
+  /** Whether the cache exists and matches this JDK and kit. */
   public static boolean isCached() {
     return !read().isEmpty();
   }
