@@ -13,13 +13,11 @@ import java.util.HexFormat;
 
 /**
  * A source file's text, decoded from whichever encoding an editor used: UTF-8 with or without a
- * byte order mark, UTF-16 with one, or Windows-1252.
+ * byte order mark (BOM), UTF-16 with one, or Windows-1252.
  *
- * @param text without a byte order mark
- * @param hasKnownEncoding whether the file is UTF-8 or UTF-16; if not, non-ASCII characters are a
- *     guess
- * @param isUtf8WithoutBom whether the file is UTF-8 without a byte order mark, which javac can read
- *     directly
+ * @param text without a BOM
+ * @param hasKnownEncoding whether it is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
+ * @param isUtf8WithoutBom if so, javac can read the file directly
  */
 public record SourceText(String text, boolean hasKnownEncoding, boolean isUtf8WithoutBom) {
 

@@ -15,7 +15,7 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * Heuristic checks on how candidates ask for votes. Each class is documented by the suspicious
+ * Heuristic checks on how candidates ask for votes. Each class's comment describes the suspicious
  * behavior that it reports, which a correct run rarely shows.
  */
 final class CandidateSuspicions {
@@ -41,9 +41,8 @@ final class CandidateSuspicions {
     private static final long MAX_STALL_NANOS = 300_000_000;
 
     /**
-     * A candidate's latest election.
-     *
-     * @param incompleteStreak how many elections in a row, just before this one, skipped a server
+     * A candidate's latest election. The streak counts the elections in a row, just before this
+     * one, that skipped a server.
      */
     private record Campaign(int term, Set<Integer> asked, int incompleteStreak, long sinceNanos) {}
 
@@ -71,12 +70,12 @@ final class CandidateSuspicions {
 
     private void checkProgress(int id, Campaign campaign) {
       ServerFacts candidate = facts.server(id);
-      boolean isCandidate =
+      boolean isStillCampaigning =
           candidate.isUp()
               && candidate.maxTermSent() == campaign.term
               && candidate.maxTermFromLeaders() < campaign.term
               && candidate.voters(campaign.term).size() < facts.majority();
-      if (isCandidate
+      if (isStillCampaigning
           && campaign.asked.size() == 1
           && facts.serverCount() > 2
           && facts.nowNanos() - campaign.sinceNanos > MAX_STALL_NANOS) {
@@ -133,21 +132,21 @@ final class CandidateSuspicions {
     /** Longer than a candidate takes to count a vote. */
     private static final long GRACE_NANOS = 100_000_000;
 
-    /** A win not yet followed by leading. {@code earlierWins} counts those just before it. */
-    private record Win(int term, long atNanos, int earlierWins) {}
+    /** A win not yet followed by leading, after {@code priorStreak} such wins in a row. */
+    private record Win(int term, long atNanos, int priorStreak) {}
 
     private final Map<Integer, Win> unusedWins = new HashMap<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
-      Win last = unusedWins.get(sender.id);
+    public void onReplyReceived(RaftExchange rpc, ServerFacts candidate) {
+      Win last = unusedWins.get(candidate.id);
       if (rpc.isVoteGrantedInTerm()
-          && rpc.term == sender.maxTermSent()
-          && rpc.term > sender.leadership().term
+          && rpc.term == candidate.maxTermSent()
+          && rpc.term > candidate.leadership().term
           && (last == null || last.term < rpc.term)
-          && sender.voters(rpc.term).size() >= facts.majority()) {
-        int earlierWins = last != null && last.term == rpc.term - 1 ? last.earlierWins + 1 : 0;
-        unusedWins.put(sender.id, new Win(rpc.term, facts.nowNanos(), earlierWins));
+          && candidate.voters(rpc.term).size() >= facts.majority()) {
+        int priorStreak = last != null && last.term == rpc.term - 1 ? last.priorStreak + 1 : 0;
+        unusedWins.put(candidate.id, new Win(rpc.term, facts.nowNanos(), priorStreak));
       }
     }
 
@@ -167,7 +166,7 @@ final class CandidateSuspicions {
         unusedWins.remove(from.id);
       } else if (from.isNewElection(rpc)
           && rpc.term == last.term + 1
-          && last.earlierWins + 1 == UNUSED_WINS_TO_REPORT
+          && last.priorStreak + 1 == UNUSED_WINS_TO_REPORT
           && facts.nowNanos() - last.atNanos > GRACE_NANOS) {
         reportSuspicion(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
@@ -251,12 +250,12 @@ final class CandidateSuspicions {
     private final Map<Denial, Integer> repeatCounts = new HashMap<>();
 
     @Override
-    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+    public void onReplyReceived(RaftExchange rpc, ServerFacts candidate) {
       if (rpc.isRequestVote()
           && rpc.hasReadableResult()
           && !rpc.isVoteGranted()
           && rpc.replyTerm() <= rpc.term) {
-        repeatCounts.putIfAbsent(new Denial(sender.id, rpc.term, rpc.to), 0);
+        repeatCounts.putIfAbsent(new Denial(candidate.id, rpc.term, rpc.to), 0);
       }
     }
 

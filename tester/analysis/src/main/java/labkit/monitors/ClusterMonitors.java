@@ -18,14 +18,14 @@ import labkit.monitors.clients.WaitingCalls;
 import labkit.monitors.facts.ClusterFacts;
 
 /**
- * Runs a separate set of monitors for each Raft group, since each has its own log and majority.
- * Only Lab 5 has groups other than group 0.
+ * Runs a separate set of monitors for each group of servers, since Raft logs and majorities are per
+ * group. Only Lab 5 has groups other than group 0.
  */
 public final class ClusterMonitors implements EventListener {
 
   private static final int ALL_GROUPS = -1;
 
-  private final MonitorRunner.Pace pace;
+  private final MonitorRunner.Pace pace; // whether servers may be paused for a long time
   private final MonitorRunner.FailureHandler onFailure;
   private final MonitorRunner groupZero;
   private final TreeMap<Integer, MonitorRunner> runnersByGroup = new TreeMap<>();
@@ -45,7 +45,7 @@ public final class ClusterMonitors implements EventListener {
   /** The runners that received the last event. */
   private Collection<MonitorRunner> lastNotified;
 
-  /** Creates monitors whose exceptions reach the caller; see {@link GuardedMonitors}. */
+  /** Lets monitors' exceptions reach the caller, unlike {@link GuardedMonitors}. */
   public ClusterMonitors(MonitorRunner.Pace pace) {
     this(pace, MonitorRunner.FailureHandler.RETHROW);
   }
@@ -87,6 +87,7 @@ public final class ClusterMonitors implements EventListener {
     MonitorRunner added = new MonitorRunner(pace, onFailure);
     networkModeEvents.forEach(added::onEvent);
     runnersByGroup.put(group, added);
+    // Some monitors assume that one log holds all operations.
     runnersByGroup.values().forEach(MonitorRunner::dropSingleGroupMonitors);
     isSingleGroup = false;
   }

@@ -18,7 +18,7 @@ final class LostMessages {
   private static final int MAX_LOSSES = 20;
 
   private final ScriptNames names;
-  private final List<RecordedRpc> lost;
+  private final List<RecordedRpc> lost; // empty if there are more than MAX_LOSSES
 
   /** For each lost client RPC, the call that sent it. */
   private final Map<RecordedRpc, Event.Called> calls = new HashMap<>();
@@ -50,7 +50,7 @@ final class LostMessages {
         .toList();
   }
 
-  /** The line that drops this request or its reply, or empty if neither was lost. */
+  /** The line that drops this request or its reply, or empty if the script drops neither. */
   Optional<String> dropLineFor(Event.Sent sent) {
     return lost.stream()
         .filter(rpc -> rpc.number() == sent.rpc())

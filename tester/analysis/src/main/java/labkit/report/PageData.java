@@ -60,10 +60,8 @@ public record PageData(
   public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
 
   /**
-   * Identifies the run.
-   *
-   * @param seed a string, because it may not fit in a JavaScript number
-   * @param replay the command that repeats the run
+   * Identifies the run. The seed is a string, because it may not fit in a JavaScript number, and
+   * {@code replay} is the command that repeats the run.
    */
   public record Run(
       String test,
@@ -115,13 +113,7 @@ public record PageData(
       List<String> labels,
       boolean isAboutRpcs) {}
 
-  /**
-   * A server's lane.
-   *
-   * @param roles each role lasts until the next one
-   * @param commit the changes to its known commit index
-   * @param applied the changes to its applied index
-   */
+  /** A server's lane: the changes to its role, its known commit index and its applied index. */
   public record Server(
       int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
 
@@ -143,11 +135,10 @@ public record PageData(
    * A client operation.
    *
    * @param client the client's number; -1 for the test itself
-   * @param fromMicros when it was called
    * @param toMicros when it returned; null if it did not
    * @param key empty if it has none
    * @param what the call, such as {@code Put("a", version 4)}
-   * @param answer its result; empty if there was none
+   * @param answer its result as text; empty if there was none
    */
   public record Operation(
       int client,
@@ -158,7 +149,7 @@ public record PageData(
       String answer,
       Outcome result) {}
 
-  /** The values of {@link Event.Answer}, plus one for an operation that never returned. */
+  /** Whether an operation was executed, certainly was not, may have been, or never returned. */
   public enum Outcome {
     DONE,
     REFUSED,

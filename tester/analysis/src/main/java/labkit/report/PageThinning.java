@@ -21,7 +21,7 @@ import labkit.timeline.Timeline;
 /**
  * Limits the size of the HTML timeline. It omits the least important kinds of item first, starting
  * farthest from the focus (the range that the timeline opens at). Items in the focus are omitted
- * last, and items at the failure's cause never are.
+ * last, and errors, highlighted RPCs and items near the failure's cause never are.
  */
 final class PageThinning {
 
@@ -51,7 +51,7 @@ final class PageThinning {
     }
   }
 
-  /** An RPC or mark (an instantaneous event) that may be omitted, and its time from the focus. */
+  /** An RPC or mark (an instantaneous event) that may be omitted. Distance is from the focus. */
   private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
 
     boolean isInFocus() {
@@ -64,8 +64,8 @@ final class PageThinning {
   private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<String> notes = new ArrayList<>();
 
-  /** Chooses what to omit. {@code fixedItems} counts the operations and test steps, which stay. */
-  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedItems) {
+  /** Chooses what to omit. {@code fixedCount} counts the operations and test steps, which stay. */
+  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedCount) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
@@ -83,7 +83,7 @@ final class PageThinning {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
     }
-    omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedItems));
+    omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedCount));
   }
 
   <T> List<T> withoutOmitted(Collection<T> all) {

@@ -64,14 +64,14 @@ final class ScriptClients {
 
   /** The lines for a call, or none if a script cannot express it. */
   List<String> linesForCall(String client, Event.Called called) {
-    String what = called.text();
-    if (what.equals(OperationText.INIT_CONTROLLER)) {
+    String text = called.text();
+    if (text.equals(OperationText.INIT_CONTROLLER)) {
       return List.of("recover " + client);
     }
-    return OperationText.asSubmit(what)
+    return OperationText.asSubmit(text)
         .map(submit -> submitLines(called.operation(), submit))
-        .or(() -> OperationText.groupsOf(what).map(groups -> configChangeLines(client, groups)))
-        .or(() -> OperationText.asLockCall(what).map(lock -> lockLines(client, lock)))
+        .or(() -> OperationText.groupsOf(text).map(groups -> configChangeLines(client, groups)))
+        .or(() -> OperationText.asLockCall(text).map(lock -> lockLines(client, lock)))
         .orElseGet(() -> getOrPutLines(client, called));
   }
 

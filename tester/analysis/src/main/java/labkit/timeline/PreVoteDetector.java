@@ -13,8 +13,7 @@ public final class PreVoteDetector {
 
   private record Campaign(int server, int term) {}
 
-  /** The flags of each server's first request in each term. */
-  private final Map<Campaign, String> firstFlags = new HashMap<>();
+  private final Map<Campaign, String> firstRequestFlags = new HashMap<>();
 
   /** The flags that mark a pre-vote; empty until they are known. */
   private String preVoteFlags = "";
@@ -26,7 +25,8 @@ public final class PreVoteDetector {
     }
     if (preVoteFlags.isEmpty()) {
       String before =
-          firstFlags.putIfAbsent(new Campaign(server, request.term), request.unrecognizedFlags);
+          firstRequestFlags.putIfAbsent(
+              new Campaign(server, request.term), request.unrecognizedFlags);
       preVoteFlags = before == null || before.equals(request.unrecognizedFlags) ? "" : before;
       return !preVoteFlags.isEmpty();
     }

@@ -12,8 +12,8 @@ import labkit.events.Plurals;
 /**
  * A Raft or client request (never a reply), parsed from the student's own format. Methods and
  * fields are recognized by their names in the Raft paper, and a Raft method with another name is
- * recognized by its fields. Terms and indexes are {@link MessageFields#UNKNOWN} if the message
- * lacks them.
+ * recognized by its fields. Names are compared in lowercase without underscores. Terms and indexes
+ * are {@link MessageFields#UNKNOWN} (negative) if the message lacks them.
  */
 public class RaftMessage {
 
@@ -78,7 +78,7 @@ public class RaftMessage {
   private final int[] entryTerms;
   private final int[] commandHashes;
 
-  /** Parses a request without keeping its JSON, so the result cannot be described. */
+  /** Parses a request without keeping its method or JSON, which descriptions need. */
   protected RaftMessage(Kind kind, MessageJson request) {
     this(kind, request, "", MessageJson.NONE);
   }
@@ -203,12 +203,11 @@ public class RaftMessage {
     return term >= 0 && (isRequestVote() || isFromLeader());
   }
 
-  /** Whether this is an AppendEntries without entries. */
   public final boolean isHeartbeat() {
     return isAppend() && hasAllEntries && entryTerms.length == 0;
   }
 
-  /** The number of entries, up to any truncation. */
+  /** The number of entries, not counting any that truncation removed. */
   public final int entryCount() {
     return entryTerms.length;
   }
@@ -339,7 +338,6 @@ public class RaftMessage {
         .orElse("");
   }
 
-  /** The number with a prefix and a suffix, or an empty string if it is unknown. */
   static String formatIfKnown(String prefix, int number, String suffix) {
     return number < 0 ? "" : prefix + number + suffix;
   }

@@ -22,8 +22,8 @@ public final class RecordedRpc {
   private final Event.Sent sent;
   private final RaftMessage request;
 
-  /** The receiver's events before this time were evicted from the event log. */
-  private final long receiverKeptFromNanos;
+  /** The event log has evicted the receiver's events before this time. */
+  private final long receiverEvictedUntilNanos;
 
   private @Nullable RecordedEvent delivered;
   private @Nullable RecordedEvent answered;
@@ -31,11 +31,11 @@ public final class RecordedRpc {
   private @Nullable RecordedEvent arrived;
   private @Nullable RecordedEvent lost;
 
-  RecordedRpc(RecordedEvent sentEntry, Event.Sent sent, long receiverKeptFromNanos) {
+  RecordedRpc(RecordedEvent sentEntry, Event.Sent sent, long receiverEvictedUntilNanos) {
     this.sentEntry = sentEntry;
     this.sent = sent;
     this.request = RaftMessage.of(sent.method(), sent.request());
-    this.receiverKeptFromNanos = receiverKeptFromNanos;
+    this.receiverEvictedUntilNanos = receiverEvictedUntilNanos;
   }
 
   /** The number of the RPC that this event delivers, answers or ends; -1 for any other event. */
@@ -90,7 +90,6 @@ public final class RecordedRpc {
     return Optional.ofNullable(lost);
   }
 
-  /** The first reply that the handler sent. */
   public Optional<RaftReply> reply() {
     return Optional.ofNullable(reply);
   }
@@ -120,7 +119,6 @@ public final class RecordedRpc {
     return 1 + (int) afterSending.filter(Optional::isPresent).count();
   }
 
-  /** The outcome of the RPC in one line. */
   public String describeOutcome() {
     String replyText = reply == null ? "" : OneLine.of(reply.describe());
     if (arrived != null) {
@@ -130,7 +128,7 @@ public final class RecordedRpc {
     if (lost != null && lost.event() instanceof Event.Lost(long _, Caller _, Event.Loss why)) {
       return describeLoss(why) + replySuffix;
     }
-    if (sentNanos() < receiverKeptFromNanos && answered == null) {
+    if (sentNanos() < receiverEvictedUntilNanos && answered == null) {
       return "the outcome was not recorded";
     }
     if (answered != null) {

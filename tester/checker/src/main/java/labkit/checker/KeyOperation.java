@@ -15,9 +15,8 @@ import org.jspecify.annotations.Nullable;
  * An operation on one key, flattened for the checker, as it was known at some point in the history.
  * Times are stamps, the sequence numbers defined by {@link Operation}.
  *
- * @param operation the original operation, which may include a later return
- * @param kind the combination of request and reply
- * @param version the version that a Get found, or that a Put requires
+ * @param operation the original operation, which may have returned after that point
+ * @param version the version that a Get found, or that a Put requires; 0 if the Get found none
  * @param value the value that a Get found or a Put writes; empty if the Get found none
  * @param returnStamp {@link Operation#NEVER} if the operation is pending
  */
@@ -112,7 +111,7 @@ record KeyOperation(
       // A missing key would have given ErrNoKey or OK, so the key existed. If the Put required
       // version 1, the key's version must have been higher.
       case PUT_REJECTED -> version == 1 ? 2 : 1;
-      // A retry with version 0 is rejected only if the key exists.
+      // ErrMaybe means that a retry was rejected, which for version 0 implies that the key exists.
       case PUT_MAYBE -> version == 0 ? 1 : 0;
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> 0;
     };

@@ -4,8 +4,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * The kinds of linearizability violation that the checker distinguishes. A label that ends in a
- * question mark is only a likely diagnosis.
+ * The ways in which one key's history can violate linearizability. A label that ends in a question
+ * mark is only a likely diagnosis.
  */
 enum KeyViolationKind {
   IMPOSSIBLE_ANSWER("impossible answer", ""),
@@ -53,7 +53,8 @@ enum KeyViolationKind {
 
   /**
    * The bug that usually causes this violation; empty if no single bug stands out. For the kinds
-   * that lost data can explain, it depends on the run's conditions, if those are known.
+   * that lost data can explain, it depends on whether the run had crashes, lost messages or
+   * restored snapshots, if that is known.
    */
   String commonCause(Optional<Set<RunCondition>> knownConditions) {
     boolean mayBeDataLoss =

@@ -17,15 +17,16 @@ final class PairProof {
   /**
    * Returns the proof, or empty if two facts are not enough.
    *
-   * @param facts from the shortest prefix that is not linearizable; {@link VersionFacts#conflict}
-   *     must be empty
-   * @param fullHistory in call order; used only for hints
+   * @param facts from the shortest prefix that is not linearizable; must have no {@link
+   *     VersionFacts#conflict}
+   * @param fullHistory in call order; only refines the diagnosis
    */
   static Optional<Proof> of(VersionFacts facts, List<KeyOperation> fullHistory) {
     KeyOperation reader = null;
     KeyOperation creator = null;
-    // A version cannot be created before its predecessors, so track two lower bounds across them:
-    // the last-called operation that found an older version, and the last-called Put it depends on.
+    // A version cannot be created before its predecessors, so track two lower bounds on its
+    // creation time: the last-called operation that found an older version, and the last-called of
+    // the versions' earliest possible Puts.
     for (Version version : facts.versions()) {
       reader = KeyOperation.laterCalled(reader, version.previousVersionReader);
       creator = KeyOperation.laterCalled(creator, version.firstCandidatePut);
@@ -54,7 +55,7 @@ final class PairProof {
   private static Proof versionDisappeared(
       KeyOperation evidence, KeyOperation reader, List<KeyOperation> fullHistory) {
     long version = evidence.provenVersion();
-    // Another successful Put with the same version, which would mean that an update was lost.
+    // Another successful Put with the same version means that an update was lost.
     KeyOperation rivalPut =
         fullHistory.stream()
             .filter(put -> evidence.kind() == Kind.PUT_STORED && put.kind() == Kind.PUT_STORED)

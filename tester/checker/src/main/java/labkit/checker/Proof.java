@@ -8,7 +8,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The text that explains why one key's history is not linearizable. The constructor needs every
+ * The text that explains why one key's history is not linearizable. The constructor takes every
  * operation that the text will mention, because they determine how many decimals the times need.
  */
 final class Proof {
@@ -18,7 +18,7 @@ final class Proof {
   final List<String> lines = new ArrayList<>();
   private final HistoryFormatter formatter;
 
-  /** Starts a proof about these operations, ignoring nulls. */
+  /** Ignores nulls. */
   Proof(KeyViolationKind kind, @Nullable KeyOperation... mentioned) {
     this.kind = kind;
     operations = Arrays.stream(mentioned).filter(Objects::nonNull).distinct().toList();

@@ -80,9 +80,8 @@ public final class KitFiles {
   private KitFiles() {}
 
   /**
-   * Reads the globs in a file in the kit's {@code build} folder.
-   *
-   * @param prefix "!" to read only the exclusions, which start with it, or "" for the other lines
+   * Reads globs from the kit's {@code build} folder: with the prefix "!", only the exclusions that
+   * start with it, and with "", only the other lines.
    */
   private static List<PathMatcher> readPatterns(String fileName, String prefix) {
     Path file = KitJar.HOME.buildFile(fileName);
@@ -147,7 +146,7 @@ public final class KitFiles {
             && Files.exists(KitJar.HOME.testSources().resolve(file)));
   }
 
-  /** Holder class, so that {@code build/labs} is read only when it is needed. */
+  /** Holder class, so that {@code build/labs} is read lazily. */
   private static final class TestPackages {
 
     static final Set<String> ALL = read();
@@ -188,9 +187,8 @@ public final class KitFiles {
   }
 
   /**
-   * Returns the copies that differ from the kit's originals, ignoring line endings.
-   *
-   * @param copies maps each relative path to the copy's location
+   * Given the copies' locations by relative path, returns the locations of those that differ from
+   * the kit's originals, ignoring line endings.
    */
   static List<Path> editedCopies(Map<Path, Path> copies) {
     if (copies.isEmpty()) {
@@ -233,7 +231,6 @@ public final class KitFiles {
     return one.lines().toList().equals(other.lines().toList());
   }
 
-  /** The source files of the labs' tests. */
   public static List<Path> labTestSources(ProjectLayout project) {
     return SourceFolder.read(project.testSources()).files().stream()
         .filter(KitFiles::isLabTest)

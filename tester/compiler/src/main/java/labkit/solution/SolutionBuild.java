@@ -54,7 +54,7 @@ public final class SolutionBuild {
   /** The arguments of {@link #of}, kept for rebuilding. */
   private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
 
-  /** Chooses the class folder: the requested one if any, otherwise a cached or new one. */
+  /** Uses the requested class folder if there is one, and otherwise a cached or new one. */
   private SolutionBuild(Spec spec, Optional<Path> requestedFolder)
       throws SolutionRejectedException, IOException {
     this.spec = spec;
@@ -69,11 +69,10 @@ public final class SolutionBuild {
   }
 
   /**
-   * Prepares a build without compiling anything yet.
+   * Prepares a build without compiling anything yet. Other labs' packages are skipped, so they need
+   * not compile.
    *
    * @param variables make variables; SOLUTION, RAFT and LIBS choose what is compiled
-   * @param lab the lab to build; other labs' packages are skipped, so they need not compile
-   * @param cacheFolder where this lab's builds are kept
    */
   public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
       throws SolutionRejectedException, IOException {
@@ -130,7 +129,7 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes the tests, flags, jars and solution. Pass either its signatures or its files. */
+  /** Hashes the tests, flags, jars and solution (either its API signatures or its files). */
   private String fingerprint(String signatures, Collection<Path> solutionFiles) throws IOException {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + signatures + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
@@ -159,6 +158,7 @@ public final class SolutionBuild {
       notes.addAll(SharedStatics.notes(classFolder, files));
       printIfChanged(VerifierCommand.rejectionWarning(request.project(), classFolder).orElse(""));
       addTests();
+      // Keep executors from swallowing the exceptions of their tasks.
       TaskInstrumenter.instrumentFolder(classFolder, request.libraries());
       Optional<Path> raftJar = request.raftJar();
       if (raftJar.isPresent()) {
@@ -197,7 +197,7 @@ public final class SolutionBuild {
     FileTree.copy(cached, classFolder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Skips a repeat of the last build's warning, since the course may allow what it is about. */
+  /** Warns only once, since the instructor may allow the code that the warning is about. */
   private void printIfChanged(String warning) throws IOException {
     Path lastWarning = cacheFolder.resolve(LAST_WARNING_FILE);
     if (!Files.exists(lastWarning) || !Files.readString(lastWarning).equals(warning)) {

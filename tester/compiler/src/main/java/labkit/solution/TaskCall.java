@@ -35,7 +35,7 @@ import java.util.stream.Stream;
  * A call that hands over a task or an exception handler, and could hide exceptions from the test.
  *
  * @param wrapperMethod the method of {@code labkit.cluster.WatchedTasks} that wraps the task
- * @param laterArguments the types of the arguments above the task on the operand stack
+ * @param laterArguments the types of the call's arguments after the task
  */
 record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterArguments) {
 
@@ -86,7 +86,7 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
         : Optional.empty();
   }
 
-  /** Recognizes such a call in a method reference. */
+  /** Recognizes a task call in a method reference. */
   static Optional<TaskCall> of(DirectMethodHandleDesc called) {
     return switch (called.kind()) {
       case STATIC, VIRTUAL, INTERFACE_VIRTUAL ->

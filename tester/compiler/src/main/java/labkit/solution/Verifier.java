@@ -30,7 +30,7 @@ public final class Verifier {
     this.classes = new SolutionClasses(classes);
   }
 
-  /** Returns the findings in a folder of classes, sorted by location. */
+  /** Returns the forbidden uses in a folder of classes, sorted by location. */
   public static List<Finding> verify(AllowList allowList, Path folder) throws IOException {
     List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);

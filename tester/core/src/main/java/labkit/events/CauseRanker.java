@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
  * Ranks the violations that can explain a test's failure. Reports share this ranking, so that they
  * blame the same violation.
  *
- * <p>A violation counts only if its {@link Harm} could have caused the failure. Ongoing violations
- * rank above those that have ended, unless the failure is a wrong answer: data that a past
- * violation lost stays lost.
+ * <p>A violation counts only if its {@link Harm} (the kind of damage that it can do) could have
+ * caused the failure. Ongoing violations rank above those that have ended, unless the failure is a
+ * wrong answer: data that a past violation lost stays lost.
  *
  * <p>Threading: any thread.
  */
@@ -61,7 +61,8 @@ final class CauseRanker {
 
   private boolean canExplainFailure(Violation violation) {
     boolean precedesTrigger = violation.nanos() < triggeringFaultNanos;
-    // If blocked threads explain the failure, any suspected violation is just a symptom of them.
+    // A mere suspicion is not the cause if blocked threads explain the failure, or if it arose
+    // before a fault without which the test passes.
     if (!violation.isSure() && (areBlockedThreadsKnown || precedesTrigger)) {
       return false;
     }

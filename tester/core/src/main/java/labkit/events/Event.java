@@ -34,11 +34,7 @@ public sealed interface Event {
     }
   }
 
-  /**
-   * From now on, a client can reach only these servers.
-   *
-   * @param reachesAll whether it can reach every server, in which case the list may be empty
-   */
+  /** From now on, a client can reach only these servers, or all of them if {@code reachesAll}. */
   record ClientReachChanged(int client, List<Integer> servers, boolean reachesAll)
       implements Event {
     public ClientReachChanged {
@@ -298,7 +294,6 @@ public sealed interface Event {
 
   record NetworkModeChanged(NetworkMode mode, boolean isOn) implements Event {}
 
-  /** The ways in which the network can mistreat messages. */
   enum NetworkMode {
     UNRELIABLE("unreliable"),
     LONG_REORDERING("long reordering"),
@@ -321,11 +316,7 @@ public sealed interface Event {
   /** The test does or checks something, such as {@code checking for a single leader}. */
   record Step(String text, StepResult result) implements Event {}
 
-  /**
-   * A line of a scenario script starts. It lasts until the next line starts or the test ends.
-   *
-   * @param line the line number, from 1
-   */
+  /** A line of a scenario script starts, and lasts until the next one. Lines count from 1. */
   record ScriptLine(int line, String text) implements Event {}
 
   enum StepResult {
@@ -379,6 +370,7 @@ public sealed interface Event {
     EXECUTOR_IN_DEMAND
   }
 
+  /** The test fails. */
   record Failed(String message) implements Event {}
 
   /**

@@ -12,10 +12,9 @@ import java.util.Locale;
  * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence the supporting details; empty if the headline says it all
- * @param servers the servers involved
  * @param subjects the servers and log indexes to highlight in the timeline's cluster view
  * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
- * @param harm what it can lead to
+ * @param harm the kind of damage that it can cause, such as wrong data or no progress
  * @param untilNanos when it ended, or {@link #ONGOING}
  */
 public record Violation(
@@ -32,10 +31,8 @@ public record Violation(
     Harm harm,
     long untilNanos) {
 
-  /** {@link #untilNanos} of a violation that has not ended. */
   public static final long ONGOING = Long.MAX_VALUE;
 
-  /** {@link #shard} of a violation that is not about one shard. */
   public static final int NO_SHARD = -1;
 
   /** The servers and log indexes that a violation mentions, most important first. */
@@ -66,7 +63,7 @@ public record Violation(
     servers = List.copyOf(servers);
   }
 
-  /** An ongoing violation with a custom headline and the usual harm for its certainty. */
+  /** An ongoing violation of kind CUSTOM, with the default harm for its certainty. */
   public Violation(
       long nanos,
       long sinceNanos,
@@ -106,7 +103,7 @@ public record Violation(
         endNanos);
   }
 
-  /** Whether this is the same violation, regardless of its outcome so far. */
+  /** Whether this is the same violation, ignoring its outcome (its harm and end time). */
   public boolean isSameAs(Violation other) {
     return equals(other.withOutcome(harm, untilNanos));
   }

@@ -26,7 +26,7 @@ public record ScriptFile(String name, String text) {
 
   public static final String EXTENSION = ".play";
 
-  /** Far more than any handwritten script. */
+  /** Far more than any handwritten script. Also caps the total characters in a folder. */
   public static final int MAX_BYTES = 100_000;
 
   /** Lenient, because Windows ignores case, and Notepad and browsers append {@code .txt}. */
@@ -38,7 +38,7 @@ public record ScriptFile(String name, String text) {
 
   /**
    * Reads a script file, or all scripts in a folder. A name without a folder may also refer to one
-   * of the lab's scripts. Longer paths are not looked up there, so a typo cannot run the wrong
+   * of the lab's scripts. Other paths are not looked up there, so a typo cannot run the wrong
    * script.
    */
   public static List<ScriptFile> find(ProjectLayout project, Path argument, String labPackage)
@@ -49,11 +49,11 @@ public record ScriptFile(String name, String text) {
       return List.of(of(argument));
     }
     Optional<Path> inLab =
-        isBareName ? findWithAnyExtension(labFolder.resolve(argument)) : Optional.empty();
+        isBareName ? findAddingExtension(labFolder.resolve(argument)) : Optional.empty();
     if (inLab.isEmpty() && Files.isDirectory(argument)) {
       return allIn(argument);
     }
-    Optional<Path> file = inLab.or(() -> findWithAnyExtension(argument));
+    Optional<Path> file = inLab.or(() -> findAddingExtension(argument));
     if (file.isPresent()) {
       return List.of(of(file.get()));
     }
@@ -69,8 +69,7 @@ public record ScriptFile(String name, String text) {
     return SCRIPT_NAME.matcher(nameOf(file)).matches();
   }
 
-  /** Finds the file at this path, whose extension may have been omitted. */
-  private static Optional<Path> findWithAnyExtension(Path path) {
+  private static Optional<Path> findAddingExtension(Path path) {
     return Stream.of("", EXTENSION, EXTENSION + ".txt", ".txt", ".PLAY")
         .map(extension -> Path.of(path + extension))
         .filter(Files::isRegularFile)
@@ -178,7 +177,7 @@ public record ScriptFile(String name, String text) {
     return "/scripts/%s/%s%s".formatted(labPackage, name, EXTENSION);
   }
 
-  /** The script's lines, without comments and blank lines. */
+  /** The script's lines, without comments, blank lines and extra spaces. */
   public List<String> actions() {
     return text.lines()
         .map(LineReader::words)
@@ -187,7 +186,10 @@ public record ScriptFile(String name, String text) {
         .toList();
   }
 
-  /** Whether it is a valid script with the line {@code skip if unreachable}. */
+  /**
+   * Whether it parses and has the line {@code skip if unreachable}, which skips the test if the
+   * solution never reaches the scenario.
+   */
   public boolean skipsIfUnreachable() {
     try {
       return Script.parse(this).setting(Action.SkipIfScenarioNotReached.class).isPresent();

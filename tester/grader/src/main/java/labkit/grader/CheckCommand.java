@@ -68,10 +68,11 @@ final class CheckCommand extends GraderCommand.Subcommand {
     Set<RaftImplementation> rafts =
         plan.map(each -> each.rafts(testList)).orElse(Set.of(RaftImplementation.OWN));
     List<Lab> planLabs = plan.map(each -> each.labs(testList)).orElse(List.of());
-    List<String> precompiled = plan.map(Plan::givenPackages).orElse(List.of());
+    List<String> precompiledPackages = plan.map(Plan::givenPackages).orElse(List.of());
     KitClasses kit = KitClasses.open(project());
     Map<String, Submission> all = read(plan.isPresent() ? planLabs : Lab.all(project()));
-    all.replaceAll((_, submission) -> kit.addGivenPackages(submission, precompiled));
+    // Fill in the reference sources of the packages that students received precompiled.
+    all.replaceAll((_, submission) -> kit.addGivenPackages(submission, precompiledPackages));
 
     int rejectedCount = 0;
     try (Sandbox sandbox = Sandbox.open(isolation)) {
@@ -79,9 +80,9 @@ final class CheckCommand extends GraderCommand.Subcommand {
       for (Map.Entry<String, Submission> entry : all.entrySet()) {
         String prefix = entry.getKey() + ": ";
         Submission submission = entry.getValue();
-        List<String> allowedCode =
+        List<String> ruleExemptions =
             plan.map(each -> each.allowedCode(submission.id())).orElse(List.of());
-        List<String> reasons = check(preparation, submission, allowedCode, planLabs, prefix);
+        List<String> reasons = check(preparation, submission, ruleExemptions, planLabs, prefix);
         if (reasons.isEmpty()) {
           System.out.println(prefix + "accepted");
         } else {
@@ -102,14 +103,14 @@ final class CheckCommand extends GraderCommand.Subcommand {
   private List<String> check(
       SubmissionPreparation preparation,
       Submission submission,
-      List<String> allowedCode,
+      List<String> ruleExemptions,
       List<Lab> labs,
       String prefix)
       throws IOException {
     Path workFolder = Files.createDirectories(project().graderTarget());
     Path folder = Files.createTempDirectory(workFolder, "check-");
     try {
-      List<String> reasons = preparation.prepare(submission, folder, allowedCode, labs).why();
+      List<String> reasons = preparation.prepare(submission, folder, ruleExemptions, labs).why();
       for (String note : AboutFile.read(folder).map(AboutFile::notes).orElse(List.of())) {
         System.out.println(prefix + "note: " + note);
       }

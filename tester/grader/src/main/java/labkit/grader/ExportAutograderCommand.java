@@ -16,7 +16,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Packages the kit and a plan for a hosted autograder, such as Gradescope. */
+/**
+ * Packages the kit and a grading plan for a hosted autograder, such as Gradescope. Hosts support
+ * neither isolation level "box" (a bubblewrap sandbox; "uid" is only a separate user) nor the
+ * audit, which reruns some tests in real time in separate processes.
+ */
 @Command(
     name = "export-autograder",
     description = "Creates the folder and zip to upload to a hosted autograder.",

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class Grading {
 
-  /** Audit retries get spare cores, so that a busy machine cannot make them fail. */
+  /** Audit retries get spare cores, so that a busy machine is unlikely to fail them. */
   private static final int CORES_PER_AUDIT_RETRY = 4;
 
   /** First attempts can share a core, because an audit mostly waits for elections and clients. */
@@ -32,12 +32,11 @@ final class Grading {
   private final WorkQueue queue;
   private final GradingSummary summary = new GradingSummary();
 
-  /** Compiled submissions that still need runs. */
+  /** Prepared submissions whose runs have not all finished. */
   private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
 
   private final Queue<SubmissionGrader> unaudited = new ConcurrentLinkedQueue<>();
 
-  /** The error that aborted grading; null if there was none. */
   private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
 
   private Grading(GradingSettings settings, int threads, GradingProgress progress) {
@@ -67,7 +66,7 @@ final class Grading {
     if (summary.exitStatus() != GraderCommand.EXIT_INCOMPLETE
         && !queue.isStopped()
         && !duplicates.copies().isEmpty()) {
-      duplicates.shareRuns();
+      duplicates.shareRuns(); // identical submissions reuse the original's results
       progress.startPhase("duplicate submissions", duplicates.copies().size());
       grade(duplicates.copies());
     }
@@ -84,9 +83,9 @@ final class Grading {
     if (!unaudited.isEmpty() && !queue.isStopped()) {
       runAudits();
     }
-    for (SubmissionGrader stopped : unfinished) {
+    for (SubmissionGrader cutShort : unfinished) {
       try {
-        finish(stopped);
+        finish(cutShort);
       } catch (IOException e) {
         abort(e);
       }
@@ -141,7 +140,7 @@ final class Grading {
 
   /**
    * Audits run in real time, where a busy machine can fail correct code. So first attempts run in
-   * parallel, and failures are retried once the machine is quiet.
+   * parallel, and failures are retried afterward with fewer running at once.
    */
   private void runAudits() throws InterruptedException, IOException {
     progress.startPhase("audits", unaudited.size());

@@ -28,8 +28,8 @@ final class GradingProgress implements AutoCloseable {
   private int finishedCount;
 
   /**
-   * Starts printing. The label says what is counted, as in "3 of 40 LABEL". {@code
-   * maxRunsPerSubmission} is only for estimating the time left; 0 if unknown.
+   * Starts printing "3 of 40 LABEL". {@code maxRunsPerSubmission} is only for estimating the time
+   * left; 0 if unknown.
    */
   GradingProgress(String label, int submissions, long maxRunsPerSubmission) {
     this.label = label;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/** Finds links to missing files in a handout's docs, such as to a page put in the wrong folder. */
+/** Finds links to missing files in the docs of a handout, the kit as students receive it. */
 final class DeadLinks {
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)[^)]*\\)");
@@ -16,7 +16,6 @@ final class DeadLinks {
 
   private DeadLinks() {}
 
-  /** A line for each dead link in a handout's folder. */
   static List<String> find(Path folder) throws IOException {
     List<String> notes = new ArrayList<>();
     for (Path file : HandoutCommand.markdownFilesIn(folder)) {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * A server instance in a real-time test. It runs either on threads of this process, which can only
- * be asked to stop, or in its own process, which is killed.
+ * One lifetime of a server, from start to stop, in a real-time test. It runs either on threads of
+ * this process, which can only be asked to stop, or in its own process, which is killed.
  */
 final class RealTimeInstance extends ServerInstance {
 
@@ -49,6 +49,7 @@ final class RealTimeInstance extends ServerInstance {
   @Override
   Persister detach(StopMode mode) {
     ProcessControl control = process;
+    // Unless it is a crash, call the solution's kill() now, while its process still exists.
     if (control != null) {
       killFailure = mode == StopMode.CRASH ? Optional.empty() : callKill();
       control.killProcess();

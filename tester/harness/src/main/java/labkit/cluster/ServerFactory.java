@@ -32,10 +32,8 @@ public interface ServerFactory extends Serializable {
   /**
    * A running server.
    *
-   * @param services the services that other servers and clients can call
+   * @param services the RPC services that other servers and clients can call
    * @param raft the server's Raft peer, if it has one, so that the test can query its state
-   * @param program the server's main method, if it has one
-   * @param kill stops the server
    */
   record Replica(
       List<Service> services, Optional<RaftPeer> raft, Optional<Program> program, Runnable kill) {
@@ -45,9 +43,8 @@ public interface ServerFactory extends Serializable {
     }
 
     /**
-     * Creates a server that has no threads of its own, and so needs no kill().
-     *
-     * @param services objects with RPC handlers; each service is named after its class
+     * Creates a server that has no threads of its own, and so needs no kill(). Each argument is an
+     * object with RPC handlers, and becomes a service named after its class.
      */
     public static Replica of(Object... services) {
       return new Replica(Arrays.stream(services).map(Service::of).toList(), () -> {});

@@ -29,7 +29,7 @@ record JvmCommand(List<String> options, String classPath) {
 
   /**
    * The simulator's files. They are resources of this jar, which keeps them off the project's class
-   * path, and are unpacked into the same layout as in a student handout.
+   * path, and are unpacked into the same layout as in the kit that students receive.
    */
   private static final List<String> SIMULATOR_FILES =
       List.of("build/jvm.args", "build/sim.args", "lib/hooks.jar", "lib/kit.jar");
@@ -58,7 +58,7 @@ record JvmCommand(List<String> options, String classPath) {
       ManagementFactory.getRuntimeMXBean().getInputArguments();
 
   static JvmCommand of(Job job, Class<?> testClass, Optional<Long> debugPort) throws IOException {
-    Path ownJar = locationOf(JvmCommand.class); // in a student handout, this is kit.jar
+    Path ownJar = locationOf(JvmCommand.class); // in the students' kit, this is kit.jar
     Path kit = ownJar.endsWith("kit.jar") ? ownJar : unpackSimulator().resolve("lib/kit.jar");
     List<String> options = new ArrayList<>(List.of("-javaagent:" + kit));
     for (String file : List.of("jvm.args", "sim.args")) {
@@ -68,7 +68,7 @@ record JvmCommand(List<String> options, String classPath) {
     }
     options.addAll(EXTRA_OPTIONS);
     CURRENT_JVM_ARGS.stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
-    // Tells the simulator that it runs any project's @SimulatedTest, not a graded lab run.
+    // Standalone mode: the simulator runs an arbitrary project's test, not a graded lab.
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES_PROPERTY + "=" + job.detectsRaces());
     debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));

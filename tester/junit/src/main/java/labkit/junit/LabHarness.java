@@ -29,8 +29,8 @@ import labkit.timeline.RunSummary;
 record LabHarness(Class<?> testClass, String method) implements Harness {
 
   LabHarness {
-    // The monitors check invariants, guarded so that one that throws cannot fail the test. They
-    // must know whether injected faults can pause servers.
+    // Guarded monitors check invariants, but cannot fail the test by throwing. They skip most
+    // timing checks if injected faults might pause servers.
     EventLog.setListenerFactory(() ->
         new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.MAY_PAUSE, _ -> {}));
   }

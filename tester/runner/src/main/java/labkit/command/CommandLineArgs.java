@@ -25,7 +25,7 @@ record CommandLineArgs(Map<String, String> variables, List<String> targets, List
       String word = words.get(i);
       if (word.startsWith("-")) {
         args.flags.add(word);
-        // Flags does not know -watch, so it would wrongly say that -watch needs a value.
+        // Flags assumes that an unknown flag takes a value, and it does not know -watch.
         if (!word.endsWith(LabCommand.WATCH_FLAG)
             && Flags.needsValue(word)
             && i + 1 < words.size()) {

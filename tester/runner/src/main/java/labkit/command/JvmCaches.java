@@ -79,7 +79,7 @@ public record JvmCaches(ProjectLayout project) {
 
   /**
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
-   * this one. An empty {@code AOT=} turns this off.
+   * this one. An empty make variable {@code AOT} turns this off.
    */
   public static void recordInBackground(Map<String, String> variables) {
     if (variables.getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
@@ -132,6 +132,7 @@ public record JvmCaches(ProjectLayout project) {
       return;
     }
     try {
+      // "train" calls runTrainingWorkload(), whose test worker records the RUN cache.
       run(labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train")));
       List<String> nodeCommand =
           Jvm.command(withLauncherOptions(List.of()), kitClassPath(), NodeCommand.class);

@@ -60,14 +60,13 @@ final class PlaygroundServer implements AutoCloseable {
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
 
-  /** Handles a request whose body is a script. */
   private interface ScriptHandler {
     Reply handle(String script) throws IOException;
   }
 
   private record Reply(int status, String type, String text) {}
 
-  /** Starts the server on a free port. */
+  /** Starts the server on a free port. Drafts are edited scripts that may be unsaved. */
   PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts)
       throws IOException {
     this.solution = solution;
@@ -131,7 +130,7 @@ final class PlaygroundServer implements AutoCloseable {
     }
   }
 
-  /** Dispatches on the part of the URL after the secret. */
+  /** The name is the part of the path after the secret. */
   private Reply route(String name, HttpExchange request) throws IOException, InterruptedException {
     return switch (name) {
       case "" -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")));
@@ -198,7 +197,7 @@ final class PlaygroundServer implements AutoCloseable {
     return json(id);
   }
 
-  /** A long poll that returns when the solution's version differs from the browser's. */
+  /** Replies once the solution's version differs from the browser's, or the long poll times out. */
   private Reply awaitSolution(HttpExchange request) throws InterruptedException {
     String version = query(request);
     return VERSION_NUMBER.matcher(version).matches()

@@ -24,12 +24,11 @@ public final class Main {
 
   private Main() {}
 
-  /** Lets the caller add work before and after the tests. */
   public interface Hooks {
 
     Hooks NONE = new Hooks() {};
 
-    /** Compiles the tests while the first worker boots. Returns 0, or else the exit status. */
+    /** Compiles the tests while the first worker boots. A nonzero result is the exit status. */
     default int compile() throws IOException {
       return 0;
     }

@@ -34,16 +34,17 @@ final class SimulationFlags {
   @Option(names = "-faults", paramLabel = "NAME,...", split = ",")
   List<Fault> faults = List.of();
 
-  /**
-   * Restricts the faults and delays that are injected; see {@link InjectionList} for the syntax.
-   */
+  /** Restricts the injected faults and delays; see {@link InjectionList} for the syntax. */
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
       converter = FlagRules.InjectionsConverter.class)
   String allowedInjections = "";
 
-  /** Searches thoroughly for the fewest injected faults and delays that cause a failure. */
+  /**
+   * Searches thoroughly for the fewest injected faults and delays that cause a failure. Ignored in
+   * a sweep (a range of seeds) and with -twice or -only, unless scripts are run.
+   */
   @Option(names = "-why")
   boolean why;
 
@@ -61,7 +62,7 @@ final class SimulationFlags {
     rejectIf(isRealTime && !allowedInjections.isEmpty(), "-only requires simulation: add SIM=1");
   }
 
-  /** The variables of a replay command. A script implies SIM=1, so its command can omit that. */
+  /** The make variables of a replay command, with SIM=1 only if asked: a script implies it. */
   List<String> replayVariables(boolean includesSim) {
     List<String> variables = new ArrayList<>();
     if (race) {

@@ -8,7 +8,7 @@ package labkit.simulator;
  */
 public abstract class Chooser {
 
-  // These keep child keys and random numbers apart from choice IDs, which use bits 0 to 39.
+  // These keep child keys and random numbers apart from choice IDs, whose salts use bits 0 to 39.
   private static final long CHILD_SALT = 1L << 40;
   private static final long RANDOM_SALT = 2L << 40;
   private static final int KIND_COUNT = ChoiceKind.values().length;

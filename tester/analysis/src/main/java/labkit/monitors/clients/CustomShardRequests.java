@@ -19,10 +19,10 @@ import labkit.timeline.ShardStep;
  */
 final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
 
-  /** Identifies duplicates of a request. */
+  /** Equal for the duplicates of a request. */
   private record Fingerprint(int group, String method, int hash) {}
 
-  /** The numbers of the events in which a request first and last arrived. */
+  /** The event numbers of a request's first and last arrival, and its JSON once it repeats. */
   private record Arrivals(long first, long last, MessageJson requestIfRepeated) {
     boolean spans(long eventNumber) {
       return first < eventNumber && eventNumber < last;
@@ -92,7 +92,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
     lastMoveEventNumbers.put(group, facts.eventNumber());
   }
 
-  /** A clerk's request for its current key moves no shard, whatever its format. */
+  /** A clerk's (client's) request for its current key moves no shard, whatever its format. */
   private boolean isClerkOperation(Event.Sent sent) {
     String key = currentKeys.getOrDefault(sent.from().number(), "");
     return sent.from().kind() == Caller.Kind.CLIENT

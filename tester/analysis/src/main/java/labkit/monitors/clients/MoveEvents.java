@@ -12,12 +12,12 @@ import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
 
 /**
- * Retains the events that show who owned each Lab 5 shard: migration steps, and groups joining and
- * leaving. In a long run, the event log would otherwise drop them.
+ * Retains the events that show who owned each Lab 5 shard: the requests (steps) that move shards,
+ * and groups joining and leaving. In a long run, the event log would otherwise drop them.
  */
 final class MoveEvents {
 
-  /** Limits the repeats kept of a step and its reply. Some solutions retry until the test ends. */
+  /** How often the same step and reply are kept. Some solutions retry until the test ends. */
   private static final int MAX_PER_OUTCOME = 3;
 
   private static final int MAX_EVENTS = 30_000;

@@ -22,12 +22,12 @@ import labkit.monitors.facts.Monitor;
  */
 final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
-  private record Executed(int server, long nanos) {}
+  private record Execution(int server, long nanos) {}
 
   private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
-  private final Map<String, Executed> executionByPutText = new HashMap<>();
+  private final Map<String, Execution> executionByPutText = new HashMap<>();
 
-  /** Puts that were called twice or duplicated by the network. */
+  /** The texts of Puts that were called twice or duplicated by the network. */
   private final Set<String> ambiguousPuts = new HashSet<>();
 
   /** The clients that have received ErrNoKey during their current call. */
@@ -62,7 +62,8 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
         .operation
         .filter(operation -> operation.isPut() && request.isOk())
         .ifPresent(put ->
-            executionByPutText.put(put.describe(), new Executed(request.server, facts.nowNanos())));
+            executionByPutText.put(
+                put.describe(), new Execution(request.server, facts.nowNanos())));
   }
 
   /** Any reply to an unrecognized request counts as ErrNoKey, because it might mean that. */
@@ -73,7 +74,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
   }
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
-    Executed execution = executionByPutText.get(call.text());
+    Execution execution = executionByPutText.get(call.text());
     boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
     if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.text())) {
       int group = ServerId.groupOf(execution.server);
@@ -89,7 +90,7 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
         && !clientsToldNoKey.contains(call.client())) {
       reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
           .because("%s by client %d", call.text(), call.client())
-          .harms(Harm.DATA);
+          .harms(Harm.DATA); // so it can be blamed for a wrong answer
     }
   }
 }

@@ -23,10 +23,10 @@ public final class WaitingCalls {
 
   private static final long NANOS_PER_SECOND = 1_000_000_000;
 
-  /** A call that takes longer is stuck, not merely slow. */
+  /** A call that takes longer counts as stuck, not merely slow. */
   private static final long BLOCKED_NANOS = 2 * NANOS_PER_SECOND;
 
-  /** A client that has sent nothing for this long has given up. */
+  /** A client that has sent nothing for this long seems to have given up. */
   private static final long SILENCE_NANOS = 5 * NANOS_PER_SECOND;
 
   private static final int MAX_CALL_TEXT_LENGTH = 50;

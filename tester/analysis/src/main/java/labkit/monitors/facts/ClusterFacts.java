@@ -18,7 +18,6 @@ import labkit.timeline.ShardStep;
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
 
-  /** Caps a gap in {@link #unpausedNanos}, because the real machine may have been suspended. */
   private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
   private static final long CHECK_INTERVAL_NANOS = 100_000_000;
@@ -51,12 +50,11 @@ public final class ClusterFacts {
     return nowNanos;
   }
 
-  /** The current event's sequence number. */
   public long eventNumber() {
     return eventNumber;
   }
 
-  /** A clock for timeouts, which skips long gaps in case the real machine was suspended. */
+  /** A clock for timeouts, which shortens long gaps in case the real machine was suspended. */
   public long unpausedNanos() {
     return unpausedNanos;
   }
@@ -154,7 +152,7 @@ public final class ClusterFacts {
     return violationLog.all();
   }
 
-  /** Whether messages are known to number log entries from 1, as applied commands do. */
+  /** Whether RPCs are known to number log entries from 1, as applied commands do. */
   public boolean areIndicesOneBased() {
     return areIndicesOneBased;
   }

@@ -18,7 +18,7 @@ public final class Evidence {
   public final ViolationKind kind;
   public final String headline;
 
-  /** The servers and log entries that the headline names. */
+  /** The servers and log entries to highlight; at first, those that the headline names. */
   Violation.Subjects subjects;
 
   String details = "";
@@ -28,7 +28,7 @@ public final class Evidence {
   /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
 
-  /** The kind of damage. If null, it depends on whether the violation is certain or suspected. */
+  /** The kind of damage. If null, it is DATA, or PROGRESS if the violation is only suspected. */
   @Nullable Harm harm;
 
   /** True while the violation lasts. If null, {@link ViolationLog} decides when it has ended. */

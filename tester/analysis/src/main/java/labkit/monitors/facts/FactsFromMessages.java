@@ -10,7 +10,7 @@ import labkit.monitors.facts.Monitor.ServerTerm;
  */
 final class FactsFromMessages {
 
-  /** Stands in for an unknown snapshot index. Adding 1 to it does not overflow. */
+  /** Stands in for an unknown snapshot index, which could be any. Adding 1 does not overflow. */
   private static final int ANY_INDEX = Integer.MAX_VALUE - 1;
 
   private final ClusterFacts facts;
@@ -38,7 +38,7 @@ final class FactsFromMessages {
 
   void onRequestSent(RaftExchange rpc, ServerFacts sender) {
     sender.maxTermSent = Math.max(sender.maxTermSent, rpc.term);
-    sender.mayHaveUnseenTerm = false;
+    sender.mayHaveUnseenTerm = false; // the request reveals its term
     if (rpc.isRequestVote()) {
       sender.campaignTerms.add(rpc.term);
       // A RequestVote reveals the log's length, unless the log may have grown since it was built.
@@ -130,7 +130,7 @@ final class FactsFromMessages {
     }
   }
 
-  /** An RPC that is not in the paper may have changed the receiver's log in any way. */
+  /** An RPC that is not in the Raft paper may have changed the receiver's log in any way. */
   void onCustomRpcDelivered(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
     receiver.isLogLengthBounded = false;
@@ -259,7 +259,7 @@ final class FactsFromMessages {
       int matched =
           Math.max(rpc.isAccepted() ? rpc.lastCoveredIndex() : 0, lastMatchingIndex(rpc, sender));
       if (sender.leadership.advanceMatchIndex(rpc.to, matched)) {
-        advanceCommitIndex(sender);
+        advanceLegalCommitIndex(sender);
       }
     }
   }
@@ -280,10 +280,11 @@ final class FactsFromMessages {
   }
 
   /**
-   * Commits the last entry from the leader's term that a majority has (§5.3, §5.4.2). With an even
-   * number of servers, half is enough, because every voting majority overlaps that half.
+   * Raises the highest commit index that the leader may legally have, to the last entry from its
+   * term that a majority has (§5.3, §5.4.2). With an even number of servers, half is enough,
+   * because every voting majority overlaps that half.
    */
-  private void advanceCommitIndex(ServerFacts leader) {
+  private void advanceLegalCommitIndex(ServerFacts leader) {
     Leadership leadership = leader.leadership;
     leadership.majorityIndex =
         Math.max(leadership.majorityIndex, leadership.lastIndexHeldBy(facts.majority()));

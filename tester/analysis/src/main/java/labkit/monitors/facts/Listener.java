@@ -13,7 +13,10 @@ public interface Listener {
     void onRequestSent(RaftExchange rpc, ServerFacts from);
   }
 
-  /** An RPC that is not in the paper is sent or delivered. It could have any effect. */
+  /**
+   * An RPC that is neither in the Raft paper nor a PreVote is sent or delivered. It could have any
+   * effect.
+   */
   interface CustomRpc {
     void onCustomRpc(ServerFacts from, ServerFacts to);
   }
@@ -22,7 +25,6 @@ public interface Listener {
     void onRequestDelivered(RaftExchange rpc, ServerFacts to);
   }
 
-  /** The request's receiver replies. */
   interface ReplySent {
     void onReplySent(RaftExchange rpc, ServerFacts receiver);
   }
@@ -38,7 +40,8 @@ public interface Listener {
 
   /**
    * Called for every event, after the other callbacks. The facts already reflect the event, unless
-   * it is an {@link Event.SnapshotApplied} or an {@link Event.Accepted}.
+   * it is an {@link Event.SnapshotApplied} or an {@link Event.Accepted} (a leader appends a
+   * command).
    */
   interface AnyEvent {
     void onEvent(Event event);

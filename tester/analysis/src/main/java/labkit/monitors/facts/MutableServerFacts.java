@@ -46,7 +46,7 @@ abstract class MutableServerFacts {
   /** The first RequestVote received from each candidate in each term. Survives restarts. */
   final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
-  ServerFacts.@Nullable LateVote lateVote;
+  ServerFacts.@Nullable LateVote lateVote; // the last vote to arrive after its term had ended
 
   // ---- Persistent state
 
@@ -98,20 +98,20 @@ abstract class MutableServerFacts {
 
   // ---- Committed and applied entries
 
-  int legalCommitIndex; // the highest that it may have, ignoring unanswered requests
+  int legalCommitIndex; // the highest commitIndex that it may have, ignoring unanswered requests
   public final AnnouncedCommits announcedCommits = new AnnouncedCommits();
   int maxSnapshotReceived;
   int lastApplied;
   int maxApplied;
 
-  /** The last applied index, or else the end of the snapshot that the server started from. */
+  /** How far the service's state extends: the last applied index, or the end of its snapshot. */
   int serviceIndex;
 
   final SavedSnapshot snapshot = new SavedSnapshot();
 
   // ---- Leader state
 
-  Leadership leadership = new Leadership(-1);
+  Leadership leadership = new Leadership(-1); // term -1 until this incarnation leads
 
   /** By follower, the highest index that this incarnation has sent. */
   final Map<Integer, Integer> maxIndexSentTo = new HashMap<>();

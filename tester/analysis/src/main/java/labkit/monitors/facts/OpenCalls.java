@@ -13,19 +13,15 @@ public final class OpenCalls {
 
   private static final Calls NONE = new Calls(0, 0, 0, false);
 
-  /**
-   * A server's outstanding RPCs.
-   *
-   * @param isLastAlone whether the latest RPC is outstanding and began when no other was
-   */
+  /** {@code isLastAlone}: the latest RPC is outstanding, and no other was when it began. */
   private record Calls(int openCount, long lastRpc, int lastPeer, boolean isLastAlone) {
     Calls plus(Event.Sent call) {
       return new Calls(openCount + 1, call.rpc(), call.to(), openCount == 0);
     }
 
     /**
-     * With long network delays, a call to an unreachable server is recorded as lost at once, but
-     * its caller may block for seconds. So it still counts as awaited until the next call.
+     * If the network has long delays, a call to an unreachable server is recorded as lost at once,
+     * but its caller may block for seconds. So it still counts as awaited until the next call.
      */
     Calls withoutUnreachable() {
       return new Calls(openCount - 1, lastRpc, lastPeer, isLastAlone);
@@ -38,7 +34,6 @@ public final class OpenCalls {
 
   private final Map<Integer, Calls> callsByServer = new HashMap<>();
 
-  /** Updates the counts. With long delays, calls to unreachable servers take seconds to fail. */
   public void onEvent(Event event, boolean hasLongDelays) {
     switch (event) {
       case Event.Crashed(int server) -> callsByServer.remove(server);
@@ -60,7 +55,7 @@ public final class OpenCalls {
     }
   }
 
-  /** The peer of the server's only outstanding RPC, or {@link #NOBODY}. */
+  /** The peer of the server's latest RPC, if that alone is outstanding, or {@link #NOBODY}. */
   public int onlyAwaitedPeer(int server) {
     Calls known = callsByServer.getOrDefault(server, NONE);
     return known.isLastAlone ? known.lastPeer : NOBODY;

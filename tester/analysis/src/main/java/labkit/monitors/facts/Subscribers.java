@@ -19,7 +19,7 @@ public final class Subscribers {
   List<Listener.Applied> applied;
   private Listener.AnyEvent[] anyEvent;
 
-  /** A monitor that throws is passed to {@code onFailure}, and gets no further events. */
+  /** Gives the monitors these facts. One that throws goes to {@code onFailure} and is dropped. */
   public Subscribers(
       ClusterFacts facts, List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
     this.onFailure = onFailure;

@@ -24,9 +24,7 @@ public record ClassResults(
 
   public record Missing(String id, String reason) {}
 
-  /**
-   * Reads a result from each non-hidden subfolder. Absent or corrupt ones are listed as missing.
-   */
+  /** Reads a result from each non-hidden subfolder. Absent or corrupt ones count as missing. */
   public static ClassResults read(Path resultsFolder) throws IOException {
     if (!Files.isDirectory(resultsFolder)) {
       throw new NotDirectoryException(resultsFolder.toString());
@@ -58,7 +56,7 @@ public record ClassResults(
     }
   }
 
-  /** The part names that appear in any result. */
+  /** The lab parts, such as 3B, that appear in any result. */
   public List<String> partNames() {
     return results.stream()
         .flatMap(result -> result.parts().stream())

@@ -7,20 +7,21 @@ import java.util.regex.Pattern;
 /** Prepares numbers, and untrusted text from a submission, for a terminal, page or table. */
 public final class PlainText {
 
-  // Control and formatting characters, and unpaired surrogates, which cannot be encoded.
+  // Control, formatting, unassigned and private-use characters, unpaired surrogates, and Unicode
+  // line separators.
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
 
   private PlainText() {}
 
-  /** Replaces control characters other than newlines and tabs, and truncates the text. */
+  /** Replaces unprintable characters (newlines and tabs stay). Longer text is cut and gets "…". */
   public static String sanitize(String text, int maxLength) {
     String printable = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
     if (printable.length() <= maxLength) {
       return printable;
     }
-    int splitSurrogate = Character.isHighSurrogate(printable.charAt(maxLength - 1)) ? 1 : 0;
-    return printable.substring(0, maxLength - splitSurrogate) + "…";
+    int surrogateToDrop = Character.isHighSurrogate(printable.charAt(maxLength - 1)) ? 1 : 0;
+    return printable.substring(0, maxLength - surrogateToDrop) + "…";
   }
 
   /** Like {@link #sanitize}, but also collapses all whitespace into single spaces. */
@@ -33,10 +34,10 @@ public final class PlainText {
     return formatNumber(points, 2) + " of " + formatNumber(maxPoints, 2);
   }
 
-  /** Formats a number with at most this many decimals and no trailing zeros. */
-  public static String formatNumber(double value, int digits) {
+  /** Formats a number without trailing zeros. */
+  public static String formatNumber(double value, int maxDecimals) {
     return BigDecimal.valueOf(value)
-        .setScale(digits, RoundingMode.HALF_UP)
+        .setScale(maxDecimals, RoundingMode.HALF_UP)
         .stripTrailingZeros()
         .toPlainString();
   }

@@ -3,12 +3,12 @@ package labkit.grader.marks;
 import org.apache.commons.lang3.Validate;
 
 /**
- * Runs of one test that were skipped, all for the same reason, because the solution never reached
- * the state that the test checks.
+ * Runs of one test that were skipped for the same reason: the solution never reached the state that
+ * the test checks.
  *
  * @param part the test's lab part, such as 3B
- * @param reason as given by the first of these runs
- * @param run which of the test's seeds the first of these runs used, counting from 1
+ * @param reason the first run's message
+ * @param run which of the test's seeds the first run used, counting from 1
  */
 public record SkippedRuns(String test, String part, String reason, int count, int run) {
 

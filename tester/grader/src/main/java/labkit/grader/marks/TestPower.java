@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
  * solution with one planted bug. These rates determine how many seeds each test needs. {@code make
  * power} measures them and writes {@code power.txt}.
  *
- * @param failed the number of seeds that failed, out of {@code runs}
+ * @param failed the number of seeds, out of {@code runs}, on which the test caught the mutant
  */
 public record TestPower(String test, int failed, int runs, String mutant) {
 
@@ -30,7 +30,7 @@ public record TestPower(String test, int failed, int runs, String mutant) {
     return new TestPower(line.group(1), failed, Integer.parseInt(line.group(3)), line.group(4));
   }
 
-  /** Formats this as a line of {@code power.txt}. */
+  /** A line of {@code power.txt}. */
   public String toLine() {
     return "%s %d of %d %s".formatted(test, failed, runs, mutant);
   }

@@ -7,12 +7,11 @@ import java.util.Optional;
 import org.apache.commons.lang3.Validate;
 
 /**
- * The result of one test across all its seeds.
+ * The result of one test, in a lab part such as 3B, across all its seeds.
  *
  * @param seeds the planned seeds minus the skipped runs; includes seeds that never ran because the
  *     test was stopped after too many failures
- * @param low the lower end of the 95% confidence interval for the pass rate
- * @param high the upper end of that interval
+ * @param low with {@code high}, the 95% confidence interval for the pass rate
  * @param credit the fraction of its points that the test earns, from 0 to 1
  * @param failures most frequent first
  */
@@ -71,7 +70,7 @@ public record TestResult(
    *
    * @param kind the kind of failure, such as a failed check, a timeout or a crash
    * @param reason the failure message of one example run
-   * @param firstWrong the first invariant violation that the monitors found; empty if unknown
+   * @param firstWrong the first invariant violation in that run; empty if unknown
    * @param run which of the test's seeds the example used, counting from 1
    * @param hash the hash of the example's events
    */
@@ -88,7 +87,6 @@ public record TestResult(
     }
   }
 
-  /** Whether every seed ran and passed. */
   public boolean hasPassed() {
     return seeds > 0 && passed == seeds;
   }
@@ -108,7 +106,7 @@ public record TestResult(
         : Optional.empty();
   }
 
-  /** Whether no run could start because a package is missing. */
+  /** Whether no run passed, and every failure was a missing class. */
   boolean failedForMissingClasses() {
     return passed == 0
         && failures.stream().allMatch(group -> group.reason().contains("NoClassDefFoundError"));
@@ -118,7 +116,6 @@ public record TestResult(
     return failures.stream().mapToInt(FailureGroup::count).sum();
   }
 
-  /** The number of seeds that never ran because the test was stopped after too many failures. */
   public int notRun() {
     return seeds - passed - failed();
   }

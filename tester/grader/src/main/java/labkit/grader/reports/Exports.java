@@ -51,9 +51,8 @@ public final class Exports {
   }
 
   /**
-   * Writes the class's tables, or one file per submission in {@code OUT/ID/exports}.
-   *
-   * @return a note for each submission that could not be exported
+   * Writes the class's tables to {@code out}, the results folder, or one file per submission to
+   * {@code OUT/ID/exports}. Returns a note for each submission that could not be exported.
    */
   public static List<String> write(Format format, Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
@@ -95,7 +94,7 @@ public final class Exports {
     }
   }
 
-  /** Tells the user where {@link #write} puts its files. */
+  /** Tells the user where {@link #write} puts its main files. */
   public static String describeLocation(Format format, Path out) {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));

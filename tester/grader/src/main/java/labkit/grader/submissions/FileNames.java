@@ -20,7 +20,6 @@ public final class FileNames {
 
   private FileNames() {}
 
-  /** The last element of the path. */
   public static String fileName(Path path) {
     String uriPath = uriPath(path);
     return decode(uriPath.substring(uriPath.lastIndexOf('/') + 1));

@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.apache.commons.io.function.IOUnaryOperator;
 
-/** Builds the bubblewrap arguments that define a sandbox's file system. */
+/** Builds the arguments that define a sandbox's file system for bubblewrap, a Linux tool. */
 final class Mounts {
 
   private static final Path ROOT = Path.of("/");

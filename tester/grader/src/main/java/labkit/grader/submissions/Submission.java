@@ -23,8 +23,7 @@ import labkit.grader.marks.StudentsFile.Student;
  *
  * @param id unique within the course, and made only of letters, digits and {@code . _ - + @ ,}
  * @param name the student's name as submitted, in any alphabet
- * @param origin the folder or archive that the submission came from, which may hold other
- *     submissions too
+ * @param origin the folder or archive that it came from, which may hold other submissions too
  * @param files contents by relative path, such as {@code raft/Raft.java}
  * @param refusals the reasons why the submission cannot be graded; empty if it can
  * @param notes remarks for the student and instructor that do not affect the grade
@@ -56,7 +55,7 @@ public record Submission(
     this(id, name, origin, files, refusals, notes, List.of());
   }
 
-  /** A submission without files, which cannot be graded for this reason. */
+  /** A submission without files, which cannot be graded. */
   public static Submission refused(String id, String name, Path origin, String why) {
     return new Submission(id, name, origin, new TreeMap<>(), List.of(why), List.of());
   }
@@ -65,11 +64,10 @@ public record Submission(
 
   /**
    * Reads a course's submissions from a folder or an LMS zip, sorted by id. An error in one does
-   * not affect the others.
+   * not affect the others. Only the labs' packages and their dependencies are read.
    *
    * @param hasResults whether an id has stored results; earlier kits derived ids differently, and a
    *     student keeps an old id that has results
-   * @param labs only these labs' packages and their dependencies are read
    */
   public static List<Submission> readAll(
       ProjectLayout project, Path source, Predicate<String> hasResults, Collection<Lab> labs)
@@ -88,7 +86,7 @@ public record Submission(
     }
   }
 
-  /** Lists a course's submission ids in order, without reading the submissions. */
+  /** The sorted ids that {@link #readAll} would assign, without reading the submissions. */
   public static List<String> ids(ProjectLayout project, Path source, Predicate<String> hasResults)
       throws IOException {
     try (SubmissionsFolder entries = SubmissionsFolder.open(project, source)) {

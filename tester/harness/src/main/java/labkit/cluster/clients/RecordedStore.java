@@ -11,8 +11,8 @@ import labkit.cluster.Cluster;
 import labkit.cluster.KvHistoryRecorder;
 
 /**
- * Wraps a student's clerk so that its calls are counted and recorded in the test's history. It is
- * used by one thread at a time.
+ * Wraps a student's clerk (key/value client) so that its calls are counted and recorded in the
+ * test's history. It is used by one thread at a time.
  */
 public class RecordedStore implements VersionedStore {
 
@@ -40,11 +40,11 @@ public class RecordedStore implements VersionedStore {
     return client;
   }
 
-  /** Gets a key's value and version. Any error other than ErrNoKey fails the test. */
+  /** Any error other than ErrNoKey fails the test. */
   @Override
   public final GetReply get(String key) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Get(key));
-    // answered() fails the test if the result is null.
+    // answered() returns its first argument, or fails the test if that is null.
     GetReply reply = CheckFailedError.answered(clerk.get(key), "Get(%s) by client %d", key, client);
     Err err =
         CheckFailedError.answered(
@@ -63,7 +63,7 @@ public class RecordedStore implements VersionedStore {
     return reply;
   }
 
-  /** Puts a value. An error that a clerk must never return fails the test. */
+  /** Fails the test on ErrWrongLeader or ErrWrongGroup, which a clerk must handle itself. */
   @Override
   public final Err put(String key, String value, long version) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Put(key, value, version));
@@ -86,9 +86,7 @@ public class RecordedStore implements VersionedStore {
   /**
    * Retries a Put at successive versions until one attempt is definitely executed. If the key does
    * not exist, no earlier attempt was executed, so this starts over at version 0. Detecting a lost
-   * key is left to the history check.
-   *
-   * @return the key's resulting version
+   * key is left to the history check. Returns the key's resulting version.
    */
   public final long putAtLeastOnce(String key, String value, long version) {
     while (true) {
@@ -97,7 +95,7 @@ public class RecordedStore implements VersionedStore {
         return version + 1;
       }
       if (err == Err.ErrNoKey && version == 0) {
-        // version 0 should create the key
+        // A Put with version 0 must create a missing key.
         throw failOnWrongError(err, shown(new KvInput.Put(key, value, version)));
       }
       version = err == Err.ErrNoKey ? 0 : version + 1;
@@ -124,7 +122,7 @@ public class RecordedStore implements VersionedStore {
     }
   }
 
-  /** Fails the test for a forbidden error. It never returns; callers may write {@code throw}. */
+  /** Always throws, to fail the test. The return type lets callers write {@code throw}. */
   public final CheckFailedError failOnWrongError(Err err, String call) {
     throw CheckFailedError.fatal("Wrong error %s, returned by %s to client %d", err, call, client);
   }

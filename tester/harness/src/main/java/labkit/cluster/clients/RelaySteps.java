@@ -7,8 +7,9 @@ import labkit.cluster.TestRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the actions (steps) that a {@link RequestRelay} takes in the middle of a client's operation,
- * such as another client's Put. They run one at a time, on the test's threads.
+ * Runs the actions (steps) that a {@link RequestRelay}, a test's proxy between a client and a
+ * server, takes in the middle of a client's operation, such as another client's Put. They run one
+ * at a time, on the test's threads.
  *
  * <p>The thread that sent the request must not run them, because a client with timeouts may
  * interrupt that thread, or retry on another one and return while the step is still running.

@@ -9,12 +9,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * A test's separate server and client processes, which can be asked where their threads are.
+ * A test's separate server and client processes, which can be asked which code their threads are
+ * running.
  *
  * <p>Threading: any thread.
  */
 public final class OtherProcesses {
 
+  /** The locations are empty if the process has exited or did not reply. */
   private record Status(String name, Optional<String> locations, boolean isUnresponsive) {}
 
   /** Ample, because the kit replies on a thread that the student's code cannot block. */

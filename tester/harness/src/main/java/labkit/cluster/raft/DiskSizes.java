@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
 
 /**
- * Lists the servers whose disks hold too much, one per line. Each line starts with a newline, and
- * adds detail to the course's failure messages, which give only the largest size.
+ * Lists the servers whose disks hold too much. Each line starts with a newline, to be appended to a
+ * failure message from MIT's tests, which gives only the largest size.
  */
 public final class DiskSizes {
 
@@ -41,7 +41,6 @@ public final class DiskSizes {
         : format("; it has applied %d of %d entries", applied, maxApplied);
   }
 
-  /** The servers whose snapshot exceeds the limit. */
   public static String ofLargeSnapshots(ServerGroup servers, int limitBytes) {
     return lines(
         servers,

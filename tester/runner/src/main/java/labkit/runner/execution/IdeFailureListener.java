@@ -19,7 +19,7 @@ public final class IdeFailureListener implements TestExecutionListener {
   public void executionStarted(TestIdentifier identifier) {
     if (identifier.isTest()) {
       BackgroundMonitors.install();
-      RecordedRun.forget();
+      RecordedRun.forget(); // the previous test's run, in case this one records none
     }
   }
 

@@ -48,8 +48,8 @@ final class CpuOverload {
   }
 
   /**
-   * Whether overload could make a correct solution fail in this way. Overload never excuses an
-   * exception, a deadlock, wrong data, excessive storage use, or a definite invariant violation.
+   * Whether overload could make a correct solution fail in this way. It never excuses an exception,
+   * a deadlock, wrong data, excessive storage use, or a definite invariant violation.
    */
   static boolean mayBeCausedByLoad(Failure failure, @Nullable EventLog log) {
     boolean isFailedCheck =

@@ -19,8 +19,8 @@ import labkit.simulator.InjectionRecordingLevel;
 /**
  * Finds the few injected faults and delays that a simulated failure needs. It first injects
  * nothing, which is enough for more than half of the kit's mutants (solutions with planted bugs).
- * Then it tries each kind of injection alone, with this seed or nearby ones, and finally ever
- * smaller subsets. This order proved cheapest on the mutants.
+ * Then it tries each {@link ChoiceKind} (kind of injection) alone, with this seed or nearby ones,
+ * and finally ever smaller subsets. This order proved cheapest on the mutants.
  */
 public final class FailureMinimizer {
 
@@ -49,11 +49,11 @@ public final class FailureMinimizer {
   }
 
   /**
-   * The result of a rerun.
+   * The result of a rerun, with the faults and delays that were injected.
    *
-   * @param failureKey a key that is equal for the same kind of failure; empty if the run passed
+   * @param failureKey equal for the same kind of failure; empty if the run passed
+   * @param time the run's virtual time
    * @param switches the run's cost in thread switches, scaled up if the run used a lot of CPU time
-   * @param injected the faults and delays that were injected
    */
   public record Result(
       Optional<String> failureKey, Duration time, long switches, List<Injection> injected) {
@@ -80,7 +80,7 @@ public final class FailureMinimizer {
   private static final int COMPARED_SEEDS = 20;
   private static final Duration NO_LIMIT = Duration.ofHours(1);
 
-  /** Reruns are cut off at this multiple of the original failure's virtual time. */
+  /** Attempts to reproduce are cut off at this multiple of the original failure's virtual time. */
   private static final double TIME_LIMIT_FACTOR = 1.2;
 
   private static final Duration MIN_TIME_LIMIT = Duration.ofMillis(100);
@@ -101,7 +101,7 @@ public final class FailureMinimizer {
 
   /** Minimizes and explains a failure of a {@code @SimulatedTest}, which runs outside any lab. */
   public static List<String> explainSimulatedTest(TestRerun test, long seed) {
-    return minimize(test, seed, Budget.STANDALONE).lines(message -> message);
+    return minimize(test, seed, Budget.STANDALONE).lines(/* describeRpc= */ name -> name);
   }
 
   static FailureExplanation minimize(TestRerun test, long seed, Budget budget) {
@@ -200,12 +200,12 @@ public final class FailureMinimizer {
     if (isBudgetSpent()) {
       return List.of();
     }
-    String advice =
+    String suffix =
         failing < COMPARED_SEEDS
             ? ", so the failure depends on random values such as election timeouts"
             : "";
     return List.of(
-        "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, advice));
+        "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, suffix));
   }
 
   private FailureExplanation explainInjections(long runSeed, List<Injection> smallest) {

@@ -7,8 +7,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Captures stack traces at the source locations that raced in an earlier run of the same seed.
- * Capturing one at every access would be too slow.
+ * Captures stack traces where the first access of a race occurred in an earlier run of the same
+ * seed. Capturing one at every access would be too slow.
  */
 final class AccessStacks {
 
@@ -32,15 +32,15 @@ final class AccessStacks {
   }
 
   @SuppressWarnings("ReferenceEquality") // variables are compared by identity
-  void record(Object variable, ThreadState thread, int site) {
+  void record(Object variable, ThreadState thread, int siteId) {
     if (captured.isEmpty()) {
       return;
     }
-    List<Capture> atSite =
-        captured.get(new Key(AccessSite.byId(site), thread.heldLocks.owner.number()));
-    if (atSite != null) {
-      atSite.removeIf(previous -> previous.variable == variable);
-      atSite.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.owner)));
+    List<Capture> captures =
+        captured.get(new Key(AccessSite.byId(siteId), thread.heldLocks.owner.number()));
+    if (captures != null) {
+      captures.removeIf(previous -> previous.variable == variable);
+      captures.add(new Capture(variable, DataRace.Stack.now(thread.heldLocks.owner)));
     }
   }
 

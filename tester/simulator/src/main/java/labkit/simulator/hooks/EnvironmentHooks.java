@@ -123,7 +123,7 @@ public final class EnvironmentHooks {
     return Hooks.isActive() ? Map.of() : System.getenv();
   }
 
-  /** Reflection lists methods in an order that depends on what else the JVM has loaded. */
+  /** Sorts methods or constructors, whose order depends on what else the JVM has loaded. */
   public static void sortMembers(Executable[] members) {
     Arrays.sort(
         members, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));

@@ -18,7 +18,7 @@ public final class RandomHooks {
 
   private RandomHooks() {}
 
-  /** Replaces Random.seedUniquifier(): a seeded number in a simulation, and zero otherwise. */
+  /** A seeded number in a simulation, and zero otherwise. Also replaces Random.seedUniquifier(). */
   public static long randomLong() {
     return Hooks.active().randomLong();
   }
@@ -56,7 +56,7 @@ public final class RandomHooks {
     return Hooks.isActive() ? 0 : System.nanoTime();
   }
 
-  /** Fixes the iteration order of immutable sets and maps, which the JDK randomizes at startup. */
+  /** Pins the iteration order of immutable sets and maps, which the JDK randomizes at startup. */
   public static long immutableCollectionSalt() {
     return 0x9E37_79B9L;
   }

@@ -57,7 +57,7 @@ final class CallInstrumenter {
     method = call.name().stringValue();
   }
 
-  /** Whether a reference to an owner's method, such as {@code list::add}, may need hooks. */
+  /** Whether a reference to the owner's methods, such as {@code list::add}, may need hooks. */
   static boolean mayNeedHooks(String owner) {
     return CollectionMethods.isCollection(owner)
         || owner.equals("java/util/Arrays")
@@ -74,9 +74,9 @@ final class CallInstrumenter {
     if (method.equals("<init>")) {
       emitConstructor();
     } else if (owner.startsWith("java/util/concurrent/atomic/") && owner.endsWith("FieldUpdater")) {
-      FieldHooks.enableHandleEdges();
+      FieldHooks.enableHandleEdges(); // lets such updates synchronize with volatile accesses
       code.with(call);
-    } else if (ignoresEdges()) {
+    } else if (hasIgnoredSynchronization()) {
       emitToStringHooks(code, call.typeSymbol(), site, freeSlot);
       HookEmitter.withoutHappensBefore(code, call);
     } else if (KitMethod.CALL.matches(owner, method)) {
@@ -100,7 +100,7 @@ final class CallInstrumenter {
   }
 
   /** True for loggers and random generators, whose internal synchronization would hide races. */
-  private boolean ignoresEdges() {
+  private boolean hasIgnoredSynchronization() {
     return owner.equals("java/io/PrintStream")
         || owner.equals("java/util/Random")
         || owner.startsWith("java/util/logging/");

@@ -13,8 +13,9 @@ import java.lang.constant.MethodTypeDesc;
 import labkit.simulator.hooks.VariableState;
 
 /**
- * Gives each field that can race a hidden <em>shadow field</em>, which holds its access history
- * ({@link VariableState}), and a getter that creates the state on first use.
+ * Gives each field that can race (neither final nor synthetic) a hidden <em>shadow field</em>,
+ * which holds its access history ({@link VariableState}), and a getter that creates the state on
+ * first use.
  */
 final class ShadowFields {
 

@@ -50,7 +50,7 @@ public final class StaticState {
   private static final List<FailedInitializer> FAILED_INITIALIZERS = new ArrayList<>();
 
   private final ClassLoader loader;
-  private final List<String> roots;
+  private final List<String> entryClassNames;
 
   /** By class name, in the order in which each run repeats them. */
   private final Map<String, MethodHandle> initializers = new LinkedHashMap<>();
@@ -58,14 +58,14 @@ public final class StaticState {
   /** How many of the initializers the preparatory run found. The rest ran during a test. */
   private int preparedCount;
 
-  /** The roots are the names of the classes in which a run starts. */
-  public StaticState(ClassLoader loader, List<String> roots) {
+  public StaticState(ClassLoader loader, List<String> entryClassNames) {
     this.loader = loader;
-    this.roots = List.copyOf(roots);
+    this.entryClassNames = List.copyOf(entryClassNames);
   }
 
   /** The preparatory run: initializes the classes, and collects their initializers for reset(). */
   public void initialize() throws ClassNotFoundException {
+    // Classes that were initialized before the first simulation.
     Hooks.initializedEarly().forEach(this::registerInitializer);
     Set<String> reachable = findReachableClasses();
     // The JVM initializes a class only once, perhaps already for an earlier StaticState.
@@ -182,14 +182,15 @@ public final class StaticState {
       field.setAccessible(true);
       field.set(to, field.get(from));
     } catch (IllegalAccessException | InaccessibleObjectException e) {
-      Hooks.refuse("a constant that holds a " + to.getClass().getName()); // throws if simulated
+      // In a simulation, this throws to report an unsupported feature.
+      Hooks.refuse("a constant that holds a " + to.getClass().getName());
     }
   }
 
-  /** The roots and every class under test that they refer to, transitively. */
+  /** The entry classes and every class under test that they refer to, transitively. */
   private Set<String> findReachableClasses() {
-    Set<String> found = new LinkedHashSet<>(roots);
-    Deque<String> toRead = new ArrayDeque<>(roots);
+    Set<String> found = new LinkedHashSet<>(entryClassNames);
+    Deque<String> toRead = new ArrayDeque<>(entryClassNames);
     while (!toRead.isEmpty()) {
       String next = toRead.remove();
       ClassModel model =
