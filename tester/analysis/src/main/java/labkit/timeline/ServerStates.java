@@ -33,7 +33,7 @@ public final class ServerStates {
     this.timeline = timeline;
     RecordedRpcs rpcs = timeline.rpcs();
     groupsWithoutLog = timeline.groupsWithoutLog();
-    areLogLengthsKnown = !UnrecognizedMessages.areLogsHidden(rpcs);
+    areLogLengthsKnown = !UnrecognizedMessages.areLogLengthsUnknown(rpcs);
     areLogsReadable = areLogLengthsKnown && UnrecognizedMessages.areEntriesReadable(rpcs);
     timeline.servers().forEach(this::resetBuilder);
     for (EventLog.Gap gap : timeline.recording().log().gaps()) {

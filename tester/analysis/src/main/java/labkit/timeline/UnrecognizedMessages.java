@@ -28,7 +28,7 @@ public final class UnrecognizedMessages {
   }
 
   /** Whether log lengths are unknown: requests may carry entries, but none has prevLogIndex. */
-  static boolean areLogsHidden(RecordedRpcs rpcs) {
+  static boolean areLogLengthsUnknown(RecordedRpcs rpcs) {
     return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.prevLogIndex >= 0)
         && rpcs.all().stream()
             .map(RecordedRpc::request)

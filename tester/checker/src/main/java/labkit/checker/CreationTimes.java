@@ -14,8 +14,8 @@ import labkit.checker.VersionFacts.Version;
  * can compute the interval in which each t(v) must lie.
  *
  * <p>The interval starts at the highest lower bound of v and all earlier versions, and ends at v's
- * lowest upper bound. After that, v surely exists, so a later Put that expects version v can
- * be rejected only if v+1 exists. Its return is thus an upper bound on t(v+1).
+ * lowest upper bound. After that, v surely exists, so a later Put that expects version v can be
+ * rejected only if v+1 exists. Its return is thus an upper bound on t(v+1).
  */
 final class CreationTimes {
 

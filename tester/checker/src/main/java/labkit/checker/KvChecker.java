@@ -47,7 +47,8 @@ public final class KvChecker {
     history.stream()
         .sorted(Comparator.comparingLong(Operation::call))
         .forEach(operation ->
-            byKey.computeIfAbsent(operation.input().key(), _ -> new ArrayList<>())
+            byKey
+                .computeIfAbsent(operation.input().key(), _ -> new ArrayList<>())
                 .add(KeyOperation.of(operation)));
     List<KeyExplainer> badKeys = new ArrayList<>();
     byKey.forEach((key, operations) -> {

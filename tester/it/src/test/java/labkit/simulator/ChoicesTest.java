@@ -22,8 +22,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import simulated.ChoiceSamples;
 
 /**
- * The simulator can enable any subset of a run's injected faults and delays.
- * Minimization depends on this.
+ * The simulator can enable any subset of a run's injected faults and delays. Minimization depends
+ * on this.
  */
 @Tag("simulated")
 class ChoicesTest {

@@ -197,7 +197,7 @@ final class SimulationHookHandler extends HookHandler {
       throw new IllegalThreadStateException();
     }
     Thread twin = JdkInternals.newThread(platform.getName(), platform);
-    JdkInternals.copyInheritableLocals(twin, platform);
+    JdkInternals.shareInheritableLocals(twin, platform);
     twin.setUncaughtExceptionHandler(
         (_, thrown) -> platform.getUncaughtExceptionHandler().uncaughtException(platform, thrown));
     platformThreadBeingStarted = platform;

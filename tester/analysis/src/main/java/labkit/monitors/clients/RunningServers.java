@@ -59,7 +59,7 @@ final class RunningServers {
   }
 
   /** The Lab 5 groups that have a leader, except group 0, which stores the configuration. */
-  List<Integer> groupsWithLeader(long nowNanos) {
+  List<Integer> shardGroupsWithLeader(long nowNanos) {
     return leaders.keySet().stream()
         .filter(group -> group > 0 && leaderOf(group, nowNanos).isPresent())
         .toList();

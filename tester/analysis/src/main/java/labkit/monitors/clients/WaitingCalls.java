@@ -166,7 +166,7 @@ public final class WaitingCalls {
 
   /** Returns a clause such as {@code , although S1 is leader}. */
   private String whoCouldReply(Call call) {
-    List<Integer> groups = servers.groupsWithLeader(nanos);
+    List<Integer> groups = servers.shardGroupsWithLeader(nanos);
     if (!groups.isEmpty()) {
       int group = shardMoves.groupOf(call.key).filter(groups::contains).orElse(groups.getFirst());
       return ", although group %d has a leader".formatted(group);

@@ -39,7 +39,7 @@ public record FailureArtifacts(
   public static final FailureArtifacts DEFAULT =
       new FailureArtifacts(TimelinePolicy.FAILED, null, MessageDetail.SHORT);
 
-  public static final FailureArtifacts NONE =
+  public static final FailureArtifacts NO_FILES =
       new FailureArtifacts(TimelinePolicy.NONE, null, MessageDetail.SHORT);
 
   public boolean includesPassingRuns() {

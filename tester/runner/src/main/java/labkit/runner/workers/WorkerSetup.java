@@ -133,7 +133,7 @@ public record WorkerSetup(
         monitors,
         monitors.sweepTraces(),
         Set.of(),
-        FailureArtifacts.NONE,
+        FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
         simulation,
         List.of());
@@ -174,7 +174,7 @@ public record WorkerSetup(
         monitorMode,
         monitorMode.sweepTraces(),
         Set.of(),
-        FailureArtifacts.NONE,
+        FailureArtifacts.NO_FILES,
         ProcessMode.NONE,
         current.withoutMinimization(current.runs),
         scripts);
@@ -187,7 +187,7 @@ public record WorkerSetup(
         MonitorMode.EXPLAIN,
         TraceLevel.NONE,
         Set.of(),
-        FailureArtifacts.NONE,
+        FailureArtifacts.NO_FILES,
         ProcessMode.of(ProcessMode.Which.ALL),
         null,
         List.of());
@@ -201,7 +201,7 @@ public record WorkerSetup(
         monitorMode,
         TraceLevel.NONE,
         topics,
-        FailureArtifacts.NONE,
+        FailureArtifacts.NO_FILES,
         processes,
         current.withoutMinimization(Runs.ONCE),
         scripts);

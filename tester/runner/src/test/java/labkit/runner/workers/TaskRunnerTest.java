@@ -32,7 +32,7 @@ class TaskRunnerTest {
           MonitorMode.EXPLAIN,
           TraceLevel.FULL,
           Set.of(),
-          FailureArtifacts.NONE,
+          FailureArtifacts.NO_FILES,
           ProcessMode.NONE,
           SimulationSetup.defaults(Duration.ofSeconds(1))
               .with(RaceDetection.OFF, "", Minimization.IF_CHEAP),

@@ -100,7 +100,7 @@ public final class JdkInternals {
   }
 
   /** Both threads then use the same map, so only one of them should ever run. */
-  public static void copyInheritableLocals(Thread to, Thread from) {
+  public static void shareInheritableLocals(Thread to, Thread from) {
     set(INHERITABLE_LOCALS, to, get(INHERITABLE_LOCALS, from));
   }
 
