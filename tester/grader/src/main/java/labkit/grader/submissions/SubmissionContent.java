@@ -113,7 +113,8 @@ final class SubmissionContent {
   void add(String path, Kind kind, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     if (++entryCount > MAX_ENTRIES) {
-      throw tooManyFiles(MAX_ENTRIES);
+      throw new SubmissionRejectedException(
+          "has more than %d entries; submit only the source files".formatted(MAX_ENTRIES));
     }
     boolean isSource = path.endsWith(".java");
     if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
@@ -152,7 +153,8 @@ final class SubmissionContent {
   private void addSource(String path, long modifiedMillis, IOSupplier<InputStream> opener)
       throws IOException {
     if (sources.size() >= MAX_SOURCES) {
-      throw tooManyFiles(MAX_SOURCES);
+      throw new SubmissionRejectedException(
+          "has more than %d Java files; submit only the labs' packages".formatted(MAX_SOURCES));
     }
     if (sources.containsKey(path)) {
       throw new SubmissionRejectedException("contains " + quoted(path) + " twice");
@@ -179,11 +181,6 @@ final class SubmissionContent {
     try (InputStream in = opener.get()) {
       return in.readNBytes(max);
     }
-  }
-
-  private static SubmissionRejectedException tooManyFiles(int max) {
-    return new SubmissionRejectedException(
-        "has more than %d entries; submit only the source files".formatted(max));
   }
 
   static SubmissionRejectedException tooLarge() {
