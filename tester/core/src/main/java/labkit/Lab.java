@@ -77,7 +77,7 @@ public record Lab(
         .toList();
   }
 
-  /** The packages that any lab needs, in the order of the labs. */
+  /** The packages of all labs, in the order of the labs. */
   public static Set<String> allPackages(ProjectLayout project) {
     try {
       return packagesOf(all(project));
@@ -142,7 +142,6 @@ public record Lab(
     return testClass.contains(".Torture");
   }
 
-  /** Whether a test class runs its lab's scripts. */
   public static boolean isScriptClass(String testClass) {
     return testClass.endsWith(SCRIPT_TEST);
   }

@@ -32,13 +32,10 @@ public final class MethodReferenceRewriter {
   private static final int BRIDGE_FLAGS =
       ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
-  /** The body of a bridge method. */
   @FunctionalInterface
   public interface Body {
 
-    /**
-     * Emits the call, whose arguments are on the stack. Locals from {@code freeSlot} are unused.
-     */
+    /** Emits the call, whose arguments are on the stack. Locals from {@code freeSlot} are free. */
     void emit(CodeBuilder code, InvokeInstruction call, int freeSlot);
   }
 
@@ -56,8 +53,8 @@ public final class MethodReferenceRewriter {
   }
 
   /**
-   * Emits an invokedynamic instruction. If {@code bodyFor} supplies a body for the method that it
-   * refers to, the reference is redirected to a new bridge method with that body.
+   * Emits an invokedynamic instruction. If {@code bodyFor} supplies a body for the referenced
+   * method, the reference is redirected to a new bridge with that body, at source {@code line}.
    */
   public void emitRedirected(
       CodeBuilder code,

@@ -13,7 +13,8 @@ import labkit.monitors.facts.ServerFacts;
 
 /**
  * Heuristic checks on log backtracking, in which a leader finds where a follower's log matches its
- * own. They report suspicions: behavior that a correct run rarely shows.
+ * own. They report suspicions: behavior that a correct run rarely shows. A {@code sender} is always
+ * the sender of the request, even when the reply is being handled.
  */
 final class BacktrackingSuspicions {
 

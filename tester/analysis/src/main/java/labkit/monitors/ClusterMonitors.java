@@ -18,8 +18,8 @@ import labkit.monitors.clients.WaitingCalls;
 import labkit.monitors.facts.ClusterFacts;
 
 /**
- * Runs a separate set of monitors for each group of servers, since Raft logs and majorities are per
- * group. Only Lab 5 has groups other than group 0.
+ * Runs a separate set of monitors (invariant checks) for each group of servers, since Raft logs and
+ * majorities are per group. Only Lab 5 has groups other than group 0.
  */
 public final class ClusterMonitors implements EventListener {
 
@@ -42,8 +42,7 @@ public final class ClusterMonitors implements EventListener {
 
   private boolean isSingleGroup = true;
 
-  /** The runners that received the last event. */
-  private Collection<MonitorRunner> lastNotified;
+  private Collection<MonitorRunner> latestEventRunners;
 
   /** Lets monitors' exceptions reach the caller, unlike {@link GuardedMonitors}. */
   public ClusterMonitors(MonitorRunner.Pace pace) {
@@ -54,7 +53,7 @@ public final class ClusterMonitors implements EventListener {
     this.pace = pace;
     this.onFailure = onFailure;
     groupZero = new MonitorRunner(pace, onFailure);
-    lastNotified = List.of(groupZero);
+    latestEventRunners = List.of(groupZero);
     runnersByGroup.put(0, groupZero);
   }
 
@@ -75,11 +74,11 @@ public final class ClusterMonitors implements EventListener {
     int group = groupOf(recorded.event());
     MonitorRunner runner = runnersByGroup.get(group);
     if (group == ALL_GROUPS) {
-      lastNotified = runnersByGroup.values();
+      latestEventRunners = runnersByGroup.values();
     } else {
-      lastNotified = runner == null ? List.of() : List.of(runner);
+      latestEventRunners = runner == null ? List.of() : List.of(runner);
     }
-    lastNotified.forEach(monitors -> monitors.onEvent(recorded));
+    latestEventRunners.forEach(monitors -> monitors.onEvent(recorded));
   }
 
   private void addGroup(int group) {
@@ -132,7 +131,7 @@ public final class ClusterMonitors implements EventListener {
         ? groupZero.latestViolations()
         : Stream.concat(
                 crossGroupFacts.latestViolations().stream(),
-                lastNotified.stream().flatMap(monitors -> monitors.latestViolations().stream()))
+                latestEventRunners.stream().flatMap(runner -> runner.latestViolations().stream()))
             .toList();
   }
 

@@ -35,7 +35,7 @@ public record ClusterData(
   /** Stands for an empty log, or for the missing predecessor of a log's first segment. */
   static final int NO_SEGMENT = -1;
 
-  /** The states of the server with this ID, in order. A server without Raft has no log. */
+  /** One server's states, in order; {@code number} is its ID. Only Raft servers have a log. */
   public record History(int number, boolean hasLog, List<State> states) {}
 
   /**
@@ -91,7 +91,7 @@ public record ClusterData(
   /** The commands in a group's logs, from the event at which the group was created. */
   public record Commands(int group, int event, List<LogCommands.Entry> entries) {}
 
-  /** Which running servers of a group can reach each other. One side or none means all do. */
+  /** A group's running servers, split into sides. Fewer than two sides means no partition. */
   public record Partition(int event, long atMicros, int group, List<List<Integer>> sides) {}
 
   /** The servers that a client can reach; null if it can reach all of them. */

@@ -173,6 +173,7 @@ final class ClusterHistory {
     }
   }
 
+  /** {@code thinning} drops some states to limit the page's size. */
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
     List<Integer> operations = List.copyOf(timeline.operations().keySet());
     UsedSegments used = new UsedSegments(List.copyOf(segmentIndexes.keySet()));

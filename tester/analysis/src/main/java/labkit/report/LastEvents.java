@@ -70,7 +70,7 @@ final class LastEvents {
   /** The shards whose migrations are shown: the violation's shard, or the operations' shards. */
   private final Set<Integer> shards = new HashSet<>();
 
-  /** The details of an {@link Event.Conflict}: servers applied different commands at one index. */
+  /** Present if servers applied different commands at the same index. */
   private final Optional<CommandConflict> conflict;
 
   private final Optional<RepeatedRejections.Streak> rejections;

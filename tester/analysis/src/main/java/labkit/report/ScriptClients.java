@@ -66,7 +66,7 @@ final class ScriptClients {
   List<String> linesForCall(String client, Event.Called called) {
     String text = called.text();
     if (text.equals(OperationText.INIT_CONTROLLER)) {
-      return List.of("recover " + client);
+      return List.of("recover " + client); // finishes an interrupted configuration change
     }
     return OperationText.asSubmit(text)
         .map(submit -> submitLines(called.operation(), submit))

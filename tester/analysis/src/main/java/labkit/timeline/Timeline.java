@@ -136,30 +136,30 @@ public record Timeline(
    * applied command), and it serves clients, has only one server, or has a server that exited.
    */
   Set<Integer> groupsWithoutLog() {
-    Set<Integer> candidates = new HashSet<>();
-    Set<Integer> replicas = new HashSet<>();
+    Set<Integer> maybeNotRaft = new HashSet<>();
+    Set<Integer> raftServers = new HashSet<>();
     for (RecordedEvent entry : entries) {
       switch (entry.event()) {
         case Event.Sent sent when RaftMessage.kindOf(sent.method()) != RaftMessage.Kind.CLIENT ->
-            replicas.add(sent.to());
-        case Event.Sent sent -> candidates.add(sent.to());
-        case Event.Exited(int server) -> candidates.add(server);
+            raftServers.add(sent.to());
+        case Event.Sent sent -> maybeNotRaft.add(sent.to());
+        case Event.Exited(int server) -> maybeNotRaft.add(server);
         case Event.StateObserved _,
             Event.Applied _,
             Event.Saved _,
             Event.StateRestored _,
             Event.Accepted _ ->
-            entry.event().laneServer().ifPresent(replicas::add);
+            entry.event().laneServer().ifPresent(raftServers::add);
         default -> {}
       }
     }
-    Set<Integer> groups = candidates.stream().map(ServerId::groupOf).collect(Collectors.toSet());
+    Set<Integer> groups = maybeNotRaft.stream().map(ServerId::groupOf).collect(Collectors.toSet());
     servers.stream()
         .map(ServerId::groupOf)
         .distinct()
         .filter(group -> serversIn(group).size() == 1)
         .forEach(groups::add);
-    replicas.forEach(server -> groups.remove(ServerId.groupOf(server)));
+    raftServers.forEach(server -> groups.remove(ServerId.groupOf(server)));
     return groups;
   }
 

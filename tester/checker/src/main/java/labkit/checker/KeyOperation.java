@@ -134,7 +134,6 @@ record KeyOperation(
     return operation.output().orElseThrow().describe();
   }
 
-  /** Explains why an {@code IMPOSSIBLE} reply can never be right. */
   String whyImpossible() {
     KvOutput output = operation.output().orElseThrow();
     if (operation.input() instanceof Get) {

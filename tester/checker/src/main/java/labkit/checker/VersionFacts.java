@@ -36,7 +36,7 @@ final class VersionFacts {
     @Nullable KeyOperation evidence;
 
     /**
-     * Puts that passed this version and got ErrVersion or ErrMaybe. One that was called after the
+     * Puts that expected this version and got ErrVersion or ErrMaybe. One that was called after the
      * version existed proves that the next version exists by the time it returns.
      */
     final List<KeyOperation> rejectedPuts = new ArrayList<>();
@@ -132,7 +132,7 @@ final class VersionFacts {
     return Optional.empty();
   }
 
-  /** Like {@link #recordPut}, returns the conflict that the operation reveals, if any. */
+  /** Returns the conflict that the operation reveals, if any, as does {@link #recordPut}. */
   private static @Nullable Proof recordGet(KeyOperation get, @Nullable Version version) {
     if (version == null) {
       return null;

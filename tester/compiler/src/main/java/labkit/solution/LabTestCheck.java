@@ -35,10 +35,7 @@ public final class LabTestCheck {
         .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
   }
 
-  /**
-   * The labs that a compiled solution implements. Omits variants, which test another lab's package
-   * but need more packages.
-   */
+  /** The labs that a compiled solution implements, except those that extend another lab. */
   public static List<Lab> implementedLabs(ProjectLayout project, Path classes) throws IOException {
     List<Lab> all = Lab.all(project);
     List<Lab> labs = new ArrayList<>();

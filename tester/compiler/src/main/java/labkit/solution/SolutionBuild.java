@@ -69,8 +69,7 @@ public final class SolutionBuild {
   }
 
   /**
-   * Prepares a build without compiling anything yet. Other labs' packages are skipped, so they need
-   * not compile.
+   * Prepares a build without compiling yet. Other labs' packages are skipped and need not compile.
    *
    * @param variables make variables; SOLUTION, RAFT and LIBS choose what is compiled
    */

@@ -20,7 +20,7 @@ public final class SolutionRejectedException extends Exception {
     return new SolutionRejectedException(2, reason);
   }
 
-  /** Prints the reasons and returns the exit status. Javac prints compile errors itself. */
+  /** Prints the reasons, if any, and returns the exit status. Javac prints its own errors. */
   public int report() {
     if (!String.valueOf(getMessage()).isEmpty()) {
       System.err.println(getMessage());

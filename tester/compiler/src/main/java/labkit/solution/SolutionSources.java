@@ -56,8 +56,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * Returns the package {@code root}, its subpackages and all packages that they mention, even
-   * indirectly.
+   * The package {@code root}, its subpackages and all that they mention, even indirectly.
    *
    * @param omitted other labs' packages, which are never included
    */

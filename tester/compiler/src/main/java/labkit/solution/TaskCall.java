@@ -132,10 +132,7 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
     return swallowsExceptions ? Optional.of("watched") : Optional.empty();
   }
 
-  /**
-   * Emits code that replaces the task on the operand stack with its wrapper. The caller emits the
-   * original call afterward.
-   */
+  /** Replaces the task on the operand stack with its wrapper. The caller then emits the call. */
   void emitTaskWrapping(CodeBuilder code) {
     Deque<Integer> slots = new ArrayDeque<>();
     for (ClassDesc type : laterArguments.reversed()) {

@@ -37,7 +37,7 @@ public final class LogLine {
     return server == Caller.TESTER ? "test" : "S" + server;
   }
 
-  /** The student's topic and text in one line: {@code [election] got 2 votes}. */
+  /** For example, {@code [election] got 2 votes}. */
   public static String topicAndText(String topic, String text) {
     String line = topic.isEmpty() ? text : "[" + topic + "] " + text;
     return OneLine.of(line.stripTrailing(), MAX_TEXT_LENGTH);

@@ -45,6 +45,7 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
   public Integer call() throws Exception {
     Path folder = out == null ? project().graderTarget().resolve("calibration") : out;
     ResultsFolder results = new ResultsFolder(folder);
+    // A journal is a submission's log of finished runs.
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
     GradingSettings settings = options.createSettings(project(), folder);

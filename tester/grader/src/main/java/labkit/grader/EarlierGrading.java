@@ -63,7 +63,7 @@ record EarlierGrading(ResultsFolder resultsFolder, List<String> otherIds) {
           "using %1$s instead of %2$s, because it was already used to grade %3$s; to change the plan for everyone, copy %2$s over %1$s"
               .formatted(resultsFolder.planFile(), requestedFile, describeOthers()));
     }
-    // The extra APIs allowed for one student may change, because they affect no other grade.
+    // Waivers may change, because each one affects only one student's grade.
     return plan.withAllowancesOf(requested);
   }
 

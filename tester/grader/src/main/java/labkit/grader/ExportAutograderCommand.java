@@ -17,9 +17,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Packages the kit and a grading plan for a hosted autograder, such as Gradescope. Hosts support
- * neither isolation level "box" (a bubblewrap sandbox; "uid" is only a separate user) nor the
- * audit, which reruns some tests in real time in separate processes.
+ * Packages the kit and a grading plan for a hosted autograder, such as Gradescope. Hosts can run a
+ * submission as a separate user (isolation "uid") but not in a bubblewrap sandbox ("box"), and are
+ * too slow for the audit, which reruns some tests in real time in separate processes.
  */
 @Command(
     name = "export-autograder",

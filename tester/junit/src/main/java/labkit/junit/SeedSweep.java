@@ -71,7 +71,7 @@ final class SeedSweep {
     return summarize();
   }
 
-  /** The verdict for a simulation that is stuck in real time, with the stack trace of the hang. */
+  /** The verdict for a simulation that is stuck in real time; {@code hang} has its stack trace. */
   Verdict hangVerdict(Throwable hang) {
     return failed(List.of(String.valueOf(hang.getMessage())), hang, /* isJvmReusable= */ false);
   }
@@ -80,6 +80,7 @@ final class SeedSweep {
     return Simulation.run(seed, harness.options(), prepare(seed, limit, /* isDetailed= */ false));
   }
 
+  /** Resets global state, and wraps the test to fail on uncaught exceptions, races and timeouts. */
   private Body prepare(long seed, Duration timeLimit, boolean isDetailed) {
     currentSeed = seed;
     JvmState.resetGlobals(/* isOutputShown= */ isDetailed);

@@ -45,7 +45,7 @@ record LabRun(
   private static final int DEBUG_PORT = 5005;
   private static final int MAX_PORT = 65_535;
 
-  /** Runs the tests and returns the exit status. */
+  /** Returns the exit status. */
   int run() throws SolutionRejectedException, IOException, InterruptedException {
     SolutionBuild build = newBuild();
     Map<String, String> values = new HashMap<>(variables.values());
@@ -117,7 +117,13 @@ record LabRun(
         parseFlags(
             values,
             new Launch(
-                lab.project(), shell.program(), classPath(build), false, false, 0, List.of()));
+                lab.project(),
+                shell.program(),
+                classPath(build),
+                /* isTerminal= */ false,
+                /* isRealTimeOnly= */ false,
+                /* debugPort= */ 0,
+                /* workerOptions= */ List.of()));
     if (!parsed.isSimulated()) {
       throw new UsageException("watch mode and the playground always simulate; remove -sim=false");
     }

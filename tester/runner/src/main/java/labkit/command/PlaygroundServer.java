@@ -130,7 +130,7 @@ final class PlaygroundServer implements AutoCloseable {
     }
   }
 
-  /** The name is the part of the path after the secret. */
+  /** {@code name} is the part of the path after the secret. */
   private Reply route(String name, HttpExchange request) throws IOException, InterruptedException {
     return switch (name) {
       case "" -> new Reply(OK, "text/html", PlaygroundPage.html(resource("play.html")));

@@ -58,6 +58,7 @@ public final class Main {
       return runTests(flags, hooks);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
+      // A worker refuses when it cannot run the requested setup.
       return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
     }
   }

@@ -24,15 +24,15 @@ final class TestTimes {
   TestTimes(Path file, String packageName) {
     this.file = file;
     prefix = packageName + ".";
-    Properties typical = new Properties();
-    seconds = new Properties(typical);
+    Properties referenceTimes = new Properties();
+    seconds = new Properties(referenceTimes);
     try (InputStream resource = TestTimes.class.getResourceAsStream("long-tests.properties")) {
-      typical.load(Objects.requireNonNull(resource));
+      referenceTimes.load(Objects.requireNonNull(resource));
       try (InputStream in = Files.newInputStream(file)) {
         seconds.load(in);
       }
     } catch (IOException | IllegalArgumentException _) {
-      seconds.clear(); // leaves the typical times
+      seconds.clear(); // leaves the reference solution's times
     }
   }
 

@@ -50,7 +50,7 @@ public enum Variable {
     PATHS,
     /** Selects what is tested, so a failure's replay command repeats it, in this enum's order. */
     IN_REPLAY_COMMAND,
-    /** Other programs use the same name, so an invalid value in the environment gets no note. */
+    /** Other programs use the same name, so an invalid environment value causes no warning. */
     SILENT_IF_INVALID,
     /** Ignored in the environment, because other programs set it to values that look valid. */
     COMMAND_LINE_ONLY

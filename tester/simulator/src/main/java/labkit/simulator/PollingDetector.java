@@ -13,7 +13,7 @@ final class PollingDetector {
   /** How far virtual time advances per context switch while every runnable thread is polling. */
   static final long STEP_NANOS = 50_000;
 
-  /** The step once they are all in busy loops. Small steps would take minutes of real time. */
+  /** The step when all of them are in busy loops. Small steps would take minutes of real time. */
   static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
   /** A loop is forced to yield this often, even if it does not poll. */
@@ -30,7 +30,7 @@ final class PollingDetector {
   /** Polling for longer than this counts as a busy loop, in which time advances in larger steps. */
   private static final long MAX_POLLING_NANOS = 100_000_000;
 
-  /** Computing for longer than this is a busy loop too, probably on a non-volatile field. */
+  /** Computing for longer than this is a busy loop too, probably a spin on a non-volatile field. */
   private static final long MAX_COMPUTING_NANOS = 500_000_000;
 
   // These three describe the time since the last yield.

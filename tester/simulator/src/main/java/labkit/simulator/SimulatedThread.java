@@ -64,7 +64,7 @@ final class SimulatedThread extends RunQueue.Entry
   private boolean isPreempted;
 
   SimulatedThread(Scheduler scheduler, Thread thread, int number, @Nullable Thread platformThread) {
-    super(scheduler.chooser().nextChildKey());
+    super(scheduler.chooser().nextChildKey()); // identifies this thread's random choices
     this.scheduler = scheduler;
     this.thread = thread;
     this.number = number;
@@ -197,7 +197,7 @@ final class SimulatedThread extends RunQueue.Entry
     }
   }
 
-  /** Yields if the schedule preempts the thread here, and returns whether the schedule did. */
+  /** Returns whether the schedule chose to preempt the thread here. If so, it tries to yield. */
   boolean tryPreempt() {
     if (InitializerHooks.initializerDepth() > 0) {
       return false;

@@ -25,7 +25,7 @@ public final class CommandReader {
 
   private static final LogCommand UNREADABLE = new LogCommand("", Set.of(), List.of());
 
-  /** The fields to read for each class, or empty if the class is unreadable. */
+  /** Empty for a class that is unreadable. */
   private final Map<Class<?>, Optional<List<Field>>> fieldsByClass = new HashMap<>();
 
   /** A text that is the same for equal commands, even across processes; empty if unreadable. */

@@ -10,7 +10,7 @@ import labkit.monitors.facts.Monitor.ServerTerm;
  */
 final class FactsFromMessages {
 
-  /** Stands in for an unknown snapshot index, which could be any. Adding 1 does not overflow. */
+  /** An unknown snapshot index, treated as the highest possible. Adding 1 does not overflow. */
   private static final int ANY_INDEX = Integer.MAX_VALUE - 1;
 
   private final ClusterFacts facts;
@@ -217,7 +217,7 @@ final class FactsFromMessages {
         receiver.log.onAcknowledged(rpc, facts.eventNumber());
       }
       if (rpc.endsBeforeReceiverLog) {
-        // A buggy server truncates its log after such a short AppendEntries.
+        // A common bug is to truncate the log after such a short AppendEntries.
         receiver.shortAppendEventNumber = facts.eventNumber() + 1; // after this acknowledgment
         receiver.shortAppendLastIndex = rpc.lastCoveredIndex();
       }
@@ -265,8 +265,8 @@ final class FactsFromMessages {
   }
 
   /**
-   * The highest matching index that the reply could have reported. The leader may count the
-   * follower up to there, even if the request ended earlier.
+   * The highest matching index that the reply could have reported. The leader may raise the
+   * follower's matchIndex that far, even if the request ended earlier.
    */
   private int lastMatchingIndex(RaftExchange rpc, ServerFacts leader) {
     ServerFacts follower = facts.server(rpc.to);

@@ -10,7 +10,7 @@ import labkit.timeline.PreVoteDetector;
 import labkit.timeline.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
-/** Applies each event to the {@link ClusterFacts} and notifies the monitors. */
+/** Applies each event to the {@link ClusterFacts} and notifies the monitors (invariant checks). */
 public final class FactsUpdater {
 
   private final ClusterFacts facts;
@@ -173,7 +173,7 @@ public final class FactsUpdater {
     }
   }
 
-  /** Forgets a request only if it was never delivered. Otherwise a reply may still be sent. */
+  /** Keeps tracking a Raft request that was delivered, because a reply may still be sent. */
   private void onLost(long rpcId, Event.Loss why) {
     customRpcs.remove(rpcId);
     if (why == Event.Loss.UNREACHABLE || why == Event.Loss.REQUEST_LOST) {

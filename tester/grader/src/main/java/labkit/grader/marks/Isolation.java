@@ -3,9 +3,7 @@ package labkit.grader.marks;
 import com.google.gson.annotations.SerializedName;
 import java.util.Locale;
 
-/**
- * How a submission is isolated from the machine, the kit and other submissions. Strictest first.
- */
+/** How a submission is isolated from the machine, kit and other submissions. Strictest first. */
 public enum Isolation {
   /** A bubblewrap sandbox: no network, no other processes, and only the necessary files. */
   @SerializedName("box")

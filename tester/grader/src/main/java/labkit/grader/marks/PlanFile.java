@@ -149,7 +149,7 @@ public final class PlanFile {
       require(seen.add(test.name()), "%s is listed twice", test.name());
     }
     require(!seen.isEmpty(), "the plan contains no tests");
-    for (String id : plan.allowed().keySet()) { // submissions with individual exemptions
+    for (String id : plan.allowed().keySet()) { // submissions with individual waivers
       for (String test : plan.waivedTests(id)) {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }

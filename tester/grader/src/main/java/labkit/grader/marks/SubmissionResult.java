@@ -140,7 +140,6 @@ public record SubmissionResult(
 
   public record PlanId(String name, String hash) {
 
-    /** The name and hash as they appear in tables. */
     public String label() {
       return name + " " + hash;
     }

@@ -103,7 +103,6 @@ public final class MissingParts {
     return unimplemented(result).contains(labPart(test));
   }
 
-  /** Whether the test needs a part that the submission has not implemented. */
   public boolean needsMissingPart(SubmissionResult result, TestResult test) {
     String part = labPart(test);
     Set<String> needed = partsNeededBy(test);

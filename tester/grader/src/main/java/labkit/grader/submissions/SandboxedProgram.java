@@ -56,8 +56,8 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
   }
 
   /**
-   * Runs a main class of the kit, which may read {@code extraFolder} and the submission's {@code
-   * classes}. The first argument is the class's name.
+   * Runs the kit's main class that the first of {@code arguments} names. It may read {@code
+   * extraFolder} and the submission's {@code classes}.
    */
   static Result runKitClass(Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes)
       throws IOException {

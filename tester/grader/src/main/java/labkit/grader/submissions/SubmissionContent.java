@@ -61,8 +61,6 @@ final class SubmissionContent {
   }
 
   /**
-   * A source file.
-   *
    * @param bytes truncated to one byte over the limit if the file is too large
    * @param modifiedMillis the modification time in an archive; 0 in a folder, where a copy or
    *     checkout would have changed it

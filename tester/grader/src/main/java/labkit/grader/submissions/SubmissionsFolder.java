@@ -136,10 +136,7 @@ record SubmissionsFolder(
     }
   }
 
-  /**
-   * The folder that wraps all files, with a slash; empty if there is no such folder, or if it is a
-   * single student's upload.
-   */
+  /** The folder around all files, with a slash; empty if none, or if it is one student's upload. */
   private static String commonFolder(
       SortedMap<String, ZipArchiveEntry> files, Set<String> labPackages) {
     String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");

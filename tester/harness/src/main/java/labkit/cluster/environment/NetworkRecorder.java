@@ -98,7 +98,7 @@ public final class NetworkRecorder implements NetworkObserver {
   public void answered(long rpc, String serverName, byte[] reply) {
     inFlightRpcs.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
     record(() -> new Event.Answered(rpc, server(serverName), MessageJson.whole(reply)));
-    oldRequests.onSettled(rpc);
+    oldRequests.onSettled(rpc); // the request may now be redelivered
     crashPoints.onMoment(CrashPoints.Moment.ANSWERED, server(serverName));
   }
 

@@ -35,13 +35,16 @@ final class MessageKinds {
   /** Whether each server was the leader when last polled, by {@link ServerId}. */
   private final Map<Integer, Boolean> isLeader = new ConcurrentHashMap<>();
 
-  /** The kinds that have been recognized by name, and so are never guessed. */
-  private final Set<Kind> recognizedKinds = ConcurrentHashMap.newKeySet();
+  /**
+   * The parsed kinds (including OTHER) of the servers' requests, up to the first recognized
+   * AppendEntries. A kind in this set is never guessed.
+   */
+  private final Set<Kind> parsedKinds = ConcurrentHashMap.newKeySet();
 
   /** The methods that clients have called, in lower case. */
   private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
 
-  /** Taken to be the method of the first request between servers, as Raft begins with a vote. */
+  /** Assumed to be the method of the first request between servers: Raft begins with a vote. */
   private volatile String voteMethod = "";
 
   static RaftMessage parse(Request request) {
@@ -52,12 +55,10 @@ final class MessageKinds {
     raftGroups.forEach(group -> groups.put(group.servers().number(), group));
   }
 
-  /** Whether the lab's servers run Raft. */
   boolean hasRaftGroups() {
     return !groups.isEmpty();
   }
 
-  /** Asks a server whether it leads, and remembers the answer. */
   boolean pollIsLeader(RaftGroup group, int server) {
     boolean leads = group.state(server).filter(RaftState::isLeader).isPresent();
     isLeader.put(group.servers().id(server), leads);
@@ -67,7 +68,7 @@ final class MessageKinds {
   /** Polls a sender's role, if the kinds of its requests may have to be guessed from that role. */
   void refreshRole(Party sender) {
     RaftGroup group = sender.isClient() ? null : groups.get(ServerId.groupOf(sender.number()));
-    if (group != null && !recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
+    if (group != null && !parsedKinds.contains(Kind.APPEND_ENTRIES)) {
       boolean _ = pollIsLeader(group, ServerId.numberOf(sender.number()));
     }
   }
@@ -78,11 +79,11 @@ final class MessageKinds {
       if (request.from().number() != Caller.TESTER) {
         clientMethods.add(methodOf(request));
       }
-    } else if (!recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
-      if (recognizedKinds.isEmpty()) {
+    } else if (!parsedKinds.contains(Kind.APPEND_ENTRIES)) {
+      if (parsedKinds.isEmpty()) {
         voteMethod = request.method();
       }
-      recognizedKinds.add(parse(request).kind);
+      parsedKinds.add(parse(request).kind);
     }
   }
 
@@ -116,7 +117,7 @@ final class MessageKinds {
       return kind;
     }
     Kind guess = guess(request);
-    return recognizedKinds.contains(guess) ? Kind.OTHER : guess;
+    return parsedKinds.contains(guess) ? Kind.OTHER : guess;
   }
 
   /** In Figure 2, candidates send only RequestVote, and leaders send everything else. */

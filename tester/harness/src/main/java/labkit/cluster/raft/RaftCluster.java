@@ -47,7 +47,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
       IntFunction<Duration> commandDelay) {
     super(size, net, factory, snapshotPlan, commandDelay);
     Attacker.watch(this); // lets a rerun inject a fault where an invariant was violated
-    network().longDelays(true);
+    network().longDelays(true); // a call to an unreachable server takes up to 7 s to fail
     servers().startAll();
   }
 
@@ -203,12 +203,12 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
    * @return the command's index
    */
   public int oneWithRetry(Object command, int expectedServers) throws InterruptedException {
-    return one(command, expectedServers, true);
+    return one(command, expectedServers, /* retries= */ true);
   }
 
   /** Like {@link #oneWithRetry}, but the first leader to accept the command must not lose it. */
   public int one(Object command, int expectedServers) throws InterruptedException {
-    return one(command, expectedServers, false);
+    return one(command, expectedServers, /* retries= */ false);
   }
 
   private int one(Object command, int expectedServers, boolean retries)
@@ -235,7 +235,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return awaitCommitInTerm(index, expectedServers, Integer.MAX_VALUE).orElseThrow();
   }
 
-  /** Like {@link #awaitCommit}, but empty once a later term begins, which may lose the command. */
+  /** Like {@link #awaitCommit}, but returns empty in a later term, when the command may be lost. */
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
     long pauseMs = 10;

@@ -36,7 +36,12 @@ public final class IdeFailureListener implements TestExecutionListener {
             .explainedBy(violations);
     FailureArtifacts.DEFAULT.serverStateLines(failure.lines().size()).forEach(System.out::println);
     RunSummary summary =
-        new RunSummary(RunSummary.Result.FAILED, failure.reason(), failure.lines(), "", false);
+        new RunSummary(
+            RunSummary.Result.FAILED,
+            failure.reason(),
+            failure.lines(),
+            /* replayCommand= */ "",
+            /* isSimulated= */ false);
     FailureArtifacts.DEFAULT.write(summary, Optional.empty()).forEach(System.out::println);
   }
 }

@@ -63,7 +63,7 @@ final class SourceOutline extends TreeScanner<Void, Void> {
       return new ClassOutline<>(
           sourcesOf.apply(source.supertypeNames),
           sourcesOf.apply(source.includedClassNames),
-          List.of(),
+          /* nested= */ List.of(),
           source.methods);
     } catch (IOException e) {
       throw new UncheckedIOException(e);

@@ -12,6 +12,6 @@ public record TestMethod(
     String packageName, String name, @Nullable String disabledReason, boolean measuresSpeed) {
 
   public TestMethod(String packageName, String name, @Nullable String disabledReason) {
-    this(packageName, name, disabledReason, false);
+    this(packageName, name, disabledReason, /* measuresSpeed= */ false);
   }
 }

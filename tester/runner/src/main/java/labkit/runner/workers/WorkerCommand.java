@@ -27,8 +27,7 @@ public final class WorkerCommand {
 
   /**
    * Most sweeps are short, so their code should leave the interpreter early, and their heap should
-   * cause few page faults. Only Linux has the last option; build/jvm.args has other systems ignore
-   * it.
+   * cause few page faults. Outside Linux, build/jvm.args makes the JVM ignore the last option.
    */
   private static final List<String> FAST_WARM_UP =
       List.of(

@@ -5,7 +5,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
-/** Names locks, arrays and collections, for race reports, after the first field to hold them. */
+/**
+ * Gives each lock, array and collection a name for race reports: that of the first field to hold
+ * it. The name is stored in its shadow, the race detector's state for that object.
+ */
 public final class ObjectNames {
 
   // The JDK tracks ownership on a lock's synchronizer, not on the lock itself.
@@ -15,7 +18,7 @@ public final class ObjectNames {
 
   private ObjectNames() {}
 
-  /** Preloads the classes that the hooks need. */
+  /** Preloads the classes that the race detector's hooks need. */
   static void load() {
     synchronizerOf(new ReentrantLock());
     synchronizerOf(new ReentrantReadWriteLock());

@@ -162,7 +162,7 @@ public final class ThreadState {
     tick();
   }
 
-  /** Forgets all happens-before edges from other threads. */
+  /** Forgets the happens-before edges that this thread has acquired from others. */
   void resetClock() {
     clock = inheritedClock;
     hasUnreleasedWork = true;

@@ -111,8 +111,8 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   /**
-   * Raises the class file version if necessary. Rewritten code loads class constants, which need
-   * Java 5. The copy of an interface's static initializer is a static method, which needs Java 8.
+   * Rewritten code loads class constants, which need Java 5. The copy of an interface's static
+   * initializer is a static method, which needs Java 8.
    */
   private ClassFileVersion withRequiredVersion(ClassFileVersion version) {
     int needed =
@@ -233,6 +233,7 @@ public final class ClassRewriter implements ClassTransform {
         method);
   }
 
+  /** The hooks that rerun a class's static initializer on its first use in each run. */
   private InitializerGuards initializerGuards(MethodModel method) {
     return new InitializerGuards(type, initializerCopy.hasStaticState, method);
   }
