@@ -18,7 +18,10 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on terms, votes and leaders. A server's incarnation changes when it restarts. */
+/**
+ * Monitors that check invariants on terms, votes and leaders; § cites the Raft paper. A server's
+ * incarnation changes when it restarts.
+ */
 final class VoteRules {
 
   private VoteRules() {}
@@ -244,7 +247,7 @@ final class VoteRules {
     private void onSaved(ServerFacts server) {
       int savedTerm = server.savedState().term();
       int previousTerm = server.previousSavedState().term();
-      // The field was recognized only by name, so check that it really holds currentTerm.
+      // The persisted term was recognized only by its name, so check that it is really currentTerm.
       boolean isCurrentTermField = previousTerm == server.maxTermSent();
       if (isCurrentTermField && savedTerm >= 0 && savedTerm < previousTerm) {
         reportViolation(server, ViolationKind.TERM_DECREASED, previousTerm, savedTerm)

@@ -13,7 +13,7 @@ import labkit.monitors.facts.ServerFacts;
 
 /**
  * Heuristic checks on voters, and on leaders during elections. They report suspicions: behavior
- * that a correct run rarely shows.
+ * that a correct run rarely shows. § cites the Raft paper.
  */
 final class VotingSuspicions {
 

@@ -20,8 +20,8 @@ final class LostMessages {
   private final ScriptNames names;
   private final List<RecordedRpc> lost; // empty if there are more than MAX_LOSSES
 
-  /** For each lost client RPC, the call that sent it. */
-  private final Map<RecordedRpc, Event.Called> calls = new HashMap<>();
+  /** For each lost client RPC, the client's operation that sent it. */
+  private final Map<RecordedRpc, Event.Called> callByRpc = new HashMap<>();
 
   LostMessages(Timeline timeline, ScriptNames names) {
     this.names = names;
@@ -33,7 +33,7 @@ final class LostMessages {
           .filter(call -> rpc.sent().from().equals(Caller.client(call.called().client())))
           .filter(call -> call.isPendingAt(rpc.sentNanos()))
           .findFirst()
-          .ifPresent(call -> calls.put(rpc, call.called()));
+          .ifPresent(call -> callByRpc.put(rpc, call.called()));
     }
   }
 
@@ -45,7 +45,7 @@ final class LostMessages {
 
   List<String> dropLinesFor(Event.Called called, String clientName) {
     return lost.stream()
-        .filter(rpc -> called.equals(calls.get(rpc)))
+        .filter(rpc -> called.equals(callByRpc.get(rpc)))
         .flatMap(rpc -> dropLine(rpc, clientName).stream())
         .toList();
   }

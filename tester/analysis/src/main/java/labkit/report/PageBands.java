@@ -20,7 +20,7 @@ final class PageBands {
   private final List<Band> closed = new ArrayList<>();
   private final Map<BandKind, Band> open = new EnumMap<>(BandKind.class);
 
-  /** Only the groups that are currently partitioned. */
+  /** The sides of each server group that is currently partitioned. */
   private final Map<Integer, List<List<Integer>>> sidesByGroup = new TreeMap<>();
 
   private PageBands() {}

@@ -25,7 +25,7 @@ final class ProblemMarks {
 
   private ProblemMarks() {}
 
-  /** The text, cut to the limits above; null if it adds nothing to the line that is shown. */
+  /** The text, truncated; null if it adds nothing to the line that is shown. */
   static @Nullable String extraDetails(String text, String shown) {
     String details =
         text.strip()
@@ -65,7 +65,7 @@ final class ProblemMarks {
         .toList();
   }
 
-  /** The warning's details, or its summary if it has none. The summary only repeats them. */
+  /** The summary is only a fallback, because it repeats the details. */
   static List<ThreadSentence> detailsOrSummary(Event.Warned warned) {
     return warned.details().isEmpty() ? List.of(warned.summary()) : warned.details();
   }

@@ -65,10 +65,10 @@ final class ScriptNames {
         : Optional.of("S" + ServerId.of(position + 1, ServerId.numberOf(id)));
   }
 
-  /** The client's name, such as {@code C0}, assigned on first use; empty if none is free then. */
+  /** The client's name, such as {@code C0}, assigned on first use; empty if none is free. */
   Optional<String> assignClient(int client, long atNanos) {
     if (client >= 0 && !scriptNumberByClient.containsKey(client)) {
-      findUnusedNumber(atNanos)
+      findFreeNumber(atNanos)
           .ifPresent(free -> {
             scriptNumberByClient.values().remove(free);
             scriptNumberByClient.put(client, free);
@@ -77,7 +77,7 @@ final class ScriptNames {
     return Optional.ofNullable(scriptNumberByClient.get(client)).map(number -> "C" + number);
   }
 
-  private Optional<Integer> findUnusedNumber(long nanos) {
+  private Optional<Integer> findFreeNumber(long nanos) {
     if (scriptNumberByClient.size() < MAX_CLIENTS) {
       return Optional.of(scriptNumberByClient.size());
     }

@@ -23,7 +23,7 @@ public final class Restart {
   private int firstApplied = UNKNOWN;
   private int firstSnapshot = UNKNOWN;
 
-  /** Once true, the log may differ from what was restored, so {@link #lastIndex} is not set. */
+  /** Once true, the log may differ from what was restored, so {@link #lastIndex} is left as is. */
   private boolean hasHeardFromLeader;
 
   private Restart(ServerState stateAtCrash) {

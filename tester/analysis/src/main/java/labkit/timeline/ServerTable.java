@@ -11,13 +11,16 @@ import labkit.events.ServerId;
 /**
  * Formats the servers' state at a test's failure as a table:
  *
- * <pre> server  role       term  votedFor  log        commit  applied S0      leader        7  S0
- * [1..14]        11       11 S1      follower      7  S0        [1..12]        10       10  was
- * told that 11 is committed S2      down          6  S1        [1..9]          9        9 </pre>
+ * <pre>
+ * server  role       term  votedFor  log        commit  applied
+ * S0      leader        7  S0        [1..14]        11       11
+ * S1      follower      7  S0        [1..12]        10       10  was told that 11 is committed
+ * S2      down          6  S1        [1..9]          9        9
+ * </pre>
  *
  * <p>A {@code -} means unknown. The table shows what the recorded events revealed, not what is in
- * their memory. Removed groups are omitted, and a snapshot column appears if any server has a
- * snapshot.
+ * the servers' memory. Removed groups are omitted, and a snapshot column appears if any server has
+ * a snapshot.
  */
 public final class ServerTable {
 

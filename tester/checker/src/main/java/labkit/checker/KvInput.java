@@ -8,9 +8,7 @@ public sealed interface KvInput {
 
   String key();
 
-  /**
-   * Describes the request and its reply. {@code answer} is empty while the operation is pending.
-   */
+  /** Describes the request and its answer, which is empty while the operation is pending. */
   default String describe(Optional<KvOutput> answer) {
     String request =
         switch (this) {

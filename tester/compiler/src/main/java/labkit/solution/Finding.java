@@ -49,7 +49,7 @@ public record Finding(String file, int line, Rule rule, Kind kind, String source
         .formatted(location(), description(), rule.reason, rule.advice);
   }
 
-  /** The message to use when the finding is only a warning. */
+  /** The message for a finding that does not reject the solution. */
   String note() {
     return "%s: %s may be a problem: %s; %s"
         .formatted(location(), description(), rule.reason, rule.advice);

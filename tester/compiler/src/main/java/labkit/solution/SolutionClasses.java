@@ -48,7 +48,7 @@ final class SolutionClasses {
     return solutionClasses.containsKey(internalName);
   }
 
-  /** Finds a class. An array resolves to Object, from which it inherits its methods. */
+  /** An array resolves to Object, from which it inherits its methods. */
   Optional<ClassModel> find(String internalName) {
     if (internalName.startsWith("[")) {
       return find(OBJECT);

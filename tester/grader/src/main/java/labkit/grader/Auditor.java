@@ -51,8 +51,8 @@ public final class Auditor {
   }
 
   /**
-   * Audits one test. There is a class path for each Raft (the student's or the kit's) that is
-   * graded, and a pass with any one is enough. The finding's failure is empty after a pass.
+   * Audits one test. Each class path pairs the submission with one Raft (the student's or the
+   * kit's), and a pass with any of them is enough. The finding's failure is empty after a pass.
    */
   public Finding audit(Lab lab, String test, List<String> classPaths)
       throws IOException, MachineException {

@@ -59,7 +59,7 @@ public final class GraderCommand {
   /** Invalid arguments or plan, a sandbox that does not work, or files from another kit. */
   static final int EXIT_USAGE = 2;
 
-  /** Runs are missing. Rerunning the command resumes them. */
+  /** Runs are missing, or an I/O error occurred. Rerunning the command resumes grading. */
   static final int EXIT_INCOMPLETE = 3;
 
   static final String HELP_EXIT_OK = "0:success";

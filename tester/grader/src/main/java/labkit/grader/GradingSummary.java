@@ -13,7 +13,7 @@ final class GradingSummary {
   private int needingAttention; // rejected, not compiled or awaiting the instructor's review
   private boolean isAborted;
 
-  /** Announces more submissions, which count as incomplete until their results are added. */
+  /** Adds to the total. The new submissions count as incomplete until their results are added. */
   synchronized void expect(int submissions) {
     total += submissions;
   }

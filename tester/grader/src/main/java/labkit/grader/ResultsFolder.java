@@ -167,10 +167,7 @@ record ResultsFolder(Path path) {
         names, setAside);
   }
 
-  /**
-   * Returns a note for each id under the plan's "allowed" (its waivers) that matches no submission.
-   * Otherwise a typo would silently have no effect.
-   */
+  /** Notes each unknown id in the plan's waivers ("allowed"), where a typo would go unnoticed. */
   List<String> unknownIdNotes(Plan plan, Collection<String> rosterIds) throws IOException {
     Set<String> known = new TreeSet<>(rosterIds);
     known.addAll(ids());

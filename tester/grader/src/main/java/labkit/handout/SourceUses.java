@@ -22,10 +22,7 @@ final class SourceUses {
 
   private SourceUses() {}
 
-  /**
-   * The candidate files that no root uses, directly or through other candidates. Both arguments
-   * hold source text.
-   */
+  /** The candidate files that no root uses, even indirectly. The strings are source text. */
   static SortedSet<Path> unused(Collection<String> roots, Map<Path, String> candidates) {
     SortedSet<Path> unused = new TreeSet<>(candidates.keySet());
     Deque<String> unscanned = new ArrayDeque<>(roots);

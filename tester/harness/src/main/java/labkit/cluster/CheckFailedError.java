@@ -37,7 +37,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     setStackTrace(frames);
   }
 
-  /** The failure of a test that did not finish in time, with the stack trace of its body. */
+  /** The frames are the stack trace of the test's body. */
   static CheckFailedError outOfTime(String message, StackTraceElement[] frames) {
     CheckFailedError check = new CheckFailedError(message, false, Cause.OUT_OF_TIME);
     check.setStackTrace(frames);

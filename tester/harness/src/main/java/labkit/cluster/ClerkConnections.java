@@ -42,7 +42,7 @@ public final class ClerkConnections {
     }
   }
 
-  /** Deletes the endpoints. Call this when the clerk is no longer needed. */
+  /** Deletes the endpoints. */
   public void close() {
     connections.close(serverNames);
   }

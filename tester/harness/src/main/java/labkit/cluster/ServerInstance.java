@@ -115,7 +115,7 @@ abstract sealed class ServerInstance extends ThreadOwner
                 .start(new StateSampler(this, raft)));
   }
 
-  /** Starts the server's main program, if any. Runs {@code atEnd} only if it returns normally. */
+  /** Starts the server's main program, if any, and runs {@code atEnd} if that returns normally. */
   void runProgram(Runnable atEnd) {
     if (program.isEmpty()) {
       return;
@@ -189,7 +189,7 @@ abstract sealed class ServerInstance extends ThreadOwner
    * @return a copy of the disk for the next instance
    */
   Persister detach(StopMode mode) {
-    gone = true; // first, so that everything recorded as applied is on the copy
+    gone = true; // first, so that the test records nothing newer than the disk's copy
     return disk.copy();
   }
 

@@ -43,9 +43,9 @@ final class ServerThreads {
       return threads.stream().map(AllThreads::userCodeLocationOf).collect(Collectors.toSet());
     }
 
-    String line(int similarServers) {
+    String line(int othersLikeIt) {
       return owner
-          + (similarServers > 0 ? " and " + similarServers + " more like it" : "")
+          + (othersLikeIt > 0 ? " and " + othersLikeIt + " more like it" : "")
           + ": "
           + AllThreads.summary(threads);
     }
@@ -116,7 +116,7 @@ final class ServerThreads {
     return lines;
   }
 
-  /** Lists service threads that read Raft's applied messages, but exited while their server ran. */
+  /** Names the threads that received Raft's applied messages but exited while their server ran. */
   private static Optional<String> describeExitedReceivers(List<OwnedThread> running) {
     String ended =
         running.stream()
@@ -156,7 +156,7 @@ final class ServerThreads {
         .collect(Collectors.joining(","));
   }
 
-  /** The threads of a test and of its servers that have not crashed. */
+  /** The threads of a test and of those of its servers that have not been stopped. */
   static List<OwnedThread> liveThreadsOf(TestRun run) {
     return find(owner -> owner.testRun() == run && !owner.isGone());
   }

@@ -100,7 +100,7 @@ public final class TestRun extends ThreadOwner {
     }
   }
 
-  /** From now on, this test gets the servers' reports and the failures of unowned threads. */
+  /** Routes the servers' log messages, and the failures of unowned threads, to this test. */
   private void begin() {
     latestTest = this;
     TestOutput.begin();
@@ -250,7 +250,8 @@ public final class TestRun extends ThreadOwner {
         || (failure instanceof CheckFailedError check && check.isSafetyViolation())) {
       verdict.fail(failure);
     } else if (control.isHeldByCurrentThread() || OWNER.get() != this) {
-      verdict.pass(); // fault injection cannot continue, and the original test is moot
+      // A fault-injecting thread or a server failed, so injection is over and the test is moot.
+      verdict.pass();
     }
   }
 
@@ -288,7 +289,7 @@ public final class TestRun extends ThreadOwner {
     return testThreads.contains(thread);
   }
 
-  /** Registers a cleanup action, which a failed simulation skips. The last one runs first. */
+  /** Registers a cleanup action. They run in reverse order; a failed simulation skips them. */
   public void atEnd(Runnable action) {
     endActions.addFirst(action);
   }

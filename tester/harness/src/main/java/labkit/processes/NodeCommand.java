@@ -126,9 +126,7 @@ public final class NodeCommand {
         .toList();
   }
 
-  /**
-   * Runs a node with these JVM options to record an AOT cache, so that later nodes start faster.
-   */
+  /** Records an AOT cache, which speeds up later nodes. The arguments are JVM options. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     List<String> entries =
         List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));

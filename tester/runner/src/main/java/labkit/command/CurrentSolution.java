@@ -47,7 +47,7 @@ final class CurrentSolution {
     return syntax;
   }
 
-  /** Announces the end of a compilation, failed or not, to the callers of awaitNewVersion(). */
+  /** Records a compilation's errors, if any, and wakes the callers of awaitNewVersion(). */
   synchronized void publishVersion(List<String> compileErrors) {
     errors = List.copyOf(compileErrors);
     version++;

@@ -28,7 +28,7 @@ import labkit.solution.VerifierCommand;
  * docs/command-line.md.
  *
  * <p>Exits with the test run's status, with 1 if the solution does not compile or is rejected, and
- * with 2 for a usage error.
+ * with 2 for a usage or I/O error.
  */
 public final class LabCommand {
 

@@ -27,10 +27,10 @@ final class Watch {
   private final WatchedFiles files;
   private final WatchScreen screen;
   private Map<String, Long> failedSeedByTest = Map.of();
-  private @Nullable PreparedRound next;
+  private @Nullable PreparedRound prepared;
 
   /**
-   * The next round (compile, then test), whose worker JVM boots while the student is still editing.
+   * A round (compile, then test) whose worker JVM boots while the student is still editing.
    *
    * @param build compiles into a folder that is already on that worker's class path
    */
@@ -52,7 +52,7 @@ final class Watch {
           runRound();
         } catch (SolutionRejectedException e) { // for example a file whose name is not allowed
           screen.showCompileErrors(String.valueOf(e.getMessage()));
-          next = null;
+          prepared = null;
         }
         files.awaitChange();
       }
@@ -67,23 +67,23 @@ final class Watch {
           SolutionRejectedException,
           Worker.NotStartedException {
     screen.beginRound();
-    if (next == null) {
-      next = prepare(labRun.newBuild());
+    if (prepared == null) {
+      prepared = prepare(labRun.newBuild());
     }
-    String errors = compileAndCollectErrors(next.build);
+    String errors = compileAndCollectErrors(prepared.build);
     if (!errors.isEmpty()) {
       screen.showCompileErrors(errors);
       return;
     }
-    Thread thread = Thread.ofPlatform().name("watch-round").start(next.round::run);
+    Thread thread = Thread.ofPlatform().name("watch-round").start(prepared.round::run);
     files.awaitChangeOrThreadEnd(thread);
     if (thread.isAlive()) {
-      next.round.stop();
+      prepared.round.stop();
       thread.join();
       screen.showRestart();
     }
-    failedSeedByTest = next.round.failedSeeds();
-    next = prepare(next.build);
+    failedSeedByTest = prepared.round.failedSeeds();
+    prepared = prepare(prepared.build);
   }
 
   private PreparedRound prepare(SolutionBuild previousBuild)

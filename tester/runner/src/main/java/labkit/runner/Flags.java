@@ -39,8 +39,8 @@ import picocli.CommandLine.Parameters;
  * own. Flags take one dash or two, and override the corresponding {@link Variable}. Flags in the
  * RUN variable come last, so they override the command line.
  *
- * <p>Immutable once {@link #parse} returns. The fields can't be final because Picocli assigns them,
- * so {@code FlagsTest} checks that no other class does.
+ * <p>Immutable once {@link #parse} returns. The fields can't be final because Picocli sets them, so
+ * {@code FlagsTest} checks that no other class modifies them.
  */
 public final class Flags {
 
@@ -248,7 +248,7 @@ public final class Flags {
     return flags;
   }
 
-  /** Turns on simulation too. With no seed, adds no random faults, so the run is easy to follow. */
+  /** Also turns on simulation. Without a seed, random faults default to off, for a simple run. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = List.copyOf(ScriptFile.find(launch.project(), file, packageName()));
@@ -367,7 +367,7 @@ public final class Flags {
         : Optional.empty();
   }
 
-  /** How many real-time tests the cores sustain at once, if the tests mostly sleep. */
+  /** How many real-time tests can run at once: several per core if each is a single process. */
   int realTimeCapacity() {
     int cores = Runtime.getRuntime().availableProcessors();
     return processes == Which.NONE ? REAL_TIME_TESTS_PER_CORE * cores : cores;

@@ -62,7 +62,7 @@ final class SimulationFlags {
     rejectIf(isRealTime && !allowedInjections.isEmpty(), "-only requires simulation: add SIM=1");
   }
 
-  /** The make variables of a replay command, with SIM=1 only if asked: a script implies it. */
+  /** The make variables of a replay command. A script's command needs no SIM=1. */
   List<String> replayVariables(boolean includesSim) {
     List<String> variables = new ArrayList<>();
     if (race) {

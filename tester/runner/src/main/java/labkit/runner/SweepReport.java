@@ -13,8 +13,8 @@ import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 
 /**
- * Reports a sweep, which runs each test with many seeds. It prints one line per test, in order,
- * once all its seeds have run, and discards the tests' own output. Thread-safe.
+ * Reports a sweep, which runs each test with many seeds. It summarizes each test, in order, once
+ * all its seeds have run, and discards the tests' own output. Thread-safe.
  */
 final class SweepReport extends Reporter {
 

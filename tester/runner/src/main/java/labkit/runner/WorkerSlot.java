@@ -23,10 +23,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class WorkerSlot implements AutoCloseable {
 
-  /** Only for a frozen JVM: the worker's own watchdog reports a hung test sooner. */
+  /** A worker silent for this long is frozen; its own watchdog reports a hung test sooner. */
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(60);
 
-  private final SuggestedCommands commands;
+  private final SuggestedCommands suggestions;
   private final List<String> command; // starts the worker's JVM
   private final WorkerSetup setup;
   private final Worker.Listener listener;
@@ -40,7 +40,7 @@ final class WorkerSlot implements AutoCloseable {
   private long taskCount;
 
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
-    this.commands = new SuggestedCommands(flags);
+    this.suggestions = new SuggestedCommands(flags);
     this.command = command;
     this.setup = setup;
     this.listener = listener;
@@ -71,9 +71,9 @@ final class WorkerSlot implements AutoCloseable {
     if (last != null) {
       last.close();
     }
-    Process booted = prestarted;
+    Process spare = prestarted;
     prestarted = null;
-    Process process = booted == null ? Worker.startProcess(command) : booted;
+    Process process = spare == null ? Worker.startProcess(command) : spare;
     Worker next = new Worker(process, setup, listener, KEEP_ALIVE_TIMEOUT);
     worker = next;
     if (isClosed) { // another thread may have closed the slot while the worker was starting
@@ -89,7 +89,8 @@ final class WorkerSlot implements AutoCloseable {
   /** Runs a test, or the script if it is not null. If the worker dies, the run fails. */
   TaskResult run(Run run, @Nullable ScriptFile script) throws NotStartedException {
     Worker current = ensureWorker();
-    Task task = new Task(++taskCount, run.test(), run.seed(), commands.replay(run.test()), script);
+    Task task =
+        new Task(++taskCount, run.test(), run.seed(), suggestions.replay(run.test()), script);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
     return result.orElseGet(() -> TaskResult.workerExited(task.number(), current.causeOfDeath()));

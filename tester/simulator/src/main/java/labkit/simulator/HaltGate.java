@@ -40,7 +40,7 @@ final class HaltGate {
     }
   }
 
-  /** Runs the inspection during a halt, or without one if no thread yields within a second. */
+  /** Runs the inspection during a halt, or anyway if the run does not halt within a second. */
   <T> T whileHalted(Supplier<T> inspection) {
     isHaltRequested = true;
     long deadline = System.nanoTime() + MAX_WAIT_NANOS;

@@ -20,7 +20,7 @@ final class SimulatedThreads {
   /** May include threads that have ended, until the next {@link #removeEnded}. */
   private final List<SimulatedThread> all = new ArrayList<>();
 
-  /** By platform thread ID: the <em>twin</em>, a virtual thread that runs in its place. */
+  /** Maps a platform thread's ID to its <em>twin</em>, the virtual thread that runs instead. */
   private final Map<Long, SimulatedThread> twins = new HashMap<>();
 
   private int pruneAtSize = FIRST_PRUNE_SIZE;

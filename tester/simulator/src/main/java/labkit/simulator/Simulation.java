@@ -65,7 +65,7 @@ public final class Simulation {
   /** The system property that enables race detection at JVM startup. */
   public static final String RACES_PROPERTY = "simulator.races";
 
-  /** The system property that also lets racing reads return stale values. */
+  /** The system property that makes race detection let racing reads return stale values. */
   public static final String STALE_PROPERTY = "simulator.stale";
 
   /**
@@ -92,7 +92,7 @@ public final class Simulation {
     return Agent.RACE_DETECTION_OFF_REASON;
   }
 
-  /** Whether the calling thread is simulated. */
+  /** Whether the calling thread is simulated, not just whether a simulation is in progress. */
   public static boolean isRunning() {
     return Hooks.isActive();
   }
@@ -144,7 +144,7 @@ public final class Simulation {
     return run(seed, options, RunLog.hashing(), earlier.races, body);
   }
 
-  /** Runs the body twice and compares the runs, event by event. */
+  /** Runs the body twice, and returns the second outcome, with any difference between the runs. */
   public static Outcome runTwice(long seed, SimulationOptions options, Body body) {
     RunLog firstLog = RunLog.recording();
     run(seed, options, firstLog, List.of(), body);

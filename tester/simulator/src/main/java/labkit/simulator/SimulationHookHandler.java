@@ -49,7 +49,7 @@ final class SimulationHookHandler extends HookHandler {
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread platformThreadBeingStarted;
   private long lastLibraryClockReadMs;
-  private int libraryClockReads;
+  private int readsInSameMs;
 
   SimulationHookHandler(
       Scheduler scheduler, StaticState statics, SimulationOptions.Preemption preemption) {
@@ -76,8 +76,8 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeTestLibraryReadsClock() {
     long nowMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
-    libraryClockReads = nowMs == lastLibraryClockReadMs ? libraryClockReads + 1 : 0;
-    if (libraryClockReads >= MAX_LIBRARY_CLOCK_READS_PER_MS) {
+    readsInSameMs = nowMs == lastLibraryClockReadMs ? readsInSameMs + 1 : 0;
+    if (readsInSameMs >= MAX_LIBRARY_CLOCK_READS_PER_MS) {
       scheduler.running().pause(NANOS_PER_MS);
     }
     lastLibraryClockReadMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
@@ -215,7 +215,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public Thread currentThread() {
     SimulatedThread me = scheduler.running();
-    me.polling.onSharedRead(); // the caller is probably polling for an interrupt
+    me.polling.onSharedRead(); // counts toward a busy loop, as the caller may poll for interrupts
     return me.visibleThread();
   }
 
@@ -250,7 +250,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
-    // Warns if this thread made an RPC on behalf of a thread that waited while holding a lock.
+    // If this thread has made an RPC, the woken thread may have held a lock while waiting for it.
     if (me != null && me.kitCalls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
       threads.find(thread).ifPresent(woken -> scheduler.warnings.onUnpark(me, woken));
     }

@@ -89,7 +89,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return runAfter(nanos, command, null);
   }
 
-  /** Runs a command after a virtual delay. {@link #expedite} affects it only if it has a host. */
+  /** Runs a command after a virtual delay, or sooner if the host's clock jumps ahead. */
   ScheduledFuture<?> runAfter(long nanos, Runnable command, @Nullable SimulatedHost host) {
     long delayNanos = Math.max(1, nanos);
     long atNanos = nowNanos + Math.min(delayNanos, Long.MAX_VALUE - nowNanos);
@@ -98,7 +98,7 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return timer;
   }
 
-  /** Makes the timers of a host (a simulated machine) fire earlier, as its clock jumps ahead. */
+  /** Makes the timers of a host (a simulated machine) fire earlier when its clock jumps ahead. */
   void expedite(SimulatedHost host, long nanos) {
     List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
     pending.removeAll(affected);

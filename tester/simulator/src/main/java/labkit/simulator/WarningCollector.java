@@ -139,7 +139,7 @@ final class WarningCollector {
         .map(WaitGraph::describeDeadlock);
   }
 
-  /** Explains a lack of progress: a deadlock, a busy loop, or a blocked lock holder. */
+  /** Explains a lack of progress: a deadlock, a busy loop, or a thread that blocks others. */
   Optional<Event.Warned> noProgressCause() {
     return currentDeadlock()
         .or(() -> busyLoops.values().stream().findFirst())
@@ -162,7 +162,7 @@ final class WarningCollector {
         .toList();
   }
 
-  /** Whether neither this thread nor any that it transitively waits for (RPCs aside) can run. */
+  /** Whether this thread is blocked, as are all that it transitively waits for (RPCs aside). */
   private static boolean isStuck(
       SimulatedThread thread, Map<SimulatedThread, Wait<SimulatedThread>> waits) {
     Set<SimulatedThread> visited = new HashSet<>();

@@ -28,7 +28,7 @@ public final class Evidence {
   /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
 
-  /** The kind of damage. If null, it is DATA, or PROGRESS if the violation is only suspected. */
+  /** The kind of damage. Null means wrong data, or lack of progress for a mere suspicion. */
   @Nullable Harm harm;
 
   /** True while the violation lasts. If null, {@link ViolationLog} decides when it has ended. */

@@ -13,10 +13,7 @@ public interface Listener {
     void onRequestSent(RaftExchange rpc, ServerFacts from);
   }
 
-  /**
-   * An RPC that is neither in the Raft paper nor a PreVote is sent or delivered. It could have any
-   * effect.
-   */
+  /** An RPC other than the paper's or PreVote is sent or delivered. It could have any effect. */
   interface CustomRpc {
     void onCustomRpc(ServerFacts from, ServerFacts to);
   }

@@ -114,7 +114,7 @@ public final class ServerFacts extends MutableServerFacts {
     return legalCommitIndex;
   }
 
-  /** The highest index covered by any snapshot that it has received. */
+  /** An upper bound on the indexes covered by the snapshots that it has received. */
   public int maxSnapshotReceived() {
     return maxSnapshotReceived;
   }
@@ -164,7 +164,7 @@ public final class ServerFacts extends MutableServerFacts {
 
   /**
    * Whether its log certainly survived its last restart: it had persisted everything that it
-   * acknowledged, and has since persisted a state that is no smaller.
+   * acknowledged, and has since persisted a state that is no smaller, apart from its term and vote.
    */
   public boolean hasLogSurvivedRestart() {
     int savedBytes = saveCount > saveCountAtStart ? savedState.stateBytes() : 0;
@@ -215,7 +215,7 @@ public final class ServerFacts extends MutableServerFacts {
     return !mayHaveUnseenTerm && saveCountWhenTermSeen.getOrDefault(term, -1) == saveCount;
   }
 
-  /** How many followers it has sent the entry at this index. */
+  /** The number of followers to which it has sent entries up to this index or beyond. */
   public long countRecipientsOf(int index) {
     return maxIndexSentTo.values().stream().filter(lastSent -> lastSent >= index).count();
   }

@@ -84,9 +84,7 @@ public final class JsonFile {
     writeText(file, toJson(GSON, content));
   }
 
-  /**
-   * Like {@link #write}, but on one line. Omits null fields, and cannot store an OptionalDouble.
-   */
+  /** Like {@link #write}, but on one line and without nulls. Cannot store an OptionalDouble. */
   public static void writeCompact(Path file, Record content) throws IOException {
     writeText(file, toJson(COMPACT_GSON, content));
   }
@@ -166,7 +164,7 @@ public final class JsonFile {
     int lineNumber = 0;
     for (String line : readLines(file)) {
       lineNumber++;
-      // Most lines have the first format number, and need not be parsed.
+      // Most lines are in the original format, which is supported, so they need not be parsed.
       if (!line.startsWith(FileFormat.linePrefix(FileFormat.ORIGINAL))) {
         FileFormat.requireSupported(file + ", line " + lineNumber, parseOrJsonNull(line));
       }

@@ -56,7 +56,7 @@ final class ArchiveReader {
     return UNSUPPORTED_NAME.matcher(name).matches() && !isSupportedArchive(name);
   }
 
-  /** Strips an archive's extension, and leaves any other name unchanged. */
+  /** Strips a supported archive's extension, and leaves any other name unchanged. */
   static String withoutSuffix(String name) {
     Matcher matcher = SUPPORTED_NAME.matcher(name);
     return matcher.matches() ? matcher.group(1) : name;

@@ -142,7 +142,7 @@ public final class KitClasses {
     return folder.resolve(TEST_SOURCES);
   }
 
-  /** Adds the reference's version of each given (precompiled) package that a submission lacks. */
+  /** Fills in the missing given packages (those students need not write) from the reference. */
   public Submission addGivenPackages(Submission submission, Collection<String> given) {
     List<String> missing = given.stream().filter(name -> !submission.hasPackage(name)).toList();
     return submission.isRefused() ? submission : withReferencePackages(submission, missing);

@@ -86,9 +86,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
   }
 
-  /**
-   * Opens a sandbox; throws {@link MachineException} if this machine does not support the level.
-   */
+  /** Throws {@link MachineException} if this machine does not support the isolation level. */
   public static Sandbox open(Isolation isolation) throws MachineException, IOException {
     return switch (isolation) {
       case BOX -> probeOrClose(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));

@@ -56,8 +56,8 @@ final class SandboxUser implements AutoCloseable {
   }
 
   /**
-   * Reserves a free user id until it is closed or this process exits. Requires root. The isolation
-   * level is only for the error message.
+   * Reserves a free user id until the result is closed or this process exits. Requires root. The
+   * isolation level is only for the error message.
    */
   static SandboxUser acquire(Isolation isolation) throws MachineException, IOException {
     Files.createDirectories(

@@ -27,8 +27,8 @@ public final class Await {
 
   /**
    * Like {@link #until}, for a deadline stated in a lab's instructions. Such a deadline applies
-   * only to servers that are up and can communicate, so if it expires in a run with injected
-   * faults, the wait starts over with those faults suspended.
+   * only to servers that are up and can communicate, so if it expires while the simulator is adding
+   * faults to the test's own, the wait starts over with the added faults suspended.
    */
   public static boolean byDeadline(Cluster cluster, Duration timeLimit, BooleanSupplier condition)
       throws InterruptedException {

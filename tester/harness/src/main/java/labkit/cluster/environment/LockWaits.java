@@ -67,7 +67,7 @@ final class LockWaits {
       Thread handler = rpcs.map(calls -> calls.handlerFor(thread)).orElse(null);
       return new Wait<>(owned, Resource.REPLY, blocker, find(other -> other == handler));
     }
-    // SEND is ApplyChannel.send(), which waits for the service to receive.
+    // SEND is ApplyChannel.send(), which blocks Raft until the service receives the message.
     Resource resource = KitMethod.SEND.isOnStack(stack) ? Resource.RECEIVER : Resource.OTHER;
     return new Wait<>(owned, resource, blocker, null);
   }
@@ -84,7 +84,7 @@ final class LockWaits {
         || type == ReentrantReadWriteLock.class;
   }
 
-  /** The holder of the java.util.concurrent lock that this thread is waiting for, if any. */
+  /** The holder of the java.util.concurrent lock that the given thread is waiting for, if any. */
   static Optional<Thread> holderFor(Thread waiting) {
     return LockSupport.getBlocker(waiting) instanceof AbstractOwnableSynchronizer lock
         ? Optional.ofNullable(ownerOf(lock))

@@ -27,8 +27,8 @@ import rsm.RsmPeer;
  * Supplies a cluster with the code under test, either directly or through proxies if the code runs
  * in separate processes. A test uses both in the same way.
  *
- * <p>A factory is an interface whose method creates a server or a client. A separate process
- * obtains it by calling the test class's method that returns that factory type, unless {@link
+ * <p>A factory is an interface whose method creates a server or a client. A separate process (a
+ * node) obtains it by calling the test class's method that returns that factory type, unless {@link
  * ServerNodes} has serialized it.
  */
 public final class ServerPrograms {
@@ -46,7 +46,7 @@ public final class ServerPrograms {
 
   // ---- Servers
 
-  /** Returns {@code local}, or a factory that runs each of the servers in its own process. */
+  /** Returns {@code local}, unless the test runs each server in its own process. */
   public static <F> F servers(Class<F> factory, F local, int count) {
     return mode().which() == Which.NONE ? local : inProcesses(factory, FROM_TEST_CLASS, count);
   }
@@ -87,7 +87,7 @@ public final class ServerPrograms {
             .filter(type -> !type.isHidden()) // a lambda cannot be loaded by name
             .map(Class::getName)
             .toList();
-    // A server with an ApplyChannel (Lab 3) sends applied entries here; others must report them.
+    // Applied entries reach the test by ApplyChannel (Lab 3); without one, the node reports them.
     boolean mustReport = argumentList.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
@@ -141,8 +141,8 @@ public final class ServerPrograms {
   }
 
   /**
-   * Returns a factory for locks that run in their clerk's process. There they call the clerk
-   * directly, so the test does not see their Gets and Puts.
+   * Returns {@code local}, unless clerks (clients) run in separate processes. Then a lock runs in
+   * its clerk's process and calls the clerk directly, so the test does not see their Gets and Puts.
    */
   public static DistributedLock.Factory locks(DistributedLock.Factory local) {
     return mode().which() == Which.NONE ? local : ServerPrograms::makeLock;

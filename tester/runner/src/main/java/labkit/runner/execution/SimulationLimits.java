@@ -34,7 +34,7 @@ final class SimulationLimits {
 
   private SimulationLimits() {}
 
-  /** The first reason why a class, or one in its {@link LabTest#with}, cannot be simulated. */
+  /** The first reason why a class, or one whose tests it includes, cannot be simulated. */
   static Optional<String> firstObstacle(Class<?> testClass) {
     List<LoadedTest> tests = TestFinder.load(testClass);
     return TestFinder.withIncluded(testClass).stream()

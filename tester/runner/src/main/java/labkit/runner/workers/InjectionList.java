@@ -17,7 +17,6 @@ import labkit.simulator.Injection;
  */
 public final class InjectionList {
 
-  /** Injects nothing. */
   public static final String NONE = "none";
 
   private static final int RADIX = Character.MAX_RADIX;
@@ -56,7 +55,6 @@ public final class InjectionList {
     }
   }
 
-  /** Parses a kind of fault or delay, such as {@code lost-reply}. */
   private static ChoiceKind parseKind(String word) {
     Map<String, ChoiceKind> kinds = new LinkedHashMap<>();
     for (ChoiceKind kind : ChoiceKind.values()) {

@@ -142,8 +142,9 @@ record SimulatedReruns(
   }
 
   /**
-   * The attacks to try, starting with the first violation of each invariant. The server crashes in
-   * one attack and keeps running in the next. Only the first Raft group's servers are attacked.
+   * The attacks to try, starting with the first violation of each invariant. Each violation gets
+   * two: its server crashes in one and keeps running briefly in the other. Only the first Raft
+   * group's servers are attacked.
    */
   private static List<AttackPlan> attacks(List<Violation> violations) {
     Set<RuleId> seenRules = new HashSet<>();
@@ -162,7 +163,7 @@ record SimulatedReruns(
 
   // ---- Minimization
 
-  /** Finds the fewest injected faults and delays, or script lines, that still cause the failure. */
+  /** Reports a small set of faults and delays, or of script lines, that causes the failure. */
   void minimize(Minimization effort, TaskReport report) {
     LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
@@ -170,7 +171,7 @@ record SimulatedReruns(
       new ScriptMinimizer(this::groupingKeyOf)
           .minimize(script.get())
           .map(lines -> new MinimizedFailure(lines, task.seed(), ""))
-          .ifPresent(needed -> report.setMinimized(needed, Optional.empty()));
+          .ifPresent(minimized -> report.setMinimized(minimized, Optional.empty()));
       before.restore();
       return;
     }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * <em>shadow field</em> that holds its {@link VariableState}. A hook receives null for that state
  * if the field's object is null, in which case the access itself throws. A <em>site</em> is the ID
  * of the {@link AccessSite} that makes the access. A null {@code object} means a static field. An
- * <em>edge</em> is a happens-before edge.
+ * <em>edge</em> is a happens-before edge, and an <em>epoch</em> is a thread's logical time.
  */
 public final class FieldHooks {
 
@@ -82,7 +82,7 @@ public final class FieldHooks {
     HappensBeforeHooks.acquireAndRelease(object == null ? STATIC_RECEIVER : object);
   }
 
-  /** Gives an object, for use in reports, the name of the first field that it is stored in. */
+  /** Names an object, for reports, after the first field that it is stored in. */
   public static void nameAfterField(@Nullable Object value, String field) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && value != null) {

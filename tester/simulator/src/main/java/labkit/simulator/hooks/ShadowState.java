@@ -45,7 +45,7 @@ final class ShadowState extends WeakReference<Object> {
     backing = new WeakReference<>(collection);
   }
 
-  /** The vector clock that the object carries as a lock; null if no thread has released it yet. */
+  /** The object's vector clock as a lock; null until {@link #sync()} creates it. */
   @Nullable SyncObject syncOrNull() {
     return sync;
   }

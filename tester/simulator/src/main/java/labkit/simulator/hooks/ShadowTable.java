@@ -116,7 +116,7 @@ final class ShadowTable {
     }
   }
 
-  /** Also removes the IDs from objects that outlive the run, such as constants and lambdas. */
+  /** Empties the table, and erases the IDs of objects that outlive the run, such as constants. */
   void clear() {
     for (ShadowState entry : byId) {
       Object object = entry == null ? null : entry.get();

@@ -31,7 +31,7 @@ public final class RewrittenClassCache {
 
   private RewrittenClassCache() {}
 
-  /** The cached classes by internal name; empty if the cache is for another JDK or kit. */
+  /** The cached classes by internal name; empty if the cache is missing or stale. */
   public static Map<String, byte[]> read() {
     return read(fingerprint());
   }
