@@ -1,6 +1,6 @@
 package labkit;
 
-/** Thrown when a remote call fails because the other process has exited. */
+/** Thrown when the other process of a remote call has exited, or the calling server crashed. */
 public final class ProcessGoneException extends RuntimeException {
 
   public ProcessGoneException() {

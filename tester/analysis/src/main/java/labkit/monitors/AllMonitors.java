@@ -17,9 +17,7 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
-/**
- * The monitors (checks of invariants and progress) for a group of servers, with or without Raft.
- */
+/** The monitors (checks of invariants and progress) for a server group, with or without Raft. */
 final class AllMonitors {
 
   private AllMonitors() {}
@@ -86,7 +84,7 @@ final class AllMonitors {
     return monitor instanceof AppliedOperations || monitor instanceof RequestNumbers;
   }
 
-  /** Reports the violations that a custom lab's tests record with {@code TestRun.breaksRule}. */
+  /** Reports the lab-specific violations that are recorded with {@code TestRun.breaksRule}. */
   private static final class OwnRules extends Monitor implements Listener.AnyEvent {
 
     @Override

@@ -137,12 +137,13 @@ final class ReplicationSuspicions {
       if (timings == null) {
         return;
       }
-      Long since = timings.replicatedNanos.get(index);
+      Long replicatedAtNanos = timings.replicatedNanos.get(index);
       timings.replicatedNanos.headMap(index, true).clear();
-      if (since == null) {
+      if (replicatedAtNanos == null) {
         return;
       }
-      long meanDelayMs = timings.applyDelays.addAndGetSlowMeanMs(facts.nowNanos() - since);
+      long meanDelayMs =
+          timings.applyDelays.addAndGetSlowMeanMs(facts.nowNanos() - replicatedAtNanos);
       if (meanDelayMs > 0) {
         reportSuspicion(server, ViolationKind.SLOW_APPLIER, meanDelayMs)
             .because(
@@ -158,7 +159,7 @@ final class ReplicationSuspicions {
    * For over a second, a follower accepts requests that end before the leader's commit index.
    * Either heartbeats omit the missing entries (§5.3), or the follower dropped acknowledged ones.
    *
-   * <p>Misses a follower that is catching up slowly.
+   * <p>Does not detect a follower that is catching up slowly.
    */
   static final class LeftBehind extends Monitor
       implements Listener.RequestSent, Listener.ReplyReceived {
@@ -212,8 +213,8 @@ final class ReplicationSuspicions {
   }
 
   /**
-   * A server learned that an entry is committed, but has not applied it a second later. Misses a
-   * server that never learns of the commit or stops sending messages.
+   * A server learned that an entry is committed, but has not applied it a second later. Does not
+   * detect a server that never learns of the commit or stops sending messages.
    */
   static final class CommittedNotApplied extends Monitor
       implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {

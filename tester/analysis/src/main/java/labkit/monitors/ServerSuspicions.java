@@ -218,7 +218,7 @@ final class ServerSuspicions {
     public void onEvent(Event event) {
       if (event instanceof Event.Crashed(int id) && id >= 0) {
         ServerFacts server = facts.server(id);
-        boolean hasLed = server.leadership().term >= 0; // it may have unsent entries
+        boolean hasLed = server.leadership().term >= 0;
         RaftExchange snapshot = lastInstalled.remove(id);
         int savedIndex = server.savedSnapshotIndex();
         if (snapshot != null && savedIndex >= 0 && snapshot.lastIndex > savedIndex) {
@@ -249,15 +249,15 @@ final class ServerSuspicions {
       if (!rpc.isRequestVote() || rpc.lastIndex < 0) {
         return;
       }
-      StateAtCrash before = stateAtCrash.get(from.id);
-      if (before != null
-          && !before.hasLed
-          && before.leaderRpcCount == from.leaderRpcsReceived()
-          && rpc.lastIndex > before.maxLastIndex) {
+      StateAtCrash atCrash = stateAtCrash.get(from.id);
+      if (atCrash != null
+          && !atCrash.hasLed
+          && atCrash.leaderRpcCount == from.leaderRpcsReceived()
+          && rpc.lastIndex > atCrash.maxLastIndex) {
         reportSuspicion(
                 from,
                 ViolationKind.LOG_GREW_IN_RESTART,
-                Plurals.entries(before.maxLastIndex),
+                Plurals.entries(atCrash.maxLastIndex),
                 rpc.lastIndex)
             .because(
                 "no leader has sent it entries since the restart, so check whether it restores entries that it had deleted")
@@ -268,13 +268,13 @@ final class ServerSuspicions {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      StateAtCrash before = stateAtCrash.remove(server.id);
-      if (before != null
+      StateAtCrash atCrash = stateAtCrash.remove(server.id);
+      if (atCrash != null
           && server.lastApplied() == 0
-          && before.snapshotIndex > 0
-          && index <= before.snapshotIndex) {
+          && atCrash.snapshotIndex > 0
+          && index <= atCrash.snapshotIndex) {
         reportSuspicion(
-                server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshotIndex, index)
+                server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, atCrash.snapshotIndex, index)
             .harms(Harm.DATA_OVER_RESTART);
       }
     }
@@ -293,6 +293,7 @@ final class ServerSuspicions {
      */
     private static final long MAX_HANDLER_NANOS = 900_000_000;
 
+    /** Times are on a clock that discounts suspensions of the real machine. */
     private final SequencedMap<RaftExchange, Long> unansweredSince = new LinkedHashMap<>();
 
     @Override

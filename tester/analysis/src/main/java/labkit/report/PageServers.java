@@ -38,7 +38,7 @@ final class PageServers {
   private final Optional<CommandConflict> conflict; // two commands applied at the same index
   private final Map<Long, Restart> restarts; // by the number of their Started event
 
-  /** Servers whose start was evicted from the event log. Their lanes begin as running. */
+  /** Servers whose start was evicted from the event log, so their lanes do not begin as down. */
   private final Set<Integer> startEvicted;
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
@@ -137,20 +137,20 @@ final class PageServers {
     ServerState state = servers.stateOf(server);
     PageData.Server lane = Objects.requireNonNull(lanes.get(server));
     if (lane.roles().isEmpty()) {
-      ServerRole running = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
-      ServerRole first = startEvicted.contains(server) ? running : ServerRole.DOWN;
+      ServerRole ifUp = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
+      ServerRole first = startEvicted.contains(server) ? ifUp : ServerRole.DOWN;
       lane.roles().add(new Phase(0, first, 0, false));
     }
     Phase before = lane.roles().getLast();
     Phase now = new Phase(atMicros, state.role(), Math.max(0, state.term()), state.isCutOff());
-    boolean isNewRole = before.role() != now.role() || before.term() != now.term();
-    if (isNewRole || before.isCutOff() != now.isCutOff()) {
+    boolean isNewRoleOrTerm = before.role() != now.role() || before.term() != now.term();
+    if (isNewRoleOrTerm || before.isCutOff() != now.isCutOff()) {
       if (before.atMicros() == atMicros && lane.roles().size() > 1) {
         lane.roles().removeLast(); // a phase of zero length would be invisible
       }
       lane.roles().add(now);
       recordProgress(entry);
-      if (isNewRole && (state.isCandidate() || state.isLeader())) {
+      if (isNewRoleOrTerm && (state.isCandidate() || state.isLeader())) {
         marks.add(new Mark(atMicros, server, MarkKind.ELECTION, state.roleAndTerm()));
       }
     }

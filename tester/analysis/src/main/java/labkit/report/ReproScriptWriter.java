@@ -87,21 +87,21 @@ final class ReproScriptWriter {
       before.ifPresent(previous -> addElectionIfWon(entry, previous));
       translate(entry);
     }
-    List<String> all = new ArrayList<>();
+    List<String> script = new ArrayList<>();
     boolean isReplicated = names.groupCount() > 0 || serverCount(timeline) > 1;
     if (names.groupCount() > 0) {
-      all.add("groups " + names.groupCount());
+      script.add("groups " + names.groupCount());
     } else if (isReplicated) {
-      all.add("servers " + serverCount(timeline));
+      script.add("servers " + serverCount(timeline));
       if (usesServiceSnapshots()) {
-        all.add("maxraftstate " + MAX_RAFT_STATE);
+        script.add("maxraftstate " + MAX_RAFT_STATE);
       }
     }
-    all.addAll(lines.linesUntil(entries.isEmpty() ? 0 : entries.getLast().nanos()));
+    script.addAll(lines.linesUntil(entries.isEmpty() ? 0 : entries.getLast().nanos()));
     if (isReplicated) {
-      all.add("expect agreement");
+      script.add("expect agreement");
     }
-    return all;
+    return script;
   }
 
   /** Whether the solution's own service took snapshots, rather than the test's service. */
@@ -158,13 +158,13 @@ final class ReproScriptWriter {
     if (client.isEmpty()) {
       return;
     }
-    List<String> all = new ArrayList<>(lostMessages.dropLinesFor(called, client.get()));
-    all.addAll(clients.linesForCall(client.get(), called));
+    List<String> callLines = new ArrayList<>(lostMessages.dropLinesFor(called, client.get()));
+    callLines.addAll(clients.linesForCall(client.get(), called));
     // A client's back-to-back operations need no wait between them.
     boolean isBackToBack =
         entry.nanos() - lastReturnNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
     long nanos = isBackToBack ? lines.lastActionNanos(entry.nanos()) : entry.nanos();
-    all.forEach(line -> lines.add(nanos, line));
+    callLines.forEach(line -> lines.add(nanos, line));
   }
 
   private void addServerAction(RecordedEvent entry, int server, String action) {
@@ -183,14 +183,16 @@ final class ReproScriptWriter {
 
   /** The event omits stopped servers. They go on the first side, being unreachable anyway. */
   private void addPartition(RecordedEvent entry, Event.PartitionChanged partition) {
-    List<List<Integer>> all = new ArrayList<>(partition.sides().stream().skip(1).toList());
+    List<List<Integer>> sides = new ArrayList<>(partition.sides().stream().skip(1).toList());
     List<Integer> firstSide = new ArrayList<>(timeline.serversIn(partition.group()));
-    all.forEach(firstSide::removeAll);
-    all.addFirst(firstSide);
+    sides.forEach(firstSide::removeAll);
+    sides.addFirst(firstSide);
     String line =
-        all.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
+        sides.size() < 2 || names.server(firstSide.getFirst()).isEmpty()
             ? ""
-            : all.stream().map(names::servers).collect(Collectors.joining(" | ", "partition ", ""));
+            : sides.stream()
+                .map(names::servers)
+                .collect(Collectors.joining(" | ", "partition ", ""));
     if (!line.equals(partitionLines.getOrDefault(partition.group(), ""))) {
       lines.addPartition(entry.nanos(), line.isEmpty() ? "heal" : line);
     }

@@ -61,7 +61,7 @@ final class TraceEvents {
   /** Spaces out thread IDs, so that they are unique across processes. */
   private static final int THREADS_PER_PROCESS = 10_000;
 
-  /** Threads from this number up hold the operations that overlap others of the same client. */
+  /** An operation that overlaps another of its client's goes on a thread from this number up. */
   private static final int FIRST_SPARE_THREAD = 5000;
 
   private static final int BUFFER_BYTES = 1 << 16;
@@ -123,7 +123,7 @@ final class TraceEvents {
     String name = "S" + server.number();
     nameThread(track, name);
     List<Phase> roles = server.roles();
-    List<Progress> terms = new ArrayList<>(); // here, Progress.index holds a term
+    List<Progress> terms = new ArrayList<>(); // reuses Progress, with the term as its index
     for (int i = 0; i < roles.size(); i++) {
       Phase phase = roles.get(i);
       long untilMicros = i + 1 < roles.size() ? roles.get(i + 1).atMicros() : timeline.endMicros();
@@ -164,12 +164,12 @@ final class TraceEvents {
     long answeredMicros = rpc.answered().get().micros();
     // Handlers are asynchronous slices, because several can run at once.
     String name = rpc.request().describe();
-    String handlers = "S" + server.thread + " handlers";
+    String category = "S" + server.thread + " handlers";
     beginEvent("b", name, server, rpc.delivered().get().micros());
     endWithArgument(
-        addId(handlers, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
+        addId(category, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
     beginEvent("e", name, server, answeredMicros);
-    addId(handlers, rpc.number()).endObject();
+    addId(category, rpc.number()).endObject();
     if (rpc.arrived().isPresent()) {
       Track caller = Track.of(rpc.sent().from());
       long arrivedMicros = rpc.arrived().get().micros();

@@ -24,10 +24,11 @@ public final class PreVoteDetector {
       return request.isRequestVote();
     }
     if (preVoteFlags.isEmpty()) {
-      String before =
+      String firstFlags =
           firstRequestFlags.putIfAbsent(
               new Campaign(server, request.term), request.unrecognizedFlags);
-      preVoteFlags = before == null || before.equals(request.unrecognizedFlags) ? "" : before;
+      preVoteFlags =
+          firstFlags == null || firstFlags.equals(request.unrecognizedFlags) ? "" : firstFlags;
       return !preVoteFlags.isEmpty();
     }
     return !request.unrecognizedFlags.equals(preVoteFlags);

@@ -31,6 +31,7 @@ final class FieldTypes {
     return Optional.empty();
   }
 
+  /** Whether the field is an explicit JSON null, rather than missing or set. */
   static boolean isNull(Gson gson, String text, String field) {
     JsonElement value = parseOrEmpty(gson, text).get(field);
     return value != null && value.isJsonNull();

@@ -10,9 +10,9 @@ import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains that a version existed before any Put could have created it. The evidence is the
- * operation whose reply proves that the version existed. A stamp is the sequence number of a call
- * or return.
+ * Explains that a version of a key existed before any Put could have created it. The evidence is
+ * the operation whose reply proves that the version existed, and {@code version.seenBy} is a Get
+ * that returned it, if any did. A stamp is the sequence number of a call or return.
  */
 record MissingCreatorProof(Version version, VersionFacts facts) {
 
@@ -21,7 +21,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
 
   /** The proof when the first Put that could have created the version was called too late. */
   Proof calledTooLate(KeyOperation earliestEvidence, KeyOperation latePut) {
-    KeyOperation reader = version.seenBy; // a Get that returned this version
+    KeyOperation reader = version.seenBy;
     KeyOperation evidence =
         reader != null && reader.returnStamp() < latePut.callStamp() ? reader : earliestEvidence;
     Suspicion suspicion =
@@ -64,7 +64,7 @@ record MissingCreatorProof(Version version, VersionFacts facts) {
     return proof.appendOperations();
   }
 
-  /** Looks for a rejected Put that may have created the version anyway. */
+  /** If the evidence succeeded, looks for a rejected Put that may have created the version. */
   private Optional<Suspicion> suspectOtherRejectedPut(KeyOperation evidence) {
     String hint = "a Put that would have created it returned ";
     return putsRequiringPreviousVersion(facts.operations())

@@ -39,7 +39,7 @@ public final class CompilerErrors {
   }
 
   private static Optional<String> namedPackage(MatchResult error) {
-    return find(PACKAGE, error.group(2));
+    return firstGroup(PACKAGE, error.group(2));
   }
 
   private static String folderOf(MatchResult error) {
@@ -56,7 +56,7 @@ public final class CompilerErrors {
     Set<String> missing = new TreeSet<>();
     Matcher error = ERROR.matcher(messages);
     while (error.find()) {
-      Matcher type = TYPE.matcher(find(SYMBOL, error.group(2)).orElse(""));
+      Matcher type = TYPE.matcher(firstGroup(SYMBOL, error.group(2)).orElse(""));
       if (type.matches()) {
         packageOfMissingClass
             .apply(error)
@@ -71,11 +71,11 @@ public final class CompilerErrors {
   private static String firstError(String messages) {
     Matcher error = ERROR.matcher(messages);
     return error.find()
-        ? error.group(1) + find(SYMBOL, error.group(2)).map(": "::concat).orElse("")
+        ? error.group(1) + firstGroup(SYMBOL, error.group(2)).map(": "::concat).orElse("")
         : messages.lines().findFirst().orElse("the compiler gave no reason");
   }
 
-  private static Optional<String> find(Pattern pattern, String text) {
+  private static Optional<String> firstGroup(Pattern pattern, String text) {
     Matcher found = pattern.matcher(text);
     return found.find() ? Optional.of(found.group(1).strip()) : Optional.empty();
   }

@@ -22,12 +22,12 @@ final class Differences {
   private Differences() {}
 
   static List<String> between(Path one, Path other) throws IOException {
-    Map<String, SubmissionResult> before = byId(one);
-    Map<String, SubmissionResult> after = byId(other);
+    Map<String, SubmissionResult> firstById = byId(one);
+    Map<String, SubmissionResult> secondById = byId(other);
     List<String> lines = new ArrayList<>();
-    for (String id : unionOfKeys(before, after)) {
-      SubmissionResult first = before.get(id);
-      SubmissionResult second = after.get(id);
+    for (String id : unionOfKeys(firstById, secondById)) {
+      SubmissionResult first = firstById.get(id);
+      SubmissionResult second = secondById.get(id);
       if (first == null || second == null) {
         lines.add(id + ": graded only in " + (first == null ? other : one));
       } else {
@@ -73,17 +73,17 @@ final class Differences {
   }
 
   private static Map<String, String> summaryFields(SubmissionResult result) {
-    Map<String, String> facts = new LinkedHashMap<>();
-    facts.put("files", result.submissionHash());
-    facts.put("kit", result.kitHash());
-    facts.put("plan", result.plan().label());
-    facts.put("key", result.keyHash()); // identifies the secret from which the seeds are derived
-    facts.put("isolation", result.isolation().toString());
-    facts.put("status", result.status().name());
-    facts.put(
+    Map<String, String> fields = new LinkedHashMap<>();
+    fields.put("files", result.submissionHash());
+    fields.put("kit", result.kitHash());
+    fields.put("plan", result.plan().label());
+    fields.put("key", result.keyHash()); // identifies the secret from which the seeds are derived
+    fields.put("isolation", result.isolation().toString());
+    fields.put("status", result.status().name());
+    fields.put(
         "points", result.points().isPresent() ? "" + result.points().getAsDouble() : "no grade");
-    result.tests().forEach(test -> facts.put(test.name(), test.passed() + " of " + test.seeds()));
-    return facts;
+    result.tests().forEach(test -> fields.put(test.name(), test.passed() + " of " + test.seeds()));
+    return fields;
   }
 
   private static Map<String, String> failures(SubmissionResult result) {

@@ -21,7 +21,7 @@ public record RunResultConverter(
 
   private static final int MAX_TEXT_LENGTH = 400;
 
-  /** Labs in which every operation that a test counts is a clerk's request to a server. */
+  /** Labs in which every operation that a test counts is a request by a clerk (client). */
   private static final Set<String> CLERK_LABS =
       Set.of("kvsrv1", "lock1", "torture2", "kvraft1", "shardkv");
 
@@ -34,7 +34,7 @@ public record RunResultConverter(
                   result, Outcome.FAILED, "NOTHING_HAPPENED", tooFewRpcsMessage(result), cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
-      case WORKER_EXITED -> failed(result, Outcome.CRASHED, cpu); // the worker exited or died
+      case WORKER_EXITED -> failed(result, Outcome.CRASHED, cpu);
     };
   }
 
@@ -49,7 +49,7 @@ public record RunResultConverter(
         : completedRun(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
-  /** The outcome of a run whose worker died or was killed before replying. */
+  /** For a worker that died or was killed before it could report. */
   CompletedRun convertDeadWorker(Failure failure, Duration cpu) {
     return failed(TaskResult.workerExited(0, failure), Outcome.CRASHED, cpu);
   }

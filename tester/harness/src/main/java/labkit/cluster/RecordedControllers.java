@@ -5,11 +5,7 @@ import labkit.events.OperationText;
 import shardkv.ShardConfig;
 import shardkv.ShardController;
 
-/**
- * Records the calls of a test's shard controllers, so that reports can show which is blocked.
- *
- * <p>Threading: thread-safe.
- */
+/** Records the calls of shard controllers, so reports can show which is blocked. Thread-safe. */
 public final class RecordedControllers {
 
   /** Avoids the IDs of the clerks' operations, which start at 0. */

@@ -35,7 +35,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     result.complete(Optional.empty());
   }
 
-  /** Returns a call's own exception, whose stack has the student's frames. Rethrows Errors. */
+  /** Returns the call's own exception, with the student's frames. Throws it if it is an Error. */
   static RuntimeException unwrap(Exception wrapper) {
     return switch (wrapper.getCause()) {
       case RuntimeException e -> e;

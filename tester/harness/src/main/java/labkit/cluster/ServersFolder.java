@@ -101,7 +101,7 @@ public final class ServersFolder implements SharedFolder {
     partialWriters.remove(name, writer);
   }
 
-  /** A name made from the PID looks unique, but servers normally run in the same process. */
+  /** A hint if the name contains the PID, which looks unique but which servers normally share. */
   private static String processIdHint(String name) {
     if (Simulation.isRunning()) {
       return "";

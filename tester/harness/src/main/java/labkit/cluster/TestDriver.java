@@ -41,6 +41,7 @@ final class TestDriver {
     return isSimulated ? Simulation.nanosSinceStart() : System.nanoTime() - startNanos;
   }
 
+  /** In a simulation, ignores {@code seed} and draws from the run's own seed. */
   Random random(long seed) {
     return isSimulated ? Simulation.perThreadRandom() : new Random(seed);
   }
@@ -156,7 +157,7 @@ final class TestDriver {
     return test.verdict.await(test.settings().limit(), () -> timeoutFailure(bodyThread));
   }
 
-  /** Reports what the test was waiting for, followed by where all its threads are. */
+  /** A failure that says what the test was waiting for, and where all its threads are. */
   private Throwable timeoutFailure(Thread bodyThread) {
     StackTraceElement[] frames = bodyThread.getStackTrace();
     beginFailureOutput();

@@ -71,12 +71,12 @@ final class NodeSideConnection extends Connection implements Node {
     if (method.getDeclaringClass() == Servers.class) {
       String key = objectId + " " + arguments[0];
       // Not computeIfAbsent, which would hold a lock during the remote call.
-      ClientEnd known = endpointCache.get(key);
-      if (known == null) {
-        known = (ClientEnd) Objects.requireNonNull(call(objectId, method, arguments));
-        endpointCache.put(key, known);
+      ClientEnd endpoint = endpointCache.get(key);
+      if (endpoint == null) {
+        endpoint = (ClientEnd) Objects.requireNonNull(call(objectId, method, arguments));
+        endpointCache.put(key, endpoint);
       }
-      return known;
+      return endpoint;
     }
     if (method.getDeclaringClass() != Transport.class) {
       return call(objectId, method, arguments);
@@ -93,7 +93,7 @@ final class NodeSideConnection extends Connection implements Node {
     }
   }
 
-  /** Needs no action, because the test receives the exception as the call's reply. */
+  /** Does nothing, because the test receives the exception as the reply to its call. */
   @Override
   protected void onBadFrame(BadFrameException error) {}
 
@@ -109,8 +109,8 @@ final class NodeSideConnection extends Connection implements Node {
     name = program.name();
     Probe.install(new ProbeProxy(reports, program.topics(), program.reportsApplied()));
     try {
-      for (String type : program.initialized()) {
-        Class.forName(type);
+      for (String className : program.initialized()) {
+        Class.forName(className);
       }
       Class<?> factory = Class.forName(program.factory());
       return export(

@@ -33,7 +33,7 @@ final class PlainHarness implements Harness {
       try {
         failure = result.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       } catch (TimeoutException _) {
-        failure = Optional.of(timeout(thread, limit));
+        failure = Optional.of(timeoutFailure(thread, limit));
       }
       List<String> races =
           Simulation.races().stream()
@@ -41,7 +41,7 @@ final class PlainHarness implements Harness {
               .flatMap(race -> race.lines().stream())
               .toList();
       if (!races.isEmpty()) { // report races first: they probably caused any other failure
-        Throwable report = failure(races, new StackTraceElement[0]);
+        Throwable report = assertionError(races, new StackTraceElement[0]);
         failure.ifPresent(report::addSuppressed);
         throw report;
       }
@@ -60,7 +60,7 @@ final class PlainHarness implements Harness {
     }
   }
 
-  private static Throwable timeout(Thread test, Duration limit) {
+  private static Throwable timeoutFailure(Thread testThread, Duration limit) {
     String cause = Simulation.noProgressCause().map(why -> "; " + why.summary().text()).orElse("");
     String title = "the test did not finish in " + limit.toSeconds() + " s of virtual time";
     List<String> lines = new ArrayList<>(List.of(title + " (limitSeconds)" + cause));
@@ -71,14 +71,14 @@ final class PlainHarness implements Harness {
                 .stream())
         .limit(MAX_THREADS_SHOWN)
         .forEach(lines::add);
-    return failure(lines, test.getStackTrace());
+    return assertionError(lines, testThread.getStackTrace());
   }
 
   private static String nameOf(Thread thread) {
     return thread.getName().isEmpty() ? "an unnamed thread" : thread.getName();
   }
 
-  private static Throwable failure(List<String> lines, StackTraceElement[] stack) {
+  private static Throwable assertionError(List<String> lines, StackTraceElement[] stack) {
     AssertionError failure = new AssertionError(String.join("\n", lines));
     failure.setStackTrace(stack);
     return failure;

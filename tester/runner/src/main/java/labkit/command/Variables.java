@@ -36,8 +36,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
   /** LIBS is meant for the kit only if it names jars; C toolchains use it for linker flags. */
   private static final Pattern JARS = Pattern.compile("(?s:.*)\\.jar");
 
-  /** Common variables of other programs, which are allowed on the command line. */
-  private static final Pattern FOREIGN_NAMES =
+  /** Allowed on the command line, although the kit does not know them. */
+  private static final Pattern OTHER_PROGRAMS_NAMES =
       Pattern.compile(
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
@@ -110,7 +110,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
   }
 
   private static void requireKnown(String name) {
-    if (!knownNames().contains(name) && !FOREIGN_NAMES.matcher(name).matches()) {
+    if (!knownNames().contains(name) && !OTHER_PROGRAMS_NAMES.matcher(name).matches()) {
       String similar = closestName(name).map(other -> "; did you mean " + other + "?").orElse("");
       throw new UsageException(
           "Unknown variable " + name + " (see docs/command-line.md)" + similar);

@@ -116,7 +116,7 @@ final class PerRunReport extends Reporter {
     runEnded(run, result, /* isInconclusive= */ false);
   }
 
-  /** An inconclusive failure, on an overloaded machine, counts but is not blamed on the code. */
+  /** A failure on an overloaded machine is inconclusive: it counts, but the code is not blamed. */
   synchronized void runEnded(Run run, TaskResult result, boolean isInconclusive) {
     if (xml != null) {
       xml.setResult(run.test(), isInconclusive ? withOverloadNote(result) : result);

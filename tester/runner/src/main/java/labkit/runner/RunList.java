@@ -31,7 +31,7 @@ record RunList(List<SeededTest> tests, int repetitions) {
     return new RunList(tests, flags.count);
   }
 
-  /** Computes the run at an index, because there may be more runs than fit in memory. */
+  /** Computed on demand, because there may be more runs than fit in memory. */
   Run get(long index) {
     long repetition = index / runsPerRepetition();
     long offset = index % runsPerRepetition();

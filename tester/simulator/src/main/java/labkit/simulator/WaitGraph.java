@@ -103,9 +103,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         details);
   }
 
-  /**
-   * Groups the waits by the thread being waited for, leaving out waits for a reply or for oneself.
-   */
+  /** Groups the waits by the awaited thread, leaving out waits for a reply or for oneself. */
   public Map<T, List<Wait<T>>> waitsByHolder() {
     Map<T, List<Wait<T>>> byHolder = new LinkedHashMap<>();
     for (Wait<T> wait : waits.values()) {

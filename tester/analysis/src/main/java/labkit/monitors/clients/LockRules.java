@@ -25,7 +25,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   /** A client that cannot acquire a free lock in this time probably never will. */
   private static final long ACQUIRE_TIMEOUT_NANOS = 2_000_000_000;
 
-  /** A client's current or most recent call to acquire() or release(). */
+  /** A client, with the state of its current or most recent call to acquire() or release(). */
   static final class Client {
     private final long firstCallEventNumber;
 
@@ -41,7 +41,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     private long readNanos;
 
     /** The client whose write this client read just before its last Put, or NOBODY. */
-    private int writerSeen = NOBODY;
+    private int seenWriterId = NOBODY;
 
     /** The last Put in the client's most recent release(); it outlasts that call. */
     @Nullable Put releasePut;
@@ -209,7 +209,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       return acquiredAfterFailedPut(last, clientId, "; client %d holds the lock".formatted(other));
     }
     ViolationKind kind =
-        client.writerSeen == other
+        client.seenWriterId == other
             ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
             : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
     return Evidence.of(kind, clientId, other).because("its %s was executed", last.text);
@@ -228,14 +228,14 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             client.isAcquiring,
             client.calledNanos,
             facts.nowNanos());
-    Write before = lastWriteByKey.put(put.key(), write);
-    client.writerSeen =
-        before != null && client.readNanos > before.executedNanos ? before.client : NOBODY;
+    Write previous = lastWriteByKey.put(put.key(), write);
+    client.seenWriterId =
+        previous != null && client.readNanos > previous.executedNanos ? previous.client : NOBODY;
     boolean overwritesHolder =
-        before != null
-            && before.client != clientId
-            && before.lock.equals(client.lock)
-            && Objects.equals(holderByLock.get(client.lock), before.client);
+        previous != null
+            && previous.client != clientId
+            && previous.lock.equals(client.lock)
+            && Objects.equals(holderByLock.get(client.lock), previous.client);
     if (overwritesHolder && !client.isAcquiring) {
       foreignReleaseByLock.put(
           client.lock, new ForeignRelease(clientId, put.describe(), facts.nowNanos()));
@@ -248,9 +248,11 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && !client.isStarvationReported
             && !holderByLock.containsKey(client.lock)
             && facts.nowNanos() - client.calledNanos > ACQUIRE_TIMEOUT_NANOS;
-    Write last = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
+    Write lastWrite = isStarved ? lastWriteByKey.get(client.lastReadKey) : null;
     Evidence cause =
-        last == null ? null : LockStarvation.explain(clientId, client, last, client(last.client));
+        lastWrite == null
+            ? null
+            : LockStarvation.explain(clientId, client, lastWrite, client(lastWrite.client));
     if (cause != null) {
       client.isStarvationReported = true;
       long sinceNanos = client.calledNanos;

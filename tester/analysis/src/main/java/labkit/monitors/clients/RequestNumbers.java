@@ -33,23 +33,22 @@ public final class RequestNumbers extends Monitor
 
   private record Request(String content, String ids) {}
 
-  /** This map and the next three are keyed by client. */
-  private final Map<Integer, Request> lastRequests = new HashMap<>();
+  private final Map<Integer, Request> lastRequestByClient = new HashMap<>();
 
   /** The error code, possibly OK, in the first reply to the client's latest request. */
-  private final Map<Integer, String> firstReplyCodes = new HashMap<>();
+  private final Map<Integer, String> firstCodeByClient = new HashMap<>();
 
-  private final Map<Integer, Evidence> changedReplies = new HashMap<>();
-  private final Map<Integer, String> idsInFirstRequest = new HashMap<>();
+  private final Map<Integer, Evidence> changedReplyByClient = new HashMap<>();
+  private final Map<Integer, String> firstIdsByClient = new HashMap<>();
   private boolean isDuplicateReported;
 
   public boolean usesRequestIds(int client) {
-    return lastRequests.containsKey(client);
+    return lastRequestByClient.containsKey(client);
   }
 
   /** The evidence that a retry of the client's last request got a different reply, if it did. */
   public Optional<Evidence> changedReply(int client) {
-    return Optional.ofNullable(changedReplies.get(client));
+    return Optional.ofNullable(changedReplyByClient.get(client));
   }
 
   @Override
@@ -74,23 +73,23 @@ public final class RequestNumbers extends Monitor
     }
     int client = request.client;
     Request current = new Request(request.sent.request().text(), ids);
-    if (!current.equals(lastRequests.put(client, current))) {
-      firstReplyCodes.remove(client);
-      changedReplies.remove(client);
+    if (!current.equals(lastRequestByClient.put(client, current))) {
+      firstCodeByClient.remove(client);
+      changedReplyByClient.remove(client);
     }
-    if (idsInFirstRequest.putIfAbsent(client, ids) == null && !isDuplicateReported) {
+    if (firstIdsByClient.putIfAbsent(client, ids) == null && !isDuplicateReported) {
       checkUniqueIds();
     }
   }
 
   /** Reports two clients with the same IDs, provided that most clients' IDs differ. */
   private void checkUniqueIds() {
-    if (idsInFirstRequest.size() < MIN_CLIENTS_TO_COMPARE
-        || 2 * new HashSet<>(idsInFirstRequest.values()).size() <= idsInFirstRequest.size()) {
+    if (firstIdsByClient.size() < MIN_CLIENTS_TO_COMPARE
+        || 2 * new HashSet<>(firstIdsByClient.values()).size() <= firstIdsByClient.size()) {
       return;
     }
     Map<String, Integer> clientByIds = new HashMap<>();
-    idsInFirstRequest.forEach((client, ids) -> {
+    firstIdsByClient.forEach((client, ids) -> {
       Integer other = clientByIds.putIfAbsent(ids, client);
       if (other != null && !isDuplicateReported) {
         isDuplicateReported = true;
@@ -102,24 +101,24 @@ public final class RequestNumbers extends Monitor
   }
 
   private void checkReply(ClientExchange request) {
-    Request awaited = lastRequests.get(request.client);
+    Request latest = lastRequestByClient.get(request.client);
     String code = request.replyCode();
-    if (awaited == null
+    if (latest == null
         || code.isEmpty()
         || request.isWrongLeader()
-        || !awaited.content.equals(request.sent.request().text())) {
+        || !latest.content.equals(request.sent.request().text())) {
       return;
     }
-    String firstCode = firstReplyCodes.putIfAbsent(request.client, code);
+    String firstCode = firstCodeByClient.putIfAbsent(request.client, code);
     if (firstCode != null && !firstCode.equals(code)) {
       ServerFacts server = facts.server(request.server);
       Evidence evidence =
           reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, firstCode)
               .because(
                   "client %d sent the same request {%s} more than once",
-                  request.client, awaited.ids)
+                  request.client, latest.ids)
               .harms(Harm.DATA);
-      changedReplies.put(request.client, evidence);
+      changedReplyByClient.put(request.client, evidence);
     }
   }
 }

@@ -18,9 +18,7 @@ final class ShardMoveChecks {
 
   private ShardMoveChecks() {}
 
-  /**
-   * A configuration assigns a shard to only one group, and the data must come from its last owner.
-   */
+  /** A configuration gives a shard to one group, and the data must come from its last owner. */
   static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     return shard
@@ -35,9 +33,7 @@ final class ShardMoveChecks {
         .or(() -> checkSingleAssignment(shard, install));
   }
 
-  /**
-   * A controller must fetch a shard from its owner, which the last freeze or install determines.
-   */
+  /** If the last move was an install, a controller must fetch the shard from that group. */
   static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep lastMove) {
     if (lastMove.kind() != ShardStep.Kind.INSTALL) {
       return Optional.empty();

@@ -8,8 +8,8 @@ import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one invariant while a test runs. A monitor implements the {@link Listener}s that it needs,
- * reads the {@link ClusterFacts} that all monitors share, and keeps any other state to itself.
+ * Watches a running test for a violated invariant or suspicious behavior. A monitor implements the
+ * {@link Listener}s that it needs, and reads the {@link ClusterFacts} that all monitors share.
  *
  * <p>Each report has a one-line headline, made by filling in the format string of its {@link
  * ViolationKind} with {@code headlineArgs}. A server, if given, fills the first placeholder.

@@ -40,7 +40,7 @@ public final class OpenCalls {
       case Event.Exited(int server) -> callsByServer.remove(server);
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           callsByServer.merge(
-              sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
+              sent.from().number(), NONE.plus(sent), (calls, _) -> calls.plus(sent));
       case Event.Arrived(long rpc, Caller caller) -> update(caller, calls -> calls.without(rpc));
       case Event.Lost lost when hasLongDelays && lost.reason() == Event.Loss.UNREACHABLE ->
           update(lost.caller(), Calls::withoutUnreachable);
@@ -57,7 +57,7 @@ public final class OpenCalls {
 
   /** The peer of the server's latest RPC, if that alone is outstanding, or {@link #NOBODY}. */
   public int onlyAwaitedPeer(int server) {
-    Calls known = callsByServer.getOrDefault(server, NONE);
-    return known.isLastAlone ? known.lastPeer : NOBODY;
+    Calls calls = callsByServer.getOrDefault(server, NONE);
+    return calls.isLastAlone ? calls.lastPeer : NOBODY;
   }
 }

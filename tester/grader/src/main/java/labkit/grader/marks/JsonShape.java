@@ -32,7 +32,7 @@ final class JsonShape {
   private static final int MAX_EXCERPT_LENGTH = 40;
   private static final int MAX_MAP_KEY_LENGTH = 80;
 
-  /** Cached, because every journal line is checked. */
+  /** Cached, because every line of the grader's journal of runs is checked. */
   private static final ClassValue<List<RecordComponent>> COMPONENTS =
       new ClassValue<>() {
         @Override
@@ -147,7 +147,7 @@ final class JsonShape {
         && Double.isFinite(primitive.getAsDouble());
   }
 
-  /** Requires a nonnegative {@code min}. */
+  /** {@code min} must not be negative, because -1 stands for a value that is not a number. */
   static boolean isIntegerInRange(JsonElement json, long min, long max) {
     try {
       long value = isNumber(json) ? new BigDecimal(json.getAsString()).longValueExact() : -1;
@@ -159,7 +159,7 @@ final class JsonShape {
 
   private static Set<String> jsonNames(Class<?> enumType) {
     return Arrays.stream(enumType.getEnumConstants())
-        .map(choice -> GSON.toJsonTree(choice).getAsString())
+        .map(constant -> GSON.toJsonTree(constant).getAsString())
         .collect(Collectors.toCollection(TreeSet::new));
   }
 }

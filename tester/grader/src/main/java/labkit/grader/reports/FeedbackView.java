@@ -90,7 +90,7 @@ public final class FeedbackView {
       String explanation,
       boolean surprising) {}
 
-  /** Empty if the submission's tests did not all run. */
+  /** Empty unless the submission was tested to the end. */
   public List<PartScore> parts() {
     boolean hasFinishedRuns = result.status() == Status.GRADED || result.status() == Status.REVIEW;
     return hasFinishedRuns ? result.parts().stream().map(this::partScore).toList() : List.of();
@@ -139,7 +139,7 @@ public final class FeedbackView {
    * @param part the earliest part in which the bug shows
    * @param violation the first invariant violation; empty if none was detected
    * @param suspected whether the violation is only suspicious, rather than certainly a bug
-   * @param runs how many runs failed because of it
+   * @param runs how many runs failed because of the bug
    * @param replay the command that reproduces the failure; empty if it is known only for a secret
    *     seed
    */

@@ -126,7 +126,7 @@ public final class SubmissionPreparation {
     VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
     job.notes.addAll(verified.notes());
     List<String> problems =
-        verified.refusals().isEmpty() ? instrumentTasks(classes) : verified.refusals();
+        verified.refusals().isEmpty() ? instrumentExecutorTasks(classes) : verified.refusals();
     return problems.isEmpty()
         ? rejectIfAny(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
         : rejectIfAny(job, Status.REFUSED, truncated(problems));
@@ -179,10 +179,10 @@ public final class SubmissionPreparation {
   }
 
   /**
-   * Instruments executor tasks so that their exceptions reach the tester. Returns an error if a
-   * method is too large for the added calls.
+   * Makes the tasks' exceptions reach the test. Returns an error if a class cannot be rewritten, as
+   * when a method is too large for the added calls.
    */
-  private static List<String> instrumentTasks(Path classes) throws IOException {
+  private static List<String> instrumentExecutorTasks(Path classes) throws IOException {
     try {
       TaskInstrumenter.instrumentFolder(classes, List.of());
       return List.of();

@@ -91,7 +91,6 @@ public final class CrashPoints {
     }
   }
 
-  /** A wait for one occurrence of a moment. */
   public final class Watch {
 
     private final Set<Integer> servers;

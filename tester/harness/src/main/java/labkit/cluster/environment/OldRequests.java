@@ -20,7 +20,7 @@ import java.util.TreeSet;
  */
 public final class OldRequests {
 
-  /** Limits each list. The oldest requests are evicted, as servers reject their terms anyway. */
+  /** Limits each list. Old requests are evicted, as servers reject their terms anyway. */
   private static final int CAPACITY = 300;
 
   /** A request, with the name of the network endpoint from which it was sent. */

@@ -10,9 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * A test's separate server and client processes, which can be asked which code their threads are
- * running.
- *
- * <p>Threading: any thread.
+ * running. Thread-safe.
  */
 public final class OtherProcesses {
 

@@ -12,7 +12,7 @@ import java.util.List;
  */
 public final class StallWatch implements AutoCloseable {
 
-  /** Shorter stalls of the machine cannot cause a failure, because election timeouts are longer. */
+  /** Shorter stalls of the machine rarely matter, because election timeouts are longer. */
   private static final int LONG_STALL_MS = 100;
 
   /** Shorter stalls of virtual threads are normal while code is loaded and compiled. */
@@ -68,7 +68,7 @@ public final class StallWatch implements AutoCloseable {
       return Math.max(longestNanos, System.nanoTime() - asleepSince - SLEEP_TIME.toNanos());
     }
 
-    private synchronized void wakeUp() {
+    private synchronized void recordWakeUp() {
       longestNanos = longestStallNanos();
       asleepSince = System.nanoTime();
     }
@@ -77,7 +77,7 @@ public final class StallWatch implements AutoCloseable {
       try {
         while (true) {
           Thread.sleep(SLEEP_TIME);
-          wakeUp();
+          recordWakeUp();
         }
       } catch (InterruptedException _) {
         // The test is over.

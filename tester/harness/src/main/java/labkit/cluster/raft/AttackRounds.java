@@ -47,8 +47,9 @@ public class AttackRounds extends ClusterActions {
   }
 
   /**
-   * Splits the others into halves that reach only this server, so that its vote decides the
-   * election. In most rounds, the server crashes and restarts meanwhile, and may vote again.
+   * Splits the other servers into halves that cannot reach each other, but can both reach this
+   * server, so that its vote decides the election. In most rounds, the server crashes and restarts
+   * meanwhile, and may vote again.
    */
   final void attackVote(int server) throws InterruptedException {
     int leader = awaitLeader();
@@ -63,7 +64,7 @@ public class AttackRounds extends ClusterActions {
     List<Integer> rest = others.subList(half, others.size());
     restart(leader);
     connectHalvesThrough(server, firstHalf, rest);
-    holdReplies(others, server, Duration.ofMillis(1)); // its reply survives the crash
+    holdReplies(others, server, Duration.ofMillis(1)); // so its vote survives a crash
     if (!onceIn(3)) {
       if (!awaitCrashPoint(server, ELECTION_TIME, servers()::crash)) {
         servers().crash(server);
@@ -81,8 +82,8 @@ public class AttackRounds extends ClusterActions {
   }
 
   /**
-   * A bare majority (the leader, this server and the {@code holders}) stores new entries, and then
-   * they all crash. Only this server restarts, so the entries survive only if it persisted them.
+   * A bare majority, including the leader and this server, stores new entries, and then all its
+   * members crash. Only this server restarts, so the entries survive only if it persisted them.
    */
   final void attackAcknowledgment(int server) throws InterruptedException {
     int leader = awaitLeaderOtherThan(server);
@@ -133,7 +134,7 @@ public class AttackRounds extends ClusterActions {
   }
 
   private void redeliverOldRequests(int server) throws InterruptedException {
-    pauseUpTo(150);
+    pauseUpTo(/* ms= */ 150);
     for (int remaining = between(0, 4); remaining > 0; remaining--) {
       servers().bringOldRequest(server);
       pauseUpTo(2);

@@ -33,7 +33,7 @@ final class HeldMessages {
     heldCopies.add(request);
   }
 
-  /** Describes the first request whose reply is to be held, if its server has yet to reply. */
+  /** Describes the first request passed to {@link #holdReply} that its server has not answered. */
   Optional<String> describeMissingReply() {
     return withHeldReply.stream()
         .filter(request -> !cluster.network().isReplyHeld(request.rpc()))

@@ -44,7 +44,7 @@ import rsm.SubmitResult;
  */
 final class RemoteNode extends Connection implements ProcessControl {
 
-  /** Each pending call holds a thread, but RPCs to cut-off peers pile up by the hundreds. */
+  /** Limited since each call holds a thread, but high since RPCs to cut-off peers pile up. */
   private static final int MAX_INCOMING_CALLS = 5_000;
 
   private static final int DRAIN_TIMEOUT_MS = 2_000;
@@ -158,12 +158,12 @@ final class RemoteNode extends Connection implements ProcessControl {
     if (isKill(method)) {
       return callKill(objectId, method);
     }
-    int submitCount = method.getReturnType() == SubmitResult.class ? 1 : 0; // 1 for submit()
-    pendingSubmits.addAndGet(submitCount);
+    int oneIfSubmit = method.getReturnType() == SubmitResult.class ? 1 : 0;
+    pendingSubmits.addAndGet(oneIfSubmit);
     try {
       return callOrFallBack(objectId, method, arguments);
     } finally {
-      pendingSubmits.addAndGet(-submitCount);
+      pendingSubmits.addAndGet(-oneIfSubmit);
     }
   }
 
@@ -195,7 +195,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
-      // whyNoHandler() returns the String, and handle() null. handlerTypes(), a map, throws below.
+      // The String is for whyNoHandler(), and null for handle(). handlerTypes() throws below.
       return type == String.class ? "its process has exited" : null;
     }
     if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
@@ -208,8 +208,8 @@ final class RemoteNode extends Connection implements ProcessControl {
   private @Nullable Object callKill(int objectId, Method kill) throws InterruptedException {
     reports.expectExit();
     Object answer = callOrFallBack(objectId, kill);
-    long begin = System.nanoTime(); // hasRunFor() stretches the limit on an overloaded machine
-    while (pendingSubmits.get() > 0 && !hasRunFor(SUBMIT_RETURN_LIMIT, begin)) {
+    long killedNanos = System.nanoTime(); // hasRunFor() extends the limit on an overloaded machine
+    while (pendingSubmits.get() > 0 && !hasRunFor(SUBMIT_RETURN_LIMIT, killedNanos)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
     int stillBlocked = pendingSubmits.get();

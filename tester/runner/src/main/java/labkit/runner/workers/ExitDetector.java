@@ -7,7 +7,7 @@ import java.util.logging.Level;
 import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
-/** Reports {@code System.exit} and signals before they end the process. Misses Runtime.halt. */
+/** Reports {@code System.exit} and signals, but not Runtime.halt, before they end the process. */
 public final class ExitDetector extends Handler {
 
   /** Called on the exiting thread. The process ends when the method returns. */

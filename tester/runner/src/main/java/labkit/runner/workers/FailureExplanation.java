@@ -25,7 +25,6 @@ record FailureExplanation(
     long seed,
     String only) {
 
-  /** What minimization found. */
   enum Kind {
     /** The failure happens with no fault or delay injected. */
     NOTHING_INJECTED,

@@ -149,7 +149,7 @@ public record WorkerSetup(
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
 
-  /** For the browser playground, which draws each run and injects only scripted faults. */
+  /** For the browser playground, which displays each run and injects only scripted faults. */
   public WorkerSetup forPlayground(Path timelineFile, Duration hangTimeout) {
     return new WorkerSetup(
         testClass,

@@ -92,7 +92,7 @@ public abstract class HookHandler {
     return false;
   }
 
-  /** The virtual thread that runs in place of a platform thread; null if there is none. */
+  /** Null if the thread has no twin. */
   public @Nullable Thread twinOf(Thread platform) {
     return null;
   }

@@ -48,7 +48,7 @@ final class FieldInstrumenter {
   }
 
   void emit() {
-    if (isWrite(field) && shouldNameValue()) {
+    if (isWrite(field) && shouldNameStoredObject()) {
       HookEmitter.call(code.dup(), "nameAfterField", qualifiedName());
     }
     OptionalInt flags = classes.flagsIfTracked(field);
@@ -70,8 +70,8 @@ final class FieldInstrumenter {
     return field.owner().asSymbol().displayName().replace('$', '.') + "." + field.name();
   }
 
-  /** Whether to name the stored object after this field, so that reports can refer to it. */
-  private boolean shouldNameValue() {
+  /** Whether reports should refer to the stored object by the name of this field. */
+  private boolean shouldNameStoredObject() {
     String type = field.type().stringValue();
     return (type.startsWith("[")
             || type.startsWith("Ljava/util/")

@@ -124,9 +124,7 @@ final class UserMethodInstrumenter implements CodeTransform {
             || type.model().superclass().filter(other::equals).isPresent());
   }
 
-  /**
-   * The bridge method's body for a reference such as {@code list::add}; empty if none is needed.
-   */
+  /** The bridge method body for a reference like {@code list::add}; empty if it needs no hooks. */
   private Optional<MethodReferenceRewriter.Body> hookedBody(DirectMethodHandleDesc method) {
     AccessSite here = site;
     return switch (method.kind()) {
