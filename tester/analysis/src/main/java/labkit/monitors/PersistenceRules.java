@@ -18,7 +18,10 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
-/** Invariants on what a server must persist before it sends a message: term, vote and log. */
+/**
+ * Invariants on what a server must persist before it sends a message: term, vote and log. An RPC's
+ * {@code receiver} is the server that receives the request and sends the reply.
+ */
 final class PersistenceRules {
 
   private PersistenceRules() {}
@@ -37,7 +40,7 @@ final class PersistenceRules {
       implements Listener.RequestSent, Listener.ReplySent {
 
     /** How long a suspect has to clear itself, by sending a RequestVote for the same term. */
-    private static final long CONFIRMATION_NANOS = 1_000_000_000;
+    private static final long GRACE_PERIOD_NANOS = 1_000_000_000;
 
     /** A server that replied with a term without having persisted since it first saw that term. */
     private record Suspect(ServerFacts server, int incarnation, int term, long nanos) {}
@@ -128,14 +131,14 @@ final class PersistenceRules {
         boolean isExonerated =
             suspect.incarnation != server.incarnation()
                 || server.campaignTerms().contains(suspect.term);
-        boolean isConfirmed = facts.nowNanos() - suspect.nanos > CONFIRMATION_NANOS;
-        if (!isExonerated && isConfirmed) {
+        boolean isTimeUp = facts.nowNanos() - suspect.nanos > GRACE_PERIOD_NANOS;
+        if (!isExonerated && isTimeUp) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
                   "it persisted nothing between seeing the new term and replying at %.6f s",
                   suspect.nanos / 1e9);
         }
-        if (isExonerated || isConfirmed) {
+        if (isExonerated || isTimeUp) {
           iterator.remove();
         }
       }

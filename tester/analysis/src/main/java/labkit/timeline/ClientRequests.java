@@ -16,7 +16,7 @@ import labkit.timeline.Timeline.ClientCall;
  */
 public final class ClientRequests {
 
-  /** Limits {@link #relevantRpcs}, since a client may retry many times. */
+  /** A client may retry many times, so {@link #relevantRpcs} returns only the latest ones. */
   private static final int MAX_RELEVANT_RPCS = 30;
 
   /** How far back among a client's operations to search for one that is still pending. */
@@ -46,8 +46,8 @@ public final class ClientRequests {
   }
 
   /**
-   * An operation's latest RPCs that may have executed it or were the last to get a reply. A
-   * rejected RPC, such as one that reached a server other than the leader, executed nothing.
+   * The RPCs that may have executed an operation, and the last one that got a reply. An RPC that
+   * was rejected, as by a server that is not the leader, executed nothing.
    */
   public List<RecordedRpc> relevantRpcs(int operation) {
     List<RecordedRpc> all = rpcsByOperation.getOrDefault(operation, List.of());

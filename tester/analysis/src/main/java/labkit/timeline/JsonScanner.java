@@ -5,7 +5,7 @@ import java.util.Arrays;
 
 /**
  * Scans JSON byte by byte without creating objects, since a run has hundreds of thousands of
- * messages. It throws {@link EndOfJsonException} if the JSON is truncated or malformed.
+ * messages. It does not validate, but throws {@link EndOfJsonException} if it cannot go on.
  */
 final class JsonScanner {
 
@@ -13,7 +13,7 @@ final class JsonScanner {
     private static final long serialVersionUID = 1;
 
     private EndOfJsonException() {
-      super("", null, false, false);
+      super("", null, /* enableSuppression= */ false, /* writableStackTrace= */ false);
     }
   }
 
@@ -150,7 +150,6 @@ final class JsonScanner {
     return hash == 0 ? 1 : hash;
   }
 
-  /** Whether the name at [from, to) ends with "term", in any case. */
   boolean endsWithTerm(int from, int to) {
     return to - from >= 4 && nameEquals(to - 4, to, "term");
   }

@@ -38,7 +38,6 @@ public final class ShardOwners {
 
   public record ConfirmedStep(long atMicros, String what) {}
 
-  /** A shard's owners over time, and the migration steps that groups confirmed. */
   public record Shard(int number, List<Phase> phases, List<ConfirmedStep> steps) {}
 
   private record StepRequest(ShardStep step, RecordedRpc rpc) {

@@ -15,7 +15,7 @@ import labkit.events.Event;
  */
 public final class UnrecognizedMessages {
 
-  /** Fewer unrecognized Raft messages get no note: they may be an RPC that is not in the paper. */
+  /** A Raft note needs this many messages, since a few may be an RPC that is not in the paper. */
   private static final int MIN_MESSAGES = 10;
 
   private static final int MAX_LISTED_METHODS = 3;

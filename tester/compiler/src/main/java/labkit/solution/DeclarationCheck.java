@@ -35,7 +35,7 @@ final class DeclarationCheck implements TaskListener {
     trees = Trees.instance(task);
   }
 
-  /** A note for each import from one of the kit's own libraries. */
+  /** A note for each import from the kit's libraries, except logging and nullness annotations. */
   List<String> notes() {
     return kitLibraryImports.stream()
         .map(name ->

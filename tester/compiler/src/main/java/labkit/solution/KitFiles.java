@@ -134,8 +134,8 @@ public final class KitFiles {
   }
 
   /**
-   * Whether the file is a lab's test or a helper for one. That covers every file in the test
-   * packages that {@code build/labs} names, except the kit's internal tests.
+   * Whether the file is a lab's test or a helper for one. Outside a handout, that also covers
+   * unlisted files in the test packages that {@code build/labs} names, except the kit's own tests.
    */
   public static boolean isLabTest(Path file) {
     return isListedTest(file)

@@ -198,7 +198,6 @@ public record ScriptFile(String name, String text) {
     }
   }
 
-  /** The name of the test that runs this script. */
   public String testName() {
     return Strings.CS.removeEnd(name, EXTENSION);
   }

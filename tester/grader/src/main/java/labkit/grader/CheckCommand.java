@@ -26,7 +26,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compiles submissions, scans them for forbidden code, and reports what grading would reject. */
+/** Compiles submissions and scans them for forbidden code, as grading would. */
 @Command(
     name = "check",
     description = "Reports which submissions would be refused and why, without running tests.",

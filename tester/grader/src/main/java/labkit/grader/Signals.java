@@ -22,7 +22,7 @@ final class Signals {
 
   /**
    * Runs the work on the calling thread, and returns true unless a signal arrived. On a signal, a
-   * shutdown hook calls {@code stop} and waits for this thread.
+   * shutdown hook calls {@code stop} and gives this thread a limited time to finish.
    */
   static boolean runInterruptibly(Runnable stop, Work work)
       throws IOException, InterruptedException {

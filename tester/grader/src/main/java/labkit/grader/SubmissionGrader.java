@@ -59,7 +59,10 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   private final Path folder;
   private final GradingIdentity inputHashes;
 
-  /** The workers' shared cache of static initializer orders, by class path and test class. */
+  /**
+   * By class path and test class, the order of static initializers in a fresh JVM. A worker needs
+   * it to switch labs.
+   */
   private final Map<List<String>, List<String>> initializerOrders = new ConcurrentHashMap<>();
 
   private @Nullable JournalWriter journalWriter;
@@ -179,6 +182,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     return settings.lab(batch.test().name()).testClass();
   }
 
+  /** Joins a batch that another thread is running, if it has enough seeds left. */
   @Override
   public synchronized Optional<Job> helpWithTest() {
     return running.keySet().stream()

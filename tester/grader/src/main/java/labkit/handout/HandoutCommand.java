@@ -48,7 +48,7 @@ public final class HandoutCommand {
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
   private static final String RAFT = "raft";
 
-  /** Files that students get unchanged. */
+  /** Files that every handout includes. */
   private static final String COPIED_FILES =
       """
       LICENSE lab

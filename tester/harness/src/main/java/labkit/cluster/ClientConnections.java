@@ -22,7 +22,7 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** The network delivers a delayed reply even if its server has crashed, so any delay will do. */
+  /** A reply that the network holds back survives its server's crash, however short the delay. */
   private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;
@@ -80,12 +80,12 @@ public final class ClientConnections implements Servers {
 
   /** Cuts the client off from all servers. Calls that are waiting fail without a reply. */
   public void disconnect() {
-    run.events().add(new Event.ClientReachChanged(client, List.of(), false));
+    run.events().add(new Event.ClientReachChanged(client, List.of(), /* reachesAll= */ false));
     setConnected(false);
   }
 
   public void connect() {
-    run.events().add(new Event.ClientReachChanged(client, List.of(), true));
+    run.events().add(new Event.ClientReachChanged(client, List.of(), /* reachesAll= */ true));
     setConnected(true);
   }
 

@@ -16,8 +16,8 @@ public final class Expect {
   }
 
   /**
-   * The same, for a limit on time, messages or space, as {@code limitKind} says. Only such a
-   * failure lets the report blame slow or wasteful code.
+   * The same, for a limit on time, messages or space. {@code limitKind} says which, so that the
+   * failure report may blame slow or wasteful code.
    */
   public static void expect(
       Harm limitKind, boolean holds, String message, @Nullable Object... args) {

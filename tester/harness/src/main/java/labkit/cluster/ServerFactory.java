@@ -9,7 +9,10 @@ import labrpc.Service;
 import raft.Persister;
 import raft.RaftPeer;
 
-/** Starts one server's code. The cluster calls it again on every restart. */
+/**
+ * Starts one server's code. The cluster calls it again on every restart. It is serializable so that
+ * the server can run in a separate process.
+ */
 @FunctionalInterface
 public interface ServerFactory extends Serializable {
 

@@ -7,8 +7,8 @@ import labkit.RemoteThrowable;
 import labrpc.NetworkClosedException;
 
 /**
- * Tells the test when the code under test throws an uncaught exception, calls System.exit or starts
- * a process. Runtime.halt goes unnoticed.
+ * Runs in a child JVM, and tells the test's process when the code under test throws an uncaught
+ * exception, calls System.exit or starts a process. Runtime.halt goes unnoticed.
  */
 final class ProcessEvents {
 

@@ -48,7 +48,6 @@ final class Console {
       @SerializedName("Elapsed") @Nullable Double elapsedSeconds,
       @SerializedName("Output") @Nullable String output) {}
 
-  /** Prints a line, attributed to the current test if there is one. */
   synchronized void println(String line) {
     if (gson == null) {
       write(line);

@@ -71,7 +71,7 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     failure.lines().forEach(this::println);
   }
 
-  /** Final only after {@link #commandEnded}, which can fail a command whose tests did not run. */
+  /** May change until {@link #commandEnded}, which can fail a command whose tests did not run. */
   synchronized boolean hasFailed() {
     return hasFailed;
   }

@@ -187,6 +187,7 @@ public final class SimulatedHost extends Chooser {
     scheduler.timers.expedite(this, toVirtualNanos(nanos));
   }
 
+  /** What this host's clock reads when the simulation's virtual clock reads {@code nanos}. */
   long toHostTime(long nanos) {
     return (clockRate == 1 ? nanos : (long) (nanos * clockRate)) + aheadNanos;
   }

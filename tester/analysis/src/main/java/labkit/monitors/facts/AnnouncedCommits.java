@@ -42,7 +42,7 @@ public final class AnnouncedCommits {
     return announcement.commitIndex();
   }
 
-  /** The commit index that would be allowed if these requests were accepted too. */
+  /** The highest commit index that these requests would allow if accepted; 0 if there are none. */
   int commitIndexWith(Collection<RaftExchange> appends) {
     Map<Integer, Announcement> tentativeByTerm = new HashMap<>();
     int committed = 0;

@@ -86,10 +86,13 @@ abstract class MutableServerFacts {
   int newestEntryTerm;
 
   int newestEntryIndex;
-  int logLengthBound; // an upper bound, valid only if isLogLengthBounded
+  int logLengthBound; // the highest index that the log may reach, if isLogLengthBounded
   boolean isLogLengthBounded = true;
 
-  /** The highest term of any request that was counted in {@link #logLengthBound}. */
+  /**
+   * The highest term of any leader's request that may have extended the log. Only a RequestVote for
+   * a later term is sure to reflect those entries, and so may reset {@link #logLengthBound}.
+   */
   int logLengthBoundTerm;
 
   // A short append is an accepted AppendEntries that ends before the server's log does.
@@ -153,7 +156,7 @@ abstract class MutableServerFacts {
     log.forgetUnacknowledged();
   }
 
-  /** Whether it is certain that no request has delivered the entry with this term and index. */
+  /** Whether the leader of this term has certainly not delivered its own entry at this index. */
   boolean neverReceived(int term, int index) {
     return index > maxSnapshotReceived
         && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));

@@ -22,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class ViolationLog {
 
   /**
-   * Each rule keeps its earliest violations and its latest. To make room, it drops the newest one
-   * that would do damage only in a crash, or else the newest of all.
+   * To make room for a new violation, a rule drops its newest one that would do damage only in a
+   * crash, or else its newest of all.
    */
   private static final int MAX_PER_RULE = 3;
 
@@ -146,6 +146,7 @@ final class ViolationLog {
         : fromCurrentEvent.stream().map(Entry::toViolation).toList();
   }
 
+  /** Certain violations first, then suspected ones, each in the order of detection. */
   List<Violation> all() {
     closeEndedViolations();
     return entries.stream()

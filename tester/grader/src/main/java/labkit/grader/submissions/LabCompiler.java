@@ -73,7 +73,7 @@ record LabCompiler(
 
   /**
    * Compiles the tests, which fails if the submission lacks a file that they need. Returns the
-   * reasons if no lab can be tested, and otherwise an empty list.
+   * problems if no lab can be tested or {@code labs} is empty; otherwise they become notes.
    */
   List<String> compileTests(Path testRoot, Path classes) throws IOException {
     List<Lab> submitted =

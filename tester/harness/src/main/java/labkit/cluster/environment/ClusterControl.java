@@ -19,9 +19,9 @@ public final class ClusterControl {
     private LostError() {
       super(
           "the test was stopped early, so that a fault could be injected where an invariant broke",
-          null,
-          false,
-          false);
+          /* cause= */ null,
+          /* enableSuppression= */ false,
+          /* writableStackTrace= */ false);
     }
   }
 

@@ -62,7 +62,7 @@ public record RealTimeDeadlock(
         });
     for (Wait<OwnedThread> wait : graph.waits().values()) {
       if (wait.resource() == Resource.MONITOR
-          && wait.owner() == null
+          && wait.owner() == null // the monitor's holder is unknown
           && !wait.waiter().belongsToTest()) {
         behindUnknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
       }

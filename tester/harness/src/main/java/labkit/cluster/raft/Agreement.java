@@ -21,7 +21,7 @@ final class Agreement {
   private final int minServers;
 
   private long deadlineNanos = System.nanoTime() + TOTAL_TIMEOUT.toNanos();
-  private int firstToAsk;
+  private int firstServerToAsk;
 
   Agreement(RaftCluster cluster, Object command, int minServers) {
     this.cluster = cluster;
@@ -37,7 +37,7 @@ final class Agreement {
     Optional<T> run() throws InterruptedException;
   }
 
-  /** Runs an attempt. If it fails while FAULTS= injects extra faults, retries it without them. */
+  /** Runs an attempt. If it fails under extra faults (make FAULTS=...), retries without them. */
   private <T> Optional<T> runOrRetryWithoutFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
@@ -67,7 +67,7 @@ final class Agreement {
 
   private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
     // A retry asks the next server first, in case this one is a deposed leader.
-    firstToAsk = started.map(it -> cluster.after(it.server(), 1)).orElse(0);
+    firstServerToAsk = started.map(it -> cluster.after(it.server(), 1)).orElse(0);
     return started.isPresent() && awaitAppliedAt(started.get().index())
         ? started.map(Started::index)
         : Optional.empty();
@@ -77,7 +77,7 @@ final class Agreement {
   private Optional<Started> startOnLeader() throws InterruptedException {
     while (isTimeLeft()) {
       for (int i = 0; i < cluster.size(); i++) {
-        int server = cluster.after(firstToAsk, i);
+        int server = cluster.after(firstServerToAsk, i);
         Optional<Started> started =
             cluster.servers().isConnected(server)
                 ? cluster.start(server, command)

@@ -61,7 +61,6 @@ public class ClusterActions {
     return min + random.nextInt(max - min + 1);
   }
 
-  /** Returns true with a probability of 1/n. */
   public final boolean onceIn(int n) {
     return random.nextInt(n) == 0;
   }
@@ -74,7 +73,7 @@ public class ClusterActions {
     Thread.sleep(random.nextInt(ms + 1));
   }
 
-  /** Sleeps at random: usually less than an agreement takes, sometimes as long as an election. */
+  /** Sleeps for 1 ms to 1.5 s, log-uniformly: from less than an agreement to a whole election. */
   public final void pause() throws InterruptedException {
     double nanos = MIN_PAUSE_NANOS * Math.pow(MAX_PAUSE_FACTOR, random.nextDouble());
     Thread.sleep(Duration.ofNanos((long) nanos));
@@ -180,8 +179,8 @@ public class ClusterActions {
    * knows.
    *
    * <p>The lab guarantees a leader only to a majority that can communicate. So if none emerges in
-   * time, this removes all faults between these servers, isolates them from the rest, and waits
-   * again before it fails the test.
+   * time, this links the connected ones to each other, isolates them from the rest, suspends the
+   * simulator's faults, and waits again before it fails the test.
    */
   public final int awaitLeaderAmong(List<Integer> among) throws InterruptedException {
     Optional<Integer> leader = pollForLeader(among);
@@ -234,7 +233,7 @@ public class ClusterActions {
     return leads(server, Duration.ofSeconds(4));
   }
 
-  /** Heals all faults, and checks that the cluster can agree on a new command. */
+  /** Restarts and reconnects all servers, checks that they can agree, and ends the test. */
   public final void endInAgreement() throws InterruptedException {
     restartAllCrashed();
     target.cluster().network().reliable(true);

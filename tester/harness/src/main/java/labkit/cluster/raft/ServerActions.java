@@ -119,7 +119,6 @@ public final class ServerActions {
     return partitions.getOrDefault(servers.number(), List.of());
   }
 
-  /** Cuts each side off from the rest. */
   private void applyPartition(ServerGroup servers) {
     List<Integer> rest = new ArrayList<>(servers.all());
     for (List<Integer> side : sides(servers)) {

@@ -50,7 +50,7 @@ record ClassOutline<C>(List<C> supertypes, List<C> included, List<C> nested, Lis
         labTest == null ? List.of() : List.of(labTest.with()),
         Stream.of(type.getDeclaredClasses())
             .filter(inner -> AnnotationSupport.isAnnotated(inner, Nested.class))
-            .filter(inner -> isInheritable(inner.getModifiers()))
+            .filter(inner -> isInheritable(inner.getModifiers())) // JUnit ignores the others
             .toList(),
         Stream.of(type.getDeclaredMethods())
             .filter(method -> !method.isSynthetic())

@@ -23,7 +23,7 @@ public record LatestRun(Optional<RecordedRun> recording, List<String> notes) {
   }
 
   void restore() {
-    recording.ifPresent(RecordedRun::begin);
+    recording.ifPresent(RecordedRun::begin); // makes it the latest run again
     TestOutput.replaceExplanation(notes);
   }
 

@@ -33,7 +33,7 @@ public record ReplayLine(
     this("make", target, null, testClass, variables, run);
   }
 
-  /** The command for a seed. It injects only the listed faults, or all if the list is empty. */
+  /** The command for a seed. Unless empty, {@code onlyFaults} limits what it injects (ONLY=). */
   public String forSeed(long seed, String onlyFaults) {
     return withVariables(
         onlyFaults.isEmpty()

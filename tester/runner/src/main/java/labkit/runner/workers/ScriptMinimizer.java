@@ -12,7 +12,7 @@ import labkit.report.RunFiles;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.Strings;
 
-/** Shrinks a failing script (a scenario of faults and requests) to the lines that it needs. */
+/** Shrinks a failing script (a scenario of faults and requests) by removing unneeded lines. */
 final class ScriptMinimizer {
 
   private static final int MAX_RUNS = 300;

@@ -88,13 +88,14 @@ final class TaskRunner {
     }
   }
 
+  /** The code under test's static fields, which each run resets; empty if it is not simulated. */
   Optional<StaticState> staticState() {
     return executor instanceof SimulatedTestExecutor it ? it.staticState() : Optional.empty();
   }
 
   TaskResult run(Task task) {
     uncaught.set(null);
-    RecordedRun.forget();
+    RecordedRun.forget(); // or LatestRun might return the previous test's events
     captureOutput(); // again: an earlier test may have replaced the streams
     output.resetLimit();
     TaskReport report = new TaskReport(setup, task);
@@ -219,6 +220,7 @@ final class TaskRunner {
 
   /** The failure for a definite violation under {@code -monitors strict}; otherwise null. */
   private @Nullable Throwable strictFailure(List<Violation> violations) {
+    // Definite violations are listed first.
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
     return setup.monitorMode() == MonitorMode.STRICT && isSure
         ? FailureText.withoutStack(
@@ -250,7 +252,10 @@ final class TaskRunner {
     toParent.accept(WorkerMessage.activity(activity));
   }
 
-  /** Builds a stopped task's result. That can be slow, so it first prints what is known. */
+  /**
+   * Builds a stopped task's result. That can be slow, so a fully traced run first prints what is
+   * known.
+   */
   TaskResult abort(Worker.Stop stop, Consumer<String> immediateOutput) {
     TaskReport report = running;
     if (report == null) {

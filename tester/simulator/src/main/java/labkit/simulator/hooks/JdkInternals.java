@@ -99,7 +99,7 @@ public final class JdkInternals {
     return call(() -> (Executor) SCHEDULER.get(thread));
   }
 
-  /** Both threads then use the same map, so only one of them should ever run. */
+  /** Gives {@code to} the same map of thread-locals, not a copy, so only one of them may run. */
   public static void shareInheritableLocals(Thread to, Thread from) {
     set(INHERITABLE_LOCALS, to, get(INHERITABLE_LOCALS, from));
   }

@@ -72,7 +72,7 @@ final class RaceInstrumenter {
                     () -> new UserMethodInstrumenter(type, references, name, freeSlot)));
   }
 
-  /** Inserts a hook at the start of every exception handler. */
+  /** Inserts a hook into every exception handler, to reset what the unwound calls left set. */
   private static CodeTransform hookCatches() {
     Set<Label> handlers = new HashSet<>();
     return (code, element) -> {
