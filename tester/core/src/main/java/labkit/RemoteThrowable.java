@@ -97,7 +97,6 @@ public record RemoteThrowable(
         : text.substring(0, MAX_TEXT_LENGTH);
   }
 
-  /** The stack trace, innermost frame first. */
   public StackTraceElement[] stackTrace() {
     return stack.stream()
         .map(frame -> new StackTraceElement(frame.className, frame.method, frame.file, frame.line))
@@ -114,7 +113,7 @@ public record RemoteThrowable(
     return throwable;
   }
 
-  /** Returns an exception for the caller to throw. If {@link #isAssertion}, throws it instead. */
+  /** Returns an exception for the caller to throw, or throws an AssertionError itself. */
   public RuntimeException toUnchecked() {
     Throwable thrown = toThrowable();
     if (thrown instanceof Error error) {

@@ -222,6 +222,7 @@ final class LogRules {
 
     @Override
     public void onEvent(Event event) {
+      // Accepted means that a leader's start() has appended a command.
       if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm leaderTerm = new ServerTerm(server, term);
         if (!indexesFromStart.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {

@@ -28,7 +28,7 @@ public final class MonitorRunner implements EventListener {
             AllMonitors.create(pace),
             (monitor, thrown) -> {
               if (AllMonitors.isSharedTracker(monitor)) {
-                ExceptionUtils.rethrow(thrown); // so that GuardedMonitors disables all monitors
+                ExceptionUtils.rethrow(thrown); // others depend on it, so all must be disabled
               }
               onFailure.monitorThrew(monitor, thrown);
             });
@@ -53,9 +53,7 @@ public final class MonitorRunner implements EventListener {
     void monitorThrew(Monitor monitor, Throwable thrown);
   }
 
-  /**
-   * Removes the monitors that assume that one log holds all operations, which is false in Lab 5.
-   */
+  /** Removes the monitors that assume one log holds all operations, which is false in Lab 5. */
   void dropSingleGroupMonitors() {
     monitors.removeIf(Monitor.SingleGroup.class::isInstance);
   }

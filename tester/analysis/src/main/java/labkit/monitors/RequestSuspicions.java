@@ -41,7 +41,8 @@ final class RequestSuspicions {
     private final Map<Long, Waiting> waiting = new HashMap<>();
 
     /**
-     * A request, the server's state when it arrived, and when the server ran out of work.
+     * A request, the server's state when it was sent, and since when the server has been idle. That
+     * time is on a clock that shortens long gaps, in case the real machine was suspended.
      *
      * @param leaderTerm the term that the server was leading, or -1
      */
@@ -188,6 +189,7 @@ final class RequestSuspicions {
       maxTermReceived.merge(to.id, rpc.term, Math::max);
     }
 
+    /** {@code sender} sent the request, and now receives the reply. */
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       maxTermReceived.merge(sender.id, rpc.replyTerm(), Math::max);

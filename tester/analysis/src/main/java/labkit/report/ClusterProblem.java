@@ -43,6 +43,7 @@ final class ClusterProblem {
 
   /** Ranks the causes as {@link PageFocus} does, so that the cluster view and timeline agree. */
   static Optional<Problem> of(Timeline timeline, PageData.Focus focus) {
+    // The focus's operations are those that make the history non-linearizable.
     return focus.wrongMicros() < 0
         ? Optional.empty()
         : new ClusterProblem(timeline, focus.wrongMicros()).find(focus.operations().isEmpty());
@@ -156,7 +157,6 @@ final class ClusterProblem {
         "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
   }
 
-  /** The index of the last event up to the time when something first went wrong. */
   private int problemEventIndex() {
     return lastEventIndexAt(atMicros * 1000 + 999); // the end of that microsecond
   }

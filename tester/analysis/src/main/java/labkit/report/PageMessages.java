@@ -88,8 +88,8 @@ final class PageMessages {
         to,
         rpcs.stream().mapToLong(RecordedRpc::sentMicros).toArray(),
         times(RecordedRpc::delivered),
-        times(RecordedRpc::answered),
-        times(RecordedRpc::arrived),
+        times(RecordedRpc::answered), // the handler returned
+        times(RecordedRpc::arrived), // the reply reached the caller
         times(RecordedRpc::lost),
         ints(requests::operationIndexOf),
         ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),

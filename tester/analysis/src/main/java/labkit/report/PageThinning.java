@@ -90,7 +90,7 @@ final class PageThinning {
     return all.stream().filter(item -> !omitted.contains(item)).toList();
   }
 
-  /** Downsamples the servers' commit and applied graphs, and adds a note if it omits points. */
+  /** Downsamples the commit and applied graphs in each server's lane (row), and notes any loss. */
   List<PageData.Server> thinLanes(List<PageData.Server> all) {
     List<PageData.Server> lanes = new ArrayList<>();
     int omittedPoints = 0;
@@ -134,7 +134,7 @@ final class PageThinning {
     return kept;
   }
 
-  /** Notes for the reader about dropped events and omitted items. */
+  /** Notes for the reader about what the event log dropped and what this class omitted. */
   List<String> notes() {
     return notes;
   }

@@ -12,7 +12,7 @@ import labkit.events.ServerId;
 /**
  * Two different commands that were applied at the same log index, usually by two servers.
  *
- * @param entry the record of {@code event}, which names the index and the first and second server
+ * @param entry the timeline's record of {@code event}, which names the index and the two servers
  * @param firstApply when the first server applied its command; empty if that event was evicted
  * @param secondApply the same for the second server; empty if it got the command in a snapshot
  * @param replication for each sender, receiver and term, the first accepted AppendEntries with an

@@ -48,8 +48,8 @@ public record ShardStep(Kind kind, int shard, int group, int configNum) {
   }
 
   /**
-   * Whether this is a request from outside a shard group to a method that the lab does not define.
-   * The solution might use such a request to move any shard.
+   * Whether this is a request from outside a shard group (any group but 0) to a method that the lab
+   * does not define. The solution might use such a request to move any shard.
    */
   public static boolean isCustomRequest(Event.Sent sent) {
     int group = ServerId.groupOf(sent.to());

@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Explains the violations that {@link PairProof} cannot, as a chain of deductions: one reply proves
- * that a version existed, each rejected Put then proves that the next version did, and another
- * reply contradicts the result.
+ * that a version existed, each rejected Put (ErrVersion or ErrMaybe) then proves that the next
+ * version did, and another reply contradicts the result.
  */
 final class ChainProof {
 
@@ -29,7 +29,7 @@ final class ChainProof {
     KeyOperation evidence = Objects.requireNonNull(chain.firstProvenVersion().evidence);
     // A Get that saw the rejected Put's value, which suggests that the Put was executed after all.
     KeyOperation confirmingGet =
-        isSoleRejectedPut(culprit, rejectedPuts)
+        isSoleErrVersion(culprit, rejectedPuts)
             ? culprit.findGetThatSawEffect(fullHistory).orElse(null)
             : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
@@ -61,15 +61,15 @@ final class ChainProof {
     return proof;
   }
 
-  private static boolean isSoleRejectedPut(KeyOperation culprit, List<KeyOperation> rejectedPuts) {
-    return culprit.kind() == Kind.PUT_REJECTED
+  private static boolean isSoleErrVersion(KeyOperation culprit, List<KeyOperation> rejectedPuts) {
+    return culprit.kind() == Kind.PUT_REJECTED // this kind excludes ErrMaybe
         && rejectedPuts.size() == 1
         && rejectedPuts.getFirst().id() == culprit.id();
   }
 
   private static KeyViolationKind kind(
       List<KeyOperation> rejectedPuts, KeyOperation culprit, @Nullable KeyOperation confirmingGet) {
-    if (isSoleRejectedPut(culprit, rejectedPuts)) {
+    if (isSoleErrVersion(culprit, rejectedPuts)) {
       return confirmingGet != null
           ? KeyViolationKind.FAILED_PUT_TOOK_EFFECT
           : KeyViolationKind.SPURIOUS_ERR_VERSION;

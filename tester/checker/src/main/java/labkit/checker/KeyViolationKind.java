@@ -66,13 +66,13 @@ enum KeyViolationKind {
     boolean canLoseEntries =
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);
-    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeIfNothingLost();
+    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeBesidesDataLoss();
     return conditions.contains(RunCondition.SNAPSHOTS_RESTORED)
         ? "a snapshot or a restart lost earlier Puts; or " + cause
         : cause;
   }
 
-  private String causeIfNothingLost() {
+  private String causeBesidesDataLoss() {
     return this == LOST_UPDATE
         ? "a server replies before executing the operation, or with another operation's result"
         : STALE_READ.commonCause;

@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * Describes which events an {@link EventLog} dropped to save memory. It has a buffer per server,
- * with that server's ID, and two with negative IDs for the test and the clients' messages.
+ * Describes which events an {@link EventLog} dropped to save memory. The log has a buffer per
+ * server, with that server's ID, and two with negative IDs for the test and the clients' messages.
  */
 public final class DroppedEvents {
 

@@ -108,6 +108,7 @@ public sealed interface Action {
   /** Arranges for this server to be the next to start an election. */
   record Campaign(int server) implements OfServers, OfGroups {}
 
+  /** Makes this server the leader, by having it campaign until it wins. */
   record Elect(int server) implements OfServers, OfGroups {}
 
   record ExpectLeader(int server, boolean shouldLead) implements OfServers, OfGroups {}

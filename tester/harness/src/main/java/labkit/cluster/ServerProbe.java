@@ -30,7 +30,7 @@ final class ServerProbe extends Probe {
 
   private final @Nullable ServerInstance instance;
 
-  /** Meaningful only if this probe belongs to a Persister. */
+  /** The size of the last state that was saved, if this probe belongs to a Persister. */
   private volatile int lastStateBytes;
 
   /** The source line at which Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
@@ -110,7 +110,7 @@ final class ServerProbe extends Probe {
     if (events.isOn()) {
       int length = Math.min(written.length, STATE_PREFIX_BYTES);
       MessageJson prefix =
-          events.hasListener()
+          events.hasListener() // the monitors
               ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
       // isNewSnapshot misses an empty or unchanged snapshot, but a shrinking log reveals it.

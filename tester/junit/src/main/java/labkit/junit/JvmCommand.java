@@ -95,7 +95,6 @@ record JvmCommand(List<String> options, String classPath) {
     return builder.start();
   }
 
-  /** Whether the current JVM was started with a debugger agent. */
   static boolean isDebugged() {
     return CURRENT_JVM_ARGS.stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
   }

@@ -14,7 +14,7 @@ import java.util.List;
  */
 final class MachineLoad {
 
-  /** This share of a machine's capacity for tests may run at any load, to ensure progress. */
+  /** The share of the machine's capacity that tests may use at any load, to ensure progress. */
   private static final double GUARANTEED_SHARE = 0.25;
 
   /** Above this load, more tests would only take CPU time from the running ones. */

@@ -38,7 +38,10 @@ public final class Agent {
               ? RaceInstrumentation.RACES_AND_STALE_READS
               : RaceInstrumentation.RACES;
 
-  /** JDK and kit classes that an earlier process has already rewritten. */
+  /**
+   * JDK and kit classes that an earlier process has already rewritten. Not used with race
+   * detection, or in standalone mode (any project's test, rather than a lab's).
+   */
   private static final Map<String, byte[]> CACHED_CLASSES =
       INSTRUMENTATION == RaceInstrumentation.NONE && !Standalone.isOn()
           ? RewrittenClassCache.read()

@@ -7,8 +7,8 @@ import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 /**
  * The runnable threads, in the order they will run. Each random decision (a <em>choice</em>) has
  * its own ID and random number, so changing one does not shift the others. A preemption or a random
- * departure from FIFO order is an injected delay, which {@link Choices} may veto to minimize a
- * failure.
+ * departure from FIFO order is an injected delay. {@link Choices#tryInject} records it with a value
+ * (a queue position, a duration, or 0), or vetoes it to minimize a failure.
  */
 final class RunQueue {
 
@@ -52,6 +52,7 @@ final class RunQueue {
     /** Starts small, or short-lived threads would never be preempted. */
     double meanSliceSteps = 1;
 
+    /** The key identifies the thread across runs. */
     Entry(long key) {
       super(key);
     }

@@ -48,7 +48,7 @@ final class SimulatedWaits {
   private Wait<SimulatedThread> waitOf(SimulatedThread thread) {
     SimulatedMonitors.Monitor monitor = thread.blockingMonitor();
     if (monitor != null) {
-      return new Wait<>(thread, Resource.MONITOR, null, monitor.owner);
+      return new Wait<>(thread, Resource.MONITOR, /* blocker= */ null, monitor.owner);
     }
     Thread owner = thread.blockingLockOwner();
     if (owner != null) {

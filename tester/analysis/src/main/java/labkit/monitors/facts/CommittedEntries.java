@@ -18,7 +18,7 @@ public final class CommittedEntries {
   /** A leader at the time of a commit. Its incarnation increases with each restart. */
   private record Committer(ServerFacts leader, int incarnation, int term) {}
 
-  /** Records that the leader has committed its log through {@code upTo}. */
+  /** Records that the leader has committed its log through this index, where terms are known. */
   void add(ServerFacts leader, int upTo) {
     int last = Math.min(upTo, leader.leadership.sentIndexBound() - 1);
     if (last >= entryTerms.length) {

@@ -43,6 +43,7 @@ public final class TestList {
     // A test belongs to the first lab that runs its declaring class or, if none does, a subclass.
     testsByLab.forEach((lab, tests) -> {
       for (Found<Path> test : tests) {
+        // The same test, as run by the class that declares it.
         Found<Path> declared = new Found<>(test.declaredIn(), test.declaredIn(), test.name());
         if ((test.equals(declared) || !found.contains(declared)) && seen.add(declared)) {
           all.add(new Entry(test.name(), test.declaredIn(), lab));

@@ -107,7 +107,7 @@ final class FeedbackText {
     return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
 
-  /** A test's result, then its failures, each cut to {@code maxLength}; 0 omits the failures. */
+  /** A test's result, then its failures with messages cut to {@code maxLength}; 0 omits them. */
   static String describeDetails(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
     String score = PlainText.formatScore(test.points(), test.maxPoints());

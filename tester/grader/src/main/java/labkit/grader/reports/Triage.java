@@ -71,7 +71,6 @@ public record Triage(ClassResults all, MissingParts missingParts) {
     return entries;
   }
 
-  /** Lowest score first. */
   private List<Entry> belowHalf() {
     return select(result -> result.status() == Status.GRADED)
         .filter(result -> 2 * result.points().orElseThrow() < result.maxPoints())

@@ -68,8 +68,8 @@ final class BrightspaceDate {
   }
 
   /**
-   * Matches any of these strings, unless it is part of a longer word or number. The Chinese
-   * characters for year, month and day may follow directly.
+   * Matches any of these strings, unless it is part of a longer word or ends a longer number. The
+   * Chinese characters for year, month and day may follow directly.
    */
   private static Pattern anyWord(Stream<String> texts) {
     return Pattern.compile(

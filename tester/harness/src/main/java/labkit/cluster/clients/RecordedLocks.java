@@ -83,7 +83,7 @@ public final class RecordedLocks {
 
   private int recordCall(int client, String what) {
     int operation = nextOperationId.getAndIncrement();
-    run.events().add(new Event.Called(client, operation, "", what));
+    run.events().add(new Event.Called(client, operation, /* key= */ "", what));
     return operation;
   }
 

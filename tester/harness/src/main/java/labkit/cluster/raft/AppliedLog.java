@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * own class, whose equals() may do anything, so no method is called on a command until its class is
  * known to be one of the test's.
  *
- * <p>Threading: any thread. Calls from a crashed server are ignored.
+ * <p>Threading: any thread. What a crashed server still applies is ignored.
  */
 final class AppliedLog {
 

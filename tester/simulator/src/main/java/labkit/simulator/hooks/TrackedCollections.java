@@ -79,9 +79,7 @@ final class TrackedCollections {
     return object.getClass().getClassLoader() == null;
   }
 
-  /**
-   * Whether this is a JDK value type or an enum, whose hashCode() and equals() are safe to call.
-   */
+  /** Whether this is a JDK value type or an enum, so its hashCode() and equals() are safe. */
   static boolean isJdkValue(Object key) {
     return key instanceof String
         || key instanceof Number && isJdkObject(key)

@@ -73,8 +73,8 @@ public final class CodeUnderTest {
   }
 
   /**
-   * Whether the race detector ignores a simulated class. Otherwise the locks inside the kit or a
-   * logger would order a solution's accesses, and hide its races.
+   * Whether the race detector ignores a simulated class. If it did not, the locks inside the kit or
+   * a logger would order a solution's accesses and hide its races.
    */
   static boolean isExemptFromRaces(String internalName) {
     return isSimulatedKit(internalName) || isLogging(internalName);
@@ -114,9 +114,7 @@ public final class CodeUnderTest {
     }
   }
 
-  /**
-   * Whether this is kit code that takes part in a run, such as the network. It is not preempted.
-   */
+  /** Whether this is simulated kit code, such as the network, which is never preempted. */
   static boolean isSimulatedKit(String internalName) {
     return CodeOrigin.ofInternalName(internalName) == CodeOrigin.SIMULATED_KIT;
   }

@@ -110,7 +110,6 @@ final class HookEmitter {
     call(code.loadConstant(lastArgument), name);
   }
 
-  /** Inserts code before every return instruction. */
   static CodeTransform beforeReturn(Consumer<CodeBuilder> emitter) {
     return (code, element) -> {
       if (element instanceof ReturnInstruction) {
