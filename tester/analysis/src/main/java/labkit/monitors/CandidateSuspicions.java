@@ -27,8 +27,8 @@ final class CandidateSuspicions {
   }
 
   /**
-   * A candidate asks one server for its vote and then stalls, or starts its next election before it
-   * has asked everyone. It must send RequestVote in parallel (§5.2).
+   * A candidate asks one server for its vote and then stalls, or twice in a row starts its next
+   * election before it has asked everyone. It must send RequestVote in parallel (§5.2).
    *
    * <p>Misses a candidate that asks sequentially but quickly.
    */

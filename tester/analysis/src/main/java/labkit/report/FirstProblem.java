@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * The first thing that went wrong in a run, as the timeline highlights it: an invariant violation,
  * a deadlock or an exception.
  *
- * @param detectedNanos later than {@code sinceNanos}, its beginning, for a liveness problem
+ * @param detectedNanos later than {@code sinceNanos} if it took time to show, as a stall does
  * @param isSure whether it is certainly a bug, rather than only suspicious
  * @param label a short description for the servers' lanes (timeline rows); empty for a deadlock
  * @param evidence the supporting details; may be empty
@@ -54,7 +54,7 @@ record FirstProblem(
         simultaneous.stream().flatMap(entry -> entry.event().laneServer().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
     for (RecordedEvent entry : simultaneous) {
-      // A suspicion is often raised by a timeout, in which case the RPCs then are unrelated.
+      // A suspicion is often raised by a timeout, and the RPCs at that moment are unrelated.
       rpcOf(timeline, entry.event())
           .filter(
               rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
@@ -84,13 +84,13 @@ record FirstProblem(
   private static void collectCauses(
       Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
     messages.add(rpc);
-    boolean isElection = rpc.request().isRequestVote() || violation.servers().size() > 1;
+    boolean includesVotes = rpc.request().isRequestVote() || violation.servers().size() > 1;
     boolean isCommit = violation.rule().equals(RuleId.COMMIT_RULE);
     for (RecordedRpc other : timeline.rpcs().all()) {
       if (other.sentNanos() > violation.nanos()) {
         break;
       }
-      if ((isElection && isGrantedVote(other, rpc.request().term, violation.servers()))
+      if ((includesVotes && isGrantedVote(other, rpc.request().term, violation.servers()))
           || (isCommit && isFirstToReplicate(messages, other, rpc))) {
         messages.add(other);
       }

@@ -83,12 +83,11 @@ public record PageData(
    *
    * @param sentence what went wrong, in one line
    * @param lines the explanation, as printed by the runner
-   * @param found warnings, and the RPC counts if there were too many RPCs
+   * @param found listed below the verdict: warnings, and the RPC counts if there were too many
    */
   public record Verdict(
       RunSummary.Result result, String sentence, List<String> lines, List<Finding> found) {}
 
-  /** A warning or other finding that is listed below the verdict. */
   public record Finding(String sentence, List<String> details) {}
 
   /**

@@ -97,7 +97,7 @@ public final class LogCommands {
     }
   }
 
-  /** The objects in the first array that has any, which holds the entries. May be cut short. */
+  /** The log entries: the objects in the first array that has any, up to any truncation. */
   private static List<JsonObject> entriesIn(MessageJson message) {
     List<JsonObject> entries = new ArrayList<>();
     try (JsonReader in = new JsonReader(new StringReader(message.text()))) {

@@ -154,7 +154,7 @@ public final class HistoryFile {
 
   // ---- Reading
 
-  /** Throws an exception that names the line if a line is invalid or contradicts another. */
+  /** Reads a history. If a line is invalid or contradicts another, the exception names it. */
   public static List<Operation<KvInput, KvOutput>> read(Path file) throws IOException {
     List<Line> lines = readLines(file);
     lines.sort(BY_SEQ);

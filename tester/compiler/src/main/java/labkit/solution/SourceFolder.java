@@ -45,7 +45,7 @@ record SourceFolder(List<Path> files, List<String> rejections) {
     return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;
   }
 
-  /** Also escapes control characters. */
+  /** Quotes a name and escapes its control characters. */
   static String quoted(String name) {
     return "\""
         + Pattern.compile("\\p{Cc}")

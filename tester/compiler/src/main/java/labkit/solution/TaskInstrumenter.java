@@ -72,7 +72,7 @@ public final class TaskInstrumenter {
   static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     Optional<byte[]> afterSubclassPass = TaskSubclassInstrumenter.instrument(classFile, bytes);
     ClassModel model = classFile.parse(afterSubclassPass.orElse(bytes));
-    if (model.methods().stream().noneMatch(TaskInstrumenter::submitsTasks)) {
+    if (model.methods().stream().noneMatch(TaskInstrumenter::hasTaskCall)) {
       return afterSubclassPass;
     }
     MethodReferenceRewriter references = new MethodReferenceRewriter(model, "watched$");
@@ -80,7 +80,7 @@ public final class TaskInstrumenter {
         classFile.transformClass(
             model,
             ClassTransform.transformingMethodBodies(
-                    TaskInstrumenter::submitsTasks,
+                    TaskInstrumenter::hasTaskCall,
                     CodeTransform.ofStateful(() -> wrapTasks(references)))
                 .andThen(ClassTransform.endHandler(references::addBridgeMethods))));
   }
@@ -110,7 +110,7 @@ public final class TaskInstrumenter {
             });
   }
 
-  private static boolean submitsTasks(MethodModel method) {
+  private static boolean hasTaskCall(MethodModel method) {
     return method.code().stream()
         .flatMap(CodeModel::elementStream)
         .anyMatch(element -> TaskCall.of(element).isPresent() || isTaskMethodReference(element));

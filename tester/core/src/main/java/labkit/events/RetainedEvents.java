@@ -48,7 +48,7 @@ final class RetainedEvents {
   private final Map<Long, RecordedEvent> pinned = new LinkedHashMap<>();
   private final Set<Category> seenCategories = new HashSet<>();
 
-  /** Later than the violation, so that what follows it is pinned too. */
+  /** When to pin next: some time after a violation, so that what follows it is pinned too. */
   private volatile long pinAtEventNumber = NEVER;
 
   /** Stores an event, given the violations that it revealed. */
@@ -109,6 +109,7 @@ final class RetainedEvents {
     return buffers.keySet().stream().anyMatch(bufferId -> bufferId >= 0);
   }
 
+  /** A gap for each buffer that has evicted events. */
   List<Gap> gaps() {
     List<Gap> gaps = new ArrayList<>();
     buffers.forEach((bufferId, buffer) -> {

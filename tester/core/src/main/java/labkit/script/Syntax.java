@@ -124,6 +124,7 @@ public record Syntax(String form, String example, Parser parser) {
               "expect SENDER has called SERVER",
               "expect C0 has called S0",
               args -> new ExpectCalled(args.sender(), args.server())),
+          // "Unreachable" refers to the script's scenario, not to a server.
           new Syntax(
               "skip if unreachable", "skip if unreachable", _ -> new SkipIfScenarioNotReached()),
           new Syntax(
@@ -211,6 +212,7 @@ public record Syntax(String form, String example, Parser parser) {
               "join CLIENT GROUP", "join C0 G2", args -> new Join(args.client(), args.group())),
           new Syntax(
               "leave CLIENT GROUP", "leave C0 G1", args -> new Leave(args.client(), args.group())),
+          // The client, a Lab 5 controller, finishes a join or leave that another one started.
           new Syntax("recover CLIENT", "recover C1", args -> new Recover(args.client())),
           new Syntax("disconnect CLIENT", "disconnect C0", args -> new Disconnect(args.client())));
 

@@ -56,8 +56,8 @@ public record Audits(RaftSetting raft) {
           "TestContractVersions4C", Set.of("TestSnapshotRecover4C"));
 
   /**
-   * Added to SUBSUMED if Lab 4 runs on the submission's own Raft: TestContractVersions4C crashes
-   * every server, so it covers Raft's persistence too.
+   * Added to SUBSUMED if Lab 4 runs only on the submission's own Raft: TestContractVersions4C
+   * crashes every server, so it covers Raft's persistence too.
    */
   private static final Map<String, Set<String>> SUBSUMED_WITH_OWN_RAFT =
       Map.of("TestContractVersions4C", Set.of("TestPersist13C"));

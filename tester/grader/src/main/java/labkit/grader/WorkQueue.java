@@ -24,7 +24,7 @@ import labkit.grader.submissions.MachineException;
  */
 final class WorkQueue {
 
-  /** Once its failed runs have taken this long, a submission yields to the others. */
+  /** A submission whose failed runs have taken this long in total is served after the others. */
   static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(30);
 
   private final Supplier<SubmissionRunner> newRunner;

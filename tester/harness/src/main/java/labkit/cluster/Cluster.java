@@ -57,7 +57,8 @@ public final class Cluster {
   private final NetworkRecorder recorder =
       new NetworkRecorder(run.events(), run.driver.inFlightRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
-  private final OperationRecorder operationRecorder = new OperationRecorder(run.events(), 0);
+  private final OperationRecorder operationRecorder =
+      new OperationRecorder(run.events(), /* firstId= */ 0);
   private final ServerGroup servers;
   private final AtomicLong operationCount = new AtomicLong();
   private final AtomicInteger nextClientNumber = new AtomicInteger();

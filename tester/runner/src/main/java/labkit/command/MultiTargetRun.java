@@ -25,7 +25,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
     List<Lab> studentLabs =
         labs.stream()
-            .filter(lab -> !lab.isTorture())
+            .filter(lab -> !lab.isTorture()) // torture tests hunt for rare bugs over many seeds
             .filter(lab -> !providedPackages.contains(lab.testPackage()))
             .filter(this::shouldRun)
             .toList();
@@ -60,7 +60,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }
 
-  /** Whether to run a lab. Only labs that early kits lacked are skipped when they are missing. */
+  /** False only if the solution lacks the lab's package, and early kits did not have that lab. */
   private boolean shouldRun(Lab lab) {
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));

@@ -37,7 +37,7 @@ record Suite(
     notes = List.copyOf(notes);
   }
 
-  /** Like {@link #of}, but looks up the provided packages, and notes any edited scripts. */
+  /** Like {@link #of}, but looks up the precompiled packages, and notes any edited scripts. */
   static Suite inProject(Flags flags, List<TestMethod> all) {
     ProjectLayout project = flags.launch.project();
     Suite suite = of(flags, all, GivenPackages.usedBy(project, flags.variables).keySet());

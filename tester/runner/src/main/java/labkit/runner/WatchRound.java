@@ -122,7 +122,7 @@ public final class WatchRound {
       passed.add(run.test());
       return;
     }
-    if (failedNow.isEmpty()) { // explaining a failure takes time, so do it only for the first
+    if (failedNow.isEmpty()) { // explaining failures takes time, so later runs skip it
       slot.close();
       slot = WorkerSlot.interactive(flags, flags.workerSetup().resultsOnly(), new WorkerListener());
     }

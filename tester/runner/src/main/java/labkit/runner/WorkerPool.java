@@ -120,7 +120,7 @@ final class WorkerPool implements TestPool {
                 + " property or a file's timestamp"));
   }
 
-  /** Claims the next run; null if there is none left. */
+  /** Claims the next run; null if there is none left or the pool has stopped. */
   private synchronized @Nullable Run startNext(RunList runs) {
     if (isStopped || startedRuns == runs.size()) {
       return null;

@@ -29,7 +29,7 @@ final class Scheduler {
   final RunQueue queue;
 
   private final Chooser placeholderChooser =
-      new Chooser(0) {
+      new Chooser(/* key= */ 0) {
         @Override
         public String displayName() {
           return "simulation";
@@ -72,7 +72,7 @@ final class Scheduler {
   }
 
   private void resumeNext() {
-    if (queue.areAllPolling()) {
+    if (queue.areAllPolling()) { // every runnable thread is only rechecking some condition
       timers.advanceUpToNextTimer(
           queue.areAllInBusyLoops()
               ? PollingDetector.BUSY_LOOP_STEP_NANOS
@@ -112,7 +112,10 @@ final class Scheduler {
     return thread == null ? placeholderChooser : thread;
   }
 
-  /** Reads the running thread's possibly skewed clock. The read counts as a sign of polling. */
+  /**
+   * Reads the possibly skewed clock of the running thread's host (simulated machine). The read
+   * counts as a sign that the thread is polling.
+   */
   long readClock() {
     SimulatedThread thread = running;
     if (thread == null) {

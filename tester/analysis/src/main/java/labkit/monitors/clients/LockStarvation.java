@@ -18,7 +18,7 @@ final class LockStarvation {
   private LockStarvation() {}
 
   /**
-   * Returns null if the waiting client may still acquire the lock.
+   * Returns null if no known cause fits, as when the waiter may still acquire the lock.
    *
    * @param lastWrite the last Put that changed the key that the waiter reads
    * @param writer the client that sent that Put
@@ -35,7 +35,7 @@ final class LockStarvation {
     if (!lastWrite.isFromAcquire()) {
       return explainFreeLock(waiterId, waiter, lastWrite);
     }
-    // The Put came from an acquire() that has returned, so no release() took effect.
+    // If the acquire() that sent the Put has returned, then no release() took effect.
     if (!writer.isAcquiring || lastWrite.lockCalledNanos() < writer.calledNanos) {
       return Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client())
           .because(

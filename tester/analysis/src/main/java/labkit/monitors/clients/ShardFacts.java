@@ -120,7 +120,7 @@ final class ShardFacts {
     return confirmedSteps.stream().filter(it -> it.step.group() == group);
   }
 
-  /** The last move: the newest configuration's last confirmed freeze or install. */
+  /** The newest configuration's last confirmed freeze or install. */
   Optional<StepRecord> lastMove() {
     return lastMove(confirmedSteps.stream());
   }

@@ -81,8 +81,8 @@ public final class KnownLog {
   }
 
   /**
-   * Forgets the entries that this request may delete: the first that conflicts with it (Figure 2)
-   * or is unknown, and all after it.
+   * Forgets the entries that this request may delete: the first that conflicts with it (Figure 2 of
+   * the Raft paper) or is unknown, and all after it.
    */
   void forgetConflicting(RaftExchange rpc) {
     for (int i = rpc.prevLogIndex; i <= rpc.lastCoveredIndex(); i++) {

@@ -230,7 +230,7 @@ public record Plan(
     return item.matches("Test\\w*");
   }
 
-  /** Hashes the settings that affect a run's outcome. Stored runs with another hash are invalid. */
+  /** Hashes the name and limits, which affect runs. Stored runs with another hash are invalid. */
   public String runSettingsHash() {
     return ShortHash.of(GSON.toJson(new RunSettings(name, limits)));
   }

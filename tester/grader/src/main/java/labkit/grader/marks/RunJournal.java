@@ -42,7 +42,7 @@ public final class RunJournal {
 
   /**
    * Reads a submission's journal, ignoring runs that used other inputs (files, plan, kit or seed
-   * key) or weaker isolation.
+   * key) or weaker isolation (sandboxing).
    */
   public static RunJournal read(Path folder, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
@@ -169,12 +169,11 @@ public final class RunJournal {
     return new CountedRuns(counted, OptionalInt.empty());
   }
 
-  /** Messages about lines that were ignored. */
+  /** Messages about lines that were ignored: {@link #corruptLines}, then unusable runs. */
   public List<String> problems() {
     return Stream.concat(corruptLineNotes.stream(), ignoredRunNotes.stream()).toList();
   }
 
-  /** A message for each line that could not be parsed. */
   public List<String> corruptLines() {
     return List.copyOf(corruptLineNotes);
   }

@@ -21,7 +21,7 @@ import org.apache.commons.lang3.StringUtils;
 /**
  * Finds a submission's source roots: the folders that contain lab packages. A single Maven source
  * root wins, then a root that encloses all others. Otherwise each package comes from the most
- * recent root that has it.
+ * recent root that has it, considering only Maven roots if there are any.
  *
  * @param notes receives an explanation of each choice between several candidates
  */

@@ -22,6 +22,6 @@ public interface FileStore {
   /** Renames a file, replacing any existing file with the new name. */
   void rename(String from, String to);
 
-  /** All names, sorted. */
+  /** The names of all files, sorted. */
   List<String> names();
 }

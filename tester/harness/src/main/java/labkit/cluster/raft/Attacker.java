@@ -30,8 +30,8 @@ public final class Attacker extends AttackRounds {
 
   private final Violation violation;
 
-  /** Whether the paused server crashes where it is, or first keeps running briefly. */
-  private final Next serverFate;
+  /** Selects a variant of the first round, whose methods each use it in their own way. */
+  private final Next variant;
 
   private final int server;
 
@@ -41,7 +41,7 @@ public final class Attacker extends AttackRounds {
   private Attacker(AttackTarget target, AttackPlan attack) {
     super(target, target.cluster().run().settings().limit());
     violation = attack.violation();
-    serverFate = attack.next();
+    variant = attack.next();
     server = violation.servers().getFirst();
   }
 
@@ -55,7 +55,10 @@ public final class Attacker extends AttackRounds {
                 .onNextViolation(attack.violation()::isSameAs, () -> begin(target, attack)));
   }
 
-  /** Runs on the offending server's thread, so the server is paused right at the violation. */
+  /**
+   * Runs on the offending server's thread, so that its host (simulated machine) pauses right at the
+   * violation. The attack's own thread belongs to no host, so it keeps running.
+   */
   private static void begin(AttackTarget target, AttackPlan attack) {
     TestRun run = target.cluster().run();
     // Filled in below, before the simulator runs the forked thread.
@@ -80,6 +83,7 @@ public final class Attacker extends AttackRounds {
   private void attack(Runnable resumeServer) throws InterruptedException {
     run().step("targeted fault injection at S%d: %s".formatted(server, violation.headline()));
     target.cluster().network().reliable(true);
+    // A zero delay cancels any reply delays that the test has set.
     servers().all().forEach(to -> holdReplies(servers().all(), to, Duration.ZERO));
     servers().keepOldRequests();
     SuspectedWeakness weakness = SuspectedWeakness.of(violation);
@@ -121,12 +125,12 @@ public final class Attacker extends AttackRounds {
 
   /** Crashes the server once its messages have arrived. With KEEPS_RUNNING, it runs until then. */
   private void crashServer(Runnable resumeServer) throws InterruptedException {
-    if (serverFate == Next.KEEPS_RUNNING) {
+    if (variant == Next.KEEPS_RUNNING) {
       resumeServer.run();
     }
     Thread.sleep(MESSAGE_DELAY);
     servers().crash(server);
-    if (serverFate == Next.CRASHES) {
+    if (variant == Next.CRASHES) {
       resumeServer.run();
     }
   }
@@ -134,7 +138,7 @@ public final class Attacker extends AttackRounds {
   private void continueAsLeader(Runnable resumeServer) throws InterruptedException {
     resumeServer.run();
     // The longer wait lets the server's messages arrive.
-    checkLeadersFor(serverFate == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2));
+    checkLeadersFor(variant == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2));
     commitOnMajorityWith(server);
   }
 
@@ -149,7 +153,7 @@ public final class Attacker extends AttackRounds {
       List<Integer> rest = others.stream().filter(it -> it != other).toList();
       servers().star(other, rest);
       if (leads(other, ELECTION_TIME)) {
-        submitAndWait(other, 1, others.size());
+        submitAndWait(other, /* commandCount= */ 1, others.size());
         return;
       }
     }
@@ -157,7 +161,7 @@ public final class Attacker extends AttackRounds {
 
   /** Lets the leader count an acknowledgment of entries that the server may not have. */
   private void letLeaderCountAck(Runnable resumeServer) throws InterruptedException {
-    if (serverFate == Next.CRASHES) {
+    if (variant == Next.CRASHES) {
       crashServer(resumeServer);
     } else {
       resumeServer.run();
@@ -166,7 +170,7 @@ public final class Attacker extends AttackRounds {
     commitOnMajorityWith(server);
   }
 
-  /** Commits new entries on a majority: {@code required} and those with the lowest terms. */
+  /** Tries to commit entries on a majority: {@code required} and those with the lowest terms. */
   private void commitOnMajorityWith(int required) throws InterruptedException {
     List<Integer> others = new ArrayList<>(allBut(required));
     others.sort(Comparator.comparingInt(this::termRank));
@@ -177,7 +181,7 @@ public final class Attacker extends AttackRounds {
     majority.stream().filter(it -> !servers().isRunning(it)).forEach(servers()::start);
     servers().connectAll();
     int leader = awaitLeaderAmong(majority);
-    submitAndWait(leader, 3, majority.size());
+    submitAndWait(leader, /* commandCount= */ 3, majority.size());
     restartAllCrashed();
     servers().connectAll();
     checkLeadersFor(AGREEMENT_TIME);

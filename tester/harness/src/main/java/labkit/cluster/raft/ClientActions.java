@@ -59,7 +59,7 @@ public final class ClientActions<S extends RecordedStore> {
       requests.add(request);
     }
 
-    /** Never returns normally: it runs until the test ends. */
+    /** Runs until the test ends. It has a return type only so that it can be forked. */
     S runRequests() throws InterruptedException {
       while (true) {
         String result = requests.take().call.get();

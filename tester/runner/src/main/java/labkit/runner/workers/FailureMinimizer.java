@@ -68,7 +68,7 @@ public final class FailureMinimizer {
   /** A longer list would not help the user, because most of its items merely shift the timing. */
   private static final int MAX_LISTED = 5;
 
-  /** For runs too long to minimize within the quick budget. */
+  /** For runs too long to minimize within {@link Budget#QUICK}. */
   private static final String INCONCLUSIVE_VERDICT =
       "the failure depends on timing or lost messages; to search longer, add why to"
           + " the replay command (make why ...)";

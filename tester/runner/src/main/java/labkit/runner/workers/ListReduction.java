@@ -92,7 +92,7 @@ final class ListReduction<E> {
     return isReduced;
   }
 
-  /** Returns whether the candidate is smaller and still fails, and if so updates the list. */
+  /** Returns whether the candidate is smaller and still fails; if so, keeps what the run used. */
   private boolean tryCandidate(List<E> candidate) {
     if (candidate.size() >= size()) {
       return false;

@@ -26,8 +26,8 @@ import labkit.timeline.SimilarRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects information about the running task (one test with one seed), then writes its timeline
- * (an HTML visualization) and builds its result.
+ * Collects information about the running task (one test with one seed), then builds its result and,
+ * if the settings call for one, writes its timeline (an HTML visualization).
  *
  * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
  */
@@ -83,7 +83,6 @@ final class TaskReport {
     this.similarRun = similarRun;
   }
 
-  /** Builds the result, and writes the timeline if the result gets one. */
   TaskResult result(TestOutcome outcome) {
     Kind kind = Kind.SKIPPED;
     Details details = Details.NONE;

@@ -124,7 +124,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
   }
 
-  /** The classes whose static initializers each run repeats; empty if that misses some state. */
+  /** The classes that each run reinitializes; empty if that would not reset all static state. */
   private List<String> initializerOrder() {
     return runner().staticState().map(StaticState::order).orElse(List.of());
   }

@@ -245,9 +245,12 @@ final class CallInstrumenter {
     }
   }
 
-  /** Pushes the object whose field a VarHandle accesses, or null for a static field. */
+  /**
+   * Pushes the first argument, which is taken to be the object whose field is accessed, or null if
+   * it is missing or primitive. For a write to a static reference field, it is really a value.
+   */
   private CodeBuilder loadAccessedObject(Arguments arguments) {
-    boolean isStatic = arguments.types.isEmpty() || arguments.types.getFirst().isPrimitive();
-    return isStatic ? code.aconst_null() : arguments.load(0);
+    boolean lacksObject = arguments.types.isEmpty() || arguments.types.getFirst().isPrimitive();
+    return lacksObject ? code.aconst_null() : arguments.load(0);
   }
 }

@@ -26,7 +26,7 @@ record InitializerGuards(RewrittenClass type, boolean hasStaticState, MethodMode
     }
   }
 
-  /** Whether calling the method triggers its class's initialization, so its entry has a guard. */
+  /** Whether calling the method initializes its class, whose fields then need no guard in it. */
   private boolean initializesOwnClass() {
     return method.flags().has(AccessFlag.STATIC)
         || method.methodName().equalsString(ConstantDescs.INIT_NAME);
