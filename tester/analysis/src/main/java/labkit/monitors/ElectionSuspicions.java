@@ -49,7 +49,7 @@ final class ElectionSuspicions {
     /** {@code backToBackCount} is how many in a row started too soon after the one before. */
     private record LastElection(long startNanos, int backToBackCount) {}
 
-    /** By term and candidate, when the candidate first asked for votes. */
+    /** By term and candidate, when a candidate on the majority side first asked for votes. */
     private final Map<Integer, Map<Integer, Long>> startNanosByTerm = new HashMap<>();
 
     /** The servers on the majority side of the partition, or empty until the first partition. */
@@ -156,7 +156,7 @@ final class ElectionSuspicions {
     private void checkAfterRestart(ServerFacts from) {
       long sinceStart = facts.nowNanos() - from.startedNanos();
       if (from.hasRestarted()
-          && from.campaignTerms().isEmpty()
+          && from.campaignTerms().isEmpty() // this is its first election since the restart
           && sinceStart < MIN_ELECTION_TIMEOUT_NANOS
           && facts.serverCount() > 1) {
         reportSuspicion(from, ViolationKind.ELECTION_RIGHT_AFTER_RESTART)
@@ -219,7 +219,7 @@ final class ElectionSuspicions {
      */
     private final Map<Integer, Long> quietSinceNanos = new HashMap<>();
 
-    /** The latest term that each server has received or started. */
+    /** The highest term that each server has received in a request or reported in getState(). */
     private final Map<Integer, Integer> knownTerms = new HashMap<>();
 
     private final Set<Integer> leaders = new HashSet<>();

@@ -27,7 +27,7 @@ final class SnapshotRules {
   }
 
   /**
-   * Once a server has persisted a snapshot, every later write includes a snapshot, because the
+   * Once a server has persisted a snapshot, every later save includes a snapshot, because the
    * covered entries are gone (§7). A server that starts without a snapshot begins at entry 1.
    *
    * <p>It is also suspicious to trim the log before persisting the snapshot, or to send the wrong
@@ -70,7 +70,7 @@ final class SnapshotRules {
       }
       SavedLog last = lastSavedLogs.getOrDefault(server.id, new SavedLog(0, false));
       int shrinkBytes = server.previousSavedState().stateBytes() - saved.stateBytes();
-      // The previous write trimmed the log, and only this one adds the snapshot.
+      // The previous save trimmed the log, and only this one adds the snapshot.
       if (saved.isNewSnapshot() && last.wasTrimmedEarly && shrinkBytes == 0) {
         reportSuspicion(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
             .because(
@@ -145,7 +145,7 @@ final class SnapshotRules {
       implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
     private final AppliedOperations operations;
-    private final Map<Integer, Integer> emptySnapshotIndexes = new HashMap<>();
+    private final Map<Integer, Integer> emptySnapshotIndexes = new HashMap<>(); // by server
 
     EmptySnapshots(AppliedOperations operations) {
       this.operations = operations;

@@ -16,7 +16,10 @@ import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the moments that the cluster view's step buttons go to: script lines or notable events. */
+/**
+ * Finds the moments that the cluster view's step buttons go to: script lines or notable events. In
+ * the view's records, {@code event} is an index into the timeline's entries.
+ */
 final class ClusterSteps {
 
   private static final long SAME_INSTANT_MICROS = 500;

@@ -41,16 +41,12 @@ final class ScriptLines {
     add(nanos, line);
   }
 
-  /**
-   * Moves the election up to just after the last action, so that no other server times out first.
-   */
+  /** Adds an election soon after the last action, so that no other server times out first. */
   void addElection(long nanos, String line) {
     add(Math.min(nanos, lastActionNanos(0) + WAIT_BEFORE_ELECTION_NANOS), line);
   }
 
-  /**
-   * Ends the script at this time and returns its lines. Shortens the longest waits if necessary.
-   */
+  /** Ends the script at this time and returns its lines, with the longest waits cut to fit. */
   List<String> linesUntil(long nanos) {
     add(nanos, ""); // a placeholder that produces the final wait
     long maxWaitMillis = MAX_TOTAL_MILLIS;

@@ -22,7 +22,10 @@ public final class ScriptTranscript {
 
   private ScriptTranscript() {}
 
-  /** Returns the transcript and the servers' final state, or nothing if the run had no script. */
+  /**
+   * Returns the transcript and the servers' final state, or nothing if the run had no script. Omits
+   * the end of a partition if a crash caused it, since the script did not heal it.
+   */
   public static List<String> of(RecordedRun run) {
     Timeline timeline = Timeline.of(run);
     EventFormatter formatter = new EventFormatter(timeline);
@@ -37,7 +40,6 @@ public final class ScriptTranscript {
         lines.add(text);
         hasScriptBegun = true;
       } else if (hasScriptBegun && isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {
-        // A partition that ends by a crash is left out, since the script did not heal it.
         lines.add(INDENT + formatter.laneName(event) + " " + log.describe(entry));
       }
       if (hasScriptBegun && roleChange.isPresent()) {

@@ -90,7 +90,7 @@ final class TextLog {
    */
   Optional<String> advanceAndDescribeChange(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> describeChange) {
-    Optional<Integer> server = entry.event().laneServer(); // a server's lane is its ID
+    Optional<Integer> server = entry.event().laneServer(); // the server it belongs to, if any
     Optional<ServerState> before = server.map(servers::stateOf);
     servers.update(entry);
     return before.flatMap(old -> describeChange.apply(servers.stateOf(server.orElseThrow()), old));

@@ -37,7 +37,7 @@ public record FirstDifference(long atMicros, String here, String there) {
     return Optional.empty();
   }
 
-  /** If the event is the loss of an RPC, describes the reply that it got in the other run. */
+  /** If the event is the loss of an RPC, describes its reply in the other run, if one arrived. */
   private static Optional<String> replyIn(Timeline other, Event event) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();

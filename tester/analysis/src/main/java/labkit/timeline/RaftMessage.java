@@ -78,7 +78,7 @@ public class RaftMessage {
   private final int[] entryTerms;
   private final int[] commandHashes;
 
-  /** Parses a request without keeping its method or JSON, which descriptions need. */
+  /** Keeps neither the method nor the JSON, so the result is not suitable for descriptions. */
   protected RaftMessage(Kind kind, MessageJson request) {
     this(kind, request, "", MessageJson.NONE);
   }
@@ -88,7 +88,7 @@ public class RaftMessage {
     this.displayJson = displayJson;
     MessageFields fields = MessageFields.of(request);
     if (kind != Kind.CLIENT) {
-      fields = fields.unwrapped();
+      fields = fields.unwrapped(); // a solution may nest the paper's fields in an outer object
     }
     this.kind = refineKind(fields, kind == Kind.OTHER ? kindByFields(fields) : kind);
     unrecognizedFlags = isRequestVote() ? unrecognizedFlagsIn(fields) : "";

@@ -105,7 +105,7 @@ final class ServerStateBuilder {
 
   /** The entries after the snapshot, grouped by term. See {@link ServerStates#log}. */
   List<LogSegment> log() {
-    int first = Math.max(0, snapshot.maxIndex()) + 1;
+    int first = Math.max(0, snapshot.maxIndex()) + 1; // an upper bound, if the index is uncertain
     int end =
         lastSubmitted != null && log.has(lastSubmitted.index(), lastSubmitted.term())
             ? Math.max(lastIndex, lastSubmitted.index())
@@ -238,12 +238,12 @@ final class ServerStateBuilder {
       return;
     }
     RaftMessage request = rpc.request();
-    int firstNew = Math.max(lastIndex, request.prevLogIndex) + 1;
+    int firstNewIndex = Math.max(lastIndex, request.prevLogIndex) + 1;
     learnFromReply(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
     // If nothing was saved since the request arrived, any entries that it added are unsaved.
-    if (lastIndex >= firstNew
+    if (lastIndex >= firstNewIndex
         && rpc.delivered().filter(it -> it.number() > lastSaveEventNumber).isPresent()) {
-      firstUnsavedIndex = Math.min(firstUnsavedIndex, firstNew);
+      firstUnsavedIndex = Math.min(firstUnsavedIndex, firstNewIndex);
     }
     if (reply.isYes()) { // success or voteGranted is true
       log.learnFrom(request);

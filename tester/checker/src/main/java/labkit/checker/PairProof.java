@@ -7,8 +7,9 @@ import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Explains a violation with two facts. One reply proves that a version existed. Yet a later read
- * finds an older version, or no Put that could have created the version had been called by then.
+ * Explains a linearizability violation with two facts. One reply proves that a version existed. Yet
+ * a later read finds an older version, or no Put that could have created the version had been
+ * called by then.
  */
 final class PairProof {
 

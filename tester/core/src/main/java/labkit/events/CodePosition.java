@@ -12,8 +12,8 @@ import labkit.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that caused an event, and the student's source lines on its stack, innermost first,
- * such as {@code Journal.java:31}.
+ * The thread that caused an event, and up to three of the student's source lines on its stack,
+ * innermost first, such as {@code Journal.java:31}.
  */
 public record CodePosition(String thread, List<String> lines) {
 

@@ -36,7 +36,7 @@ public final class EventLog {
   private volatile @Nullable String skipReason;
   private volatile String script = "";
   private volatile @Nullable ViolationCallback callback;
-  private volatile boolean isOn;
+  private volatile boolean isRecording;
   private volatile boolean retainsCommands = true;
 
   /** Creates a log without a listener. The clock returns nanoseconds since the test started. */
@@ -56,7 +56,7 @@ public final class EventLog {
     this.clock = clock;
     this.traces = traces;
     listener = factory == null ? null : factory.get();
-    isOn = traces != TraceLevel.NONE;
+    isRecording = traces != TraceLevel.NONE;
   }
 
   /** Sets the source of the listeners that check the events of future logs for violations. */
@@ -132,10 +132,7 @@ public final class EventLog {
 
   private record ViolationCallback(Predicate<Violation> filter, Runnable action) {}
 
-  /**
-   * Runs an action once, in the thread that records the next matching violation. Replaces any
-   * earlier action.
-   */
+  /** Runs the action once, in the thread that records the next match. Replaces any earlier one. */
   public void onNextViolation(Predicate<Violation> filter, Runnable action) {
     callback = new ViolationCallback(filter, action);
   }
@@ -150,7 +147,7 @@ public final class EventLog {
 
   /** Stops recording events. */
   public void turnOff() {
-    isOn = false;
+    isRecording = false;
     if (listener != null) {
       listener.onEnd();
     }
@@ -221,8 +218,8 @@ public final class EventLog {
 
   /** Adds the last event and stops recording. */
   public void end(Event last) {
-    if (isOn) {
-      isOn = false; // first, so that no other thread adds an event after the last one
+    if (isRecording) {
+      isRecording = false; // first, so that no other thread adds an event after the last one
       append(last, null);
       if (listener != null) {
         listener.onEnd();
@@ -231,7 +228,7 @@ public final class EventLog {
   }
 
   public boolean isOn() {
-    return isOn;
+    return isRecording;
   }
 
   /** Whether any server has events. If not, there is no timeline to show. */
@@ -244,14 +241,14 @@ public final class EventLog {
   }
 
   public void add(Event event) {
-    if (isOn) {
+    if (isRecording) {
       append(event, event.hasCodePosition() ? currentPosition() : null);
     }
   }
 
   /** Adds an event that happens now but was caused by code at the given position. */
   public void add(Event event, @Nullable CodePosition position) {
-    if (isOn) {
+    if (isRecording) {
       append(event, position);
     }
   }
@@ -261,7 +258,7 @@ public final class EventLog {
    * or if this log does not record positions.
    */
   public @Nullable CodePosition currentPosition() {
-    return isOn && traces == TraceLevel.FULL ? CodePosition.current() : null;
+    return isRecording && traces == TraceLevel.FULL ? CodePosition.current() : null;
   }
 
   private void append(Event event, @Nullable CodePosition position) {

@@ -279,7 +279,7 @@ public enum ViolationKind {
 
   MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
 
-  /** It installs a shard in a group other than the one that the stored configuration names. */
+  /** A controller installs a shard in a different group than the stored configuration names. */
   MOVED_FOR_UNSTORED_CONFIG("a controller contradicts the stored configuration %d"),
   CONFIG_ROLLED_BACK("a controller overwrites configuration %d with the older configuration %d"),
   FROZEN_SHARD_READ("group %d serves a Get after freezing shard %d"),
@@ -362,10 +362,7 @@ public enum ViolationKind {
         .toList();
   }
 
-  /**
-   * Whether this kind of violation blames a Lab 5 group, controller or clerk rather than a single
-   * server.
-   */
+  /** Whether this blames a Lab 5 group, controller or clerk rather than a single server. */
   public boolean isAboutSharding() {
     return compareTo(MOVED_BEFORE_STORING_CONFIG) >= 0 && this != CUSTOM;
   }

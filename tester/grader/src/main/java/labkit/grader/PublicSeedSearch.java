@@ -146,9 +146,8 @@ final class PublicSeedSearch {
   }
 
   /**
-   * The class path that matches what the replay command will run on the student's machine. It has
-   * the student's own Raft, or the kit's ({@code GIVEN}) if there is none or the plan does not use
-   * it.
+   * Matches what the replay command will run on the student's machine: the student's own Raft, or
+   * the kit's ({@code GIVEN}) if there is none or the plan does not use it.
    */
   private String classPath(Lab lab) {
     Map<RaftImplementation, String> classPaths = settings.classPaths(result.id());

@@ -30,7 +30,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
   static SandboxedWorker start(
       Sandbox sandbox, String classPath, String testClass, RunLimits limits, Jit jit)
       throws IOException, Worker.NotStartedException {
-    // The shell merges stderr into stdout.
+    // The shell merges stderr into stdout. "worker" is only its $0.
     List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
     command.addAll(
         WorkerCommand.withJit(
@@ -39,7 +39,7 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
     Process process =
         sandbox.start(
             command,
-            List.of(),
+            /* writable= */ List.of(),
             classPathFolders(classPath),
             ProcessLimits.forWorker(limits.heapMb()));
     try {

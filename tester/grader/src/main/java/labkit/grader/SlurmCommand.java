@@ -98,7 +98,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
             "MINUTES", Math.max(1, minutes));
     DefaultFiles.hideFromGit(out);
     results.updateRoster(ids);
-    // Store the plan now, because a job that grades one submission keeps any stored plan.
+    // Store the plan now, because a job that grades one submission never replaces the stored plan.
     results.initialize(
         plan, new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash()));
     System.out.println("sh " + write(out, ids, settings));

@@ -20,13 +20,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Collects exceptions that the code under test may have swallowed. They help to explain a failure,
- * but never cause one.
+ * but never cause one. Thread-safe.
  *
  * <p>A future holds its task's exception until someone asks for it. A future or catch block can
  * also hide a call that had no effect: an invalid RPC, an RPC from an interrupted thread, or an
  * operation that the simulator does not support.
- *
- * <p>Threading: any thread.
  */
 final class HiddenExceptions {
 

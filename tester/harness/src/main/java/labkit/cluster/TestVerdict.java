@@ -93,7 +93,7 @@ final class TestVerdict {
     return Optional.of(explained);
   }
 
-  /** Rewrites and prefixes a failed check's message. Other exceptions are unchanged. */
+  /** Rewrites and prefixes an AssertionError's message. Other exceptions are unchanged. */
   private Throwable withExplanation(Throwable failure) {
     if (!(failure instanceof AssertionError)) {
       return failure;

@@ -25,10 +25,10 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * Serializes the arguments and results of calls between processes. Byte arrays, ints and strings
- * are sent directly, and other data as {@link Json}. An object that implements one of the labs'
- * interfaces (a contract) is sent as an ID, for which the other end creates a proxy. The few
- * remaining classes have a {@link Converter}.
+ * Serializes the arguments and results of calls between processes. Most are byte arrays, ints or
+ * strings, which are sent directly; other data is sent as {@link Json}. An object that implements
+ * one of the labs' interfaces (a contract) is sent as an ID, for which the other end creates a
+ * proxy. The few remaining classes have a {@link Converter}.
  */
 final class Values {
 
@@ -149,7 +149,6 @@ final class Values {
         && !Json.isOfTheJdk(type);
   }
 
-  /** Most values are integers or strings, so they bypass JSON. */
   static byte[] encodeInt(int number) {
     return ByteBuffer.allocate(4).putInt(number).array();
   }

@@ -12,9 +12,9 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * The display of {@code -watch}: as much of the first failure as fits, and a count of the others.
- * Saving a source file starts a round of tests. On a terminal, a round clears the screen and the
- * last line shows progress.
+ * The display of {@code -watch}: as much of the first failure as fits, and the names of all failed
+ * tests. Saving a source file starts a round of tests. On a terminal, a round clears the screen and
+ * the last line shows progress.
  */
 public final class WatchScreen {
 

@@ -3,8 +3,9 @@ package labkit.simulator;
 import java.util.Set;
 
 /**
- * Selects which of a seed's faults and delays are injected; the other {@link Choices} take their
- * defaults. Rerunning a failed seed with fewer injections reveals which ones the failure needs.
+ * Selects which of a seed's faults and delays are injected; the other {@link Choices} (the
+ * simulator's random decisions) take their defaults, such as no loss. Rerunning a failed seed with
+ * fewer injections reveals which ones the failure needs.
  */
 @SuppressWarnings("ClassInitializationDeadlock") // the records have no static initializers
 public sealed interface AllowedInjections {

@@ -160,7 +160,7 @@ public final class ClerkRules {
       if (put.isPresent() && !callCounts.containsKey(put.get())) {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
-      // If the log has held Puts but never a Get, the servers answer Gets without it.
+      // If the log has held Puts but never a Get, Gets must be bypassing the log.
       return operations.hasPuts && !operations.hasGets
           ? ViolationKind.STALE_READ_BYPASSED_LOG
           : ViolationKind.STALE_READ;
@@ -184,12 +184,12 @@ public final class ClerkRules {
     /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */
     private static final Pattern EMPTY_RECORD = Pattern.compile("(\\w+)\\[]");
 
-    /** Records in the lab's test sources (rsm.Counter), which the tester cannot import. */
+    /** Record classes in the lab's test sources (rsm.Counter), which the tester cannot import. */
     private static final List<String> OPERATION_TYPES = List.of("Inc", "Null", "Dec");
 
     private static final int MAX_RESULTS_SHOWN = 9;
 
-    private record Submitted(String kind, int server, long eventNumber) {}
+    private record Submitted(String kind, int server, long eventNumber) {} // kind: such as Inc
 
     private record Applied(long eventNumber, int value, String kind) {}
 

@@ -70,7 +70,7 @@ final class RunningServers {
         || running.stream().anyMatch(server -> ServerId.groupOf(server) > 0);
   }
 
-  /** Returns a phrase such as {@code is down}. */
+  /** Completes a sentence about a server that does not respond, such as {@code is down}. */
   String whyUnreachable(int server) {
     if (server < 0) {
       return "does not exist";

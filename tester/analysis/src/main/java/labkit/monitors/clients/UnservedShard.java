@@ -10,7 +10,7 @@ import labkit.timeline.ShardStep;
 /**
  * Explains why clients get no results for the keys in a Lab 5 shard. A controller moves a shard by
  * freezing it at the old group and installing it at the new group, and then publishes the new
- * configuration to the clerks.
+ * configuration to the clerks. A shard's last move is its latest confirmed freeze or install.
  */
 final class UnservedShard {
 
@@ -64,7 +64,7 @@ final class UnservedShard {
                     Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, it.num(), shard.number)));
   }
 
-  /** Takes the first freeze since the last install; later changes may have frozen it again. */
+  /** Uses the first freeze since the last install; later changes may refreeze the shard. */
   private static Optional<Evidence> whyStillFrozen(
       StepRecord firstFreeze, ShardFacts shard, StoredConfigs configs) {
     ShardStep freeze = firstFreeze.step();

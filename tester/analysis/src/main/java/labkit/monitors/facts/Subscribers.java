@@ -19,7 +19,7 @@ public final class Subscribers {
   List<Listener.Applied> applied;
   private Listener.AnyEvent[] anyEvent;
 
-  /** Gives the monitors these facts. One that throws goes to {@code onFailure} and is dropped. */
+  /** Gives the monitors the facts. If one throws, drops it and calls {@code onFailure}. */
   public Subscribers(
       ClusterFacts facts, List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
     this.onFailure = onFailure;

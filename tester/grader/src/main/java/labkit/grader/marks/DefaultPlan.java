@@ -12,11 +12,11 @@ import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.TestList.Part;
 
 /**
- * Creates default grading plans. For the course's labs, a plan has MIT's original tests, the kit's
- * script and contract tests, and those of its torture tests that catch a mutant (a copy of the
- * reference solution with one planted bug). Script, contract and torture tests are called scenario
- * tests, because each sets up one particular situation. For a custom lab, a plan has every test,
- * with equal points.
+ * Creates default grading plans. For the course's labs, a plan has MIT's original tests (course
+ * tests), the kit's script and contract tests, and those of its torture tests that catch a mutant
+ * (a copy of the reference solution with one planted bug). Script, contract and torture tests are
+ * called scenario tests, because each sets up one particular situation. For a custom lab, a plan
+ * has every test, with equal points.
  *
  * <p>No whole part, such as 3B, depends on another, because a bug in one part should not cost the
  * next. {@code make marks-of-mistakes} prints the grade that each mutant earns.
@@ -29,7 +29,7 @@ public final class DefaultPlan {
   /** Scenario tests expose bugs sooner, so they get only this fraction of the seeds. */
   private static final double SCENARIO_SEED_SHARE = 0.25;
 
-  /** MIT's original tests must also catch bugs for which there is no mutant. */
+  /** Course tests must also catch bugs for which there is no mutant. */
   private static final int MIN_COURSE_SEEDS = 6;
 
   /** A scenario test needs only enough seeds for its own mutants, and it may have none. */
@@ -112,7 +112,7 @@ public final class DefaultPlan {
     return new PlannedTest(name, points, seeds, TestMetadata.floor(name), earlierPart);
   }
 
-  /** A test's number of seeds when MIT's original tests get {@code seeds}. */
+  /** A test's number of seeds when course tests get {@code seeds}. */
   static int scaledSeeds(String test, int seeds) {
     return TestList.isScenario(test) ? (int) Math.ceil(SCENARIO_SEED_SHARE * seeds) : seeds;
   }
@@ -124,7 +124,7 @@ public final class DefaultPlan {
   static Plan withDefaults(String name, List<LabPart> parts) {
     return new Plan(
         name,
-        RaftSetting.OWN, // Lab 4 runs on the student's own Raft
+        RaftSetting.OWN, // labs that build on Raft use the student's own
         Isolation.BOX, // a bubblewrap sandbox
         AuditMode.PROCESSES, // reruns some tests in separate processes, to expose shared memory
         RunLimits.DEFAULT,

@@ -10,7 +10,8 @@ import java.util.List;
 
 /**
  * Versions the grader's stored files. The format number is the first field of each JSON file and
- * journal line, and defaults to 1. The grader never overwrites a file whose format is too new.
+ * journal line (a completed run), and defaults to 1. The grader never overwrites a file whose
+ * format is too new.
  *
  * <p>Format 2 adds skipped runs, in which the solution never reached the state that the test
  * checks: the outcome {@code SKIPPED} in a journal, and the field {@code skipped} in a result. Only

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Computes the points for a part of a lab, such as 4A, and explains the arithmetic.
  *
- * @param earned the points earned, out of {@code possible}, on the tests that were not excluded
+ * @param earned the points earned, out of {@code possible}, on the tests that are scored
  * @param floor the points that those tests would earn even if the part were unimplemented
  * @param maxPoints what the whole part is worth
  * @param multiplier the penalty factor for failed runs; 1 if there is no penalty
@@ -14,7 +14,7 @@ import java.util.List;
 record PartCalculation(
     double earned, double possible, double floor, double maxPoints, double multiplier) {
 
-  /** With no floor and no excluded tests, the part's points are simply the sum over its tests. */
+  /** If there is no floor and every test counts, the part's points are the sum over its tests. */
   private boolean isSum() {
     return floor == 0 && possible == maxPoints;
   }

@@ -48,7 +48,7 @@ record TestMetadata(Pattern namePattern, MatchResult line) {
     }
   }
 
-  /** The tests listed for a lab part, such as 3C. Other tests' names end with their part. */
+  /** Only the tests that the file explicitly assigns to a lab part, such as 3C. */
   static List<String> testsAssignedTo(String part) {
     return ALL.stream()
         .filter(test -> part.equals(test.line.group("in")))

@@ -41,7 +41,8 @@ final class CsvTables {
     List<String> parts = all.partNames();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     header.addAll(parts);
-    // The last four columns are hashes of the files, the kit, the plan and the secret seed key.
+    // "audit" says whether tests still pass with each server in its own process. The last four
+    // columns hold hashes of the files, the kit, the plan (after its name) and the secret seed key.
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
     List<List<Object>> rows = new ArrayList<>();
     all.results().forEach(result -> rows.add(gradeRow(result, parts)));

@@ -13,7 +13,7 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
  * @param name as the instructor or the learning management system (LMS) wrote it
- * @param isFolder also true for a link, so that it is rejected with a reason rather than ignored
+ * @param isFolder also true for a link or special file, so that it is rejected, not ignored
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
  * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
  *     a zip. It orders a student's attempts if the file names contain no time.
@@ -72,7 +72,7 @@ record SubmissionEntry(
     return isFolderOrArchive() || name.endsWith(".java");
   }
 
-  /** Includes archive types that we cannot read. */
+  /** Includes archive types that the grader cannot read. */
   boolean isFolderOrArchive() {
     return isFolder
         || ArchiveReader.isSupportedArchive(name)

@@ -36,9 +36,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Executes a scenario script's timing and network actions. It decides the fate of individual
- * requests, and detects which servers request votes.
- *
- * <p>Threading: thread-safe.
+ * requests, and detects which servers request votes. Thread-safe.
  */
 public final class NetworkActions {
 
@@ -140,7 +138,7 @@ public final class NetworkActions {
             fault.from().isClient() ? "C" : "S", fault.from().number(), fault.method(), fault.to());
   }
 
-  /** Makes {@link ExpectCalled} see only the requests sent since the last action line began. */
+  /** Called when an action line begins, so that {@link ExpectCalled} sees only later requests. */
   void clearObservedRequests() {
     observedRequests.clear();
   }

@@ -155,7 +155,7 @@ abstract class RaftServers {
     servers().all().forEach(servers()::disconnect);
   }
 
-  /** Connects servers to all connected ones. */
+  /** Connects these servers to every server that is already connected. */
   public void connect(int... serverNumbers) {
     IntStream.of(serverNumbers).forEach(servers()::connect);
   }
@@ -230,14 +230,14 @@ abstract class RaftServers {
     return startOnAll(() -> command);
   }
 
-  /** The same, with a different command for each server, to expose conflicting leaders. */
+  /** Starts a different command on every running server, to expose conflicting leaders. */
   public List<Started> startOnAll(Supplier<Object> commands) {
     return servers().all().stream()
         .flatMap(server -> start(server, commands.get()).stream())
         .toList();
   }
 
-  /** Kills a killed peer again, and checks that it rejects commands, which it could not apply. */
+  /** Checks that a killed peer tolerates another kill() and rejects commands it cannot apply. */
   public void checkRefusesAfterKill(int server) {
     // These calls reach even a killed server, and return empty if its process has already exited.
     ServerGroup.askTheDead(() -> {

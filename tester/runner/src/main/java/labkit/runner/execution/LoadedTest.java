@@ -11,10 +11,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.platform.commons.support.AnnotationSupport;
 
-/**
- * A loaded test method. Its {@code owner} is the test class that runs it, which may inherit or
- * enclose it.
- */
+/** A test method and the test class that runs it, which may inherit or enclose the method. */
 record LoadedTest(Class<?> owner, Method method) {
 
   static LoadedTest of(TestFinder.Found<Class<?>> test) {

@@ -22,9 +22,7 @@ final class LineStream extends OutputStream {
     this.lineConsumer = lineConsumer;
   }
 
-  /**
-   * The result ignores {@code close()}, so that a solution cannot close System.out for everyone.
-   */
+  /** Its {@code close()} only flushes, so that a solution cannot close System.out for everyone. */
   PrintStream toPrintStream() {
     return new PrintStream(this, false, StandardCharsets.UTF_8) {
       @Override
