@@ -19,7 +19,7 @@ import labkit.timeline.Timeline.ClientCall;
 
 /**
  * Chooses the time range that the timeline opens at and what it highlights: the cause of the
- * failure, as far as that is known.
+ * failure, as far as that is known. Below, {@code entry()} is a recorded event, not a log entry.
  */
 final class PageFocus {
 
@@ -35,14 +35,14 @@ final class PageFocus {
   private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
   private static final long AFTER_STALL_NANOS = 500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_PENDING_CALL_NANOS = 100 * NANOS_PER_MILLISECOND;
-  private static final long PASSED_RANGE_NANOS = 5 * NANOS_PER_SECOND;
+  private static final long RANGE_IF_PASSED_NANOS = 5 * NANOS_PER_SECOND;
   private static final long BEFORE_CONFLICT_NANOS = 200 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_VIOLATION_NANOS = 250 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_MESSAGE_NANOS = 50 * NANOS_PER_MILLISECOND;
-  private static final long AFTER_VIOLATION_NANOS = 120 * NANOS_PER_MILLISECOND;
-  private static final long MAX_CONFLICT_NANOS = 10 * NANOS_PER_SECOND;
+  private static final long MIN_AFTER_VIOLATION_NANOS = 120 * NANOS_PER_MILLISECOND;
+  private static final long MAX_CONFLICT_SPAN_NANOS = 10 * NANOS_PER_SECOND;
   private static final long MAX_LEAD_UP_NANOS = 2 * NANOS_PER_SECOND;
-  private static final long MAX_AFTER_SUSPICION_NANOS = 500 * NANOS_PER_MILLISECOND;
+  private static final long MAX_AFTER_VIOLATION_NANOS = 500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
 
   /** If more operations are pending, their messages would overlap, so none are highlighted. */
@@ -99,7 +99,7 @@ final class PageFocus {
   private void focusWithoutKnownCause(PageServers servers) {
     Optional<RecordedEvent> failure = timeline.failure();
     if (failure.isEmpty()) {
-      setRange(timeline.endNanos() - PASSED_RANGE_NANOS, timeline.endNanos());
+      setRange(timeline.endNanos() - RANGE_IF_PASSED_NANOS, timeline.endNanos());
     } else if (RpcCounts.ifLimitExceeded(timeline).isPresent()) {
       setRange(0, failure.get().nanos());
     } else {
@@ -178,7 +178,7 @@ final class PageFocus {
     }
     long afterNanos =
         Math.clamp(
-            problem.detectedNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
+            problem.detectedNanos() - nanos, MIN_AFTER_VIOLATION_NANOS, MAX_AFTER_VIOLATION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
     // Also keep any non-linearizable operations in view, if both fit in a short range.
     long unionFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
@@ -225,7 +225,7 @@ final class PageFocus {
     long secondNanos = conflict.secondApplyNanos();
     long firstNanos = conflict.firstApply().map(RecordedEvent::nanos).orElse(secondNanos);
     long beginNanos =
-        secondNanos - firstNanos > MAX_CONFLICT_NANOS
+        secondNanos - firstNanos > MAX_CONFLICT_SPAN_NANOS
             ? secondNanos - NANOS_PER_SECOND
             : Math.min(firstNanos, secondNanos);
     long endNanos = Math.max(secondNanos, conflict.entry().nanos());

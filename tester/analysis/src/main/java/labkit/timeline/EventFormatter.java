@@ -163,7 +163,6 @@ public final class EventFormatter {
             + describeSnapshot(state, saved.snapshotBytes());
   }
 
-  /** What a snapshot covers, if that is known, and its size. */
   private static String describeSnapshot(Optional<ServerState> state, int bytes) {
     return state.map(ServerState::describeSnapshot).orElse("") + format(" (%,d bytes)", bytes);
   }

@@ -89,6 +89,7 @@ public final class ServerStates {
   }
 
   public void update(RecordedEvent entry) {
+    // The lane server is the one that the event belongs to.
     entry.event().laneServer().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
       case Event.PartitionChanged partition ->

@@ -8,16 +8,14 @@ import java.util.regex.Pattern;
 
 /**
  * Recognizes replies that tell a client that the server is not the leader and executed nothing.
- * Students choose the format, so only the letters of names are compared, ignoring case. These forms
- * are tried in order:
+ * Students choose the format, so only letters are compared, ignoring case. These forms are tried in
+ * order:
  *
  * <ol>
  *   <li>a flag: {@code "wrongLeader":true} or {@code "isLeader":false};
  *   <li>the error field, if any: {@code "err":"ErrWrongLeader"}, {@code "status":"NOT_LEADER"};
- *   <li>a nested object named after the error: {@code {"WrongLeader":{}}}, as a sealed reply type
- *       produces;
- *   <li>any other string or nested object, except the fields named {@code key} and {@code value},
- *       which hold the client's data.
+ *   <li>any other string or nested object, such as a sealed type's {@code {"WrongLeader":{}}},
+ *       except the fields named {@code key} and {@code value}, which hold the client's data.
  * </ol>
  *
  * <p>After any other reply, the operation may have been executed.

@@ -18,7 +18,6 @@ final class Proof {
   final List<String> lines = new ArrayList<>();
   private final HistoryFormatter formatter;
 
-  /** Ignores nulls. */
   Proof(KeyViolationKind kind, @Nullable KeyOperation... mentioned) {
     this.kind = kind;
     operations = Arrays.stream(mentioned).filter(Objects::nonNull).distinct().toList();

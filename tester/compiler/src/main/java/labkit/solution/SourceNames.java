@@ -22,7 +22,6 @@ public final class SourceNames {
                 || "-./".indexOf(c) >= 0);
   }
 
-  /** Lists the first few names and counts the rest. */
   public static String abbreviate(List<String> names) {
     return names.size() > MAX_LISTED
         ? "%s and %d more"

@@ -21,7 +21,7 @@ final class ArgumentReader {
   /** Server 1 of group 2 is S201; see {@link labkit.events.ServerId}. */
   private static final int IDS_PER_GROUP = 100;
 
-  private static final int SERVERS_PER_GROUP = 3;
+  private static final int SHARD_GROUP_SIZE = 3;
   private static final Duration MAX_LATENCY = Duration.ofMillis(20);
   private static final String SIDE_SEPARATOR = "|";
 
@@ -101,7 +101,7 @@ final class ArgumentReader {
     int group = number / IDS_PER_GROUP;
     return group == 0
         ? number < serversInGroup0
-        : group <= shardGroups && number % IDS_PER_GROUP < SERVERS_PER_GROUP;
+        : group <= shardGroups && number % IDS_PER_GROUP < SHARD_GROUP_SIZE;
   }
 
   int group() throws ScriptException {
@@ -139,7 +139,7 @@ final class ArgumentReader {
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
     requireDistinct(named);
     int groupStart = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
-    int groupEnd = groupStart + (groupStart == 0 ? serversInGroup0 : SERVERS_PER_GROUP);
+    int groupEnd = groupStart + (groupStart == 0 ? serversInGroup0 : SHARD_GROUP_SIZE);
     for (int server = groupStart; server < groupEnd; server++) {
       if (!named.contains(server)) {
         throw new ScriptException(
@@ -163,7 +163,6 @@ final class ArgumentReader {
     }
   }
 
-  /** Reads a server or a client. */
   Party sender() throws ScriptException {
     String word = word();
     return CLIENT.matcher(word).matches()

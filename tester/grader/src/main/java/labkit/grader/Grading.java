@@ -66,7 +66,7 @@ final class Grading {
     if (summary.exitStatus() != GraderCommand.EXIT_INCOMPLETE
         && !queue.isStopped()
         && !duplicates.copies().isEmpty()) {
-      duplicates.shareRuns(); // identical submissions reuse the original's results
+      duplicates.shareRuns(); // identical submissions reuse the original's runs
       progress.startPhase("duplicate submissions", duplicates.copies().size());
       grade(duplicates.copies());
     }

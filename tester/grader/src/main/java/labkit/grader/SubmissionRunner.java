@@ -77,7 +77,7 @@ final class SubmissionRunner implements AutoCloseable {
   }
 
   /**
-   * Runs one seed. Repeats the run after a crash, and occasionally to check determinism.
+   * Runs one seed. Repeats the run if the worker crashes, and occasionally to check determinism.
    *
    * @throws CancellationException after {@link #stop}; the run then has no outcome
    */
@@ -184,7 +184,7 @@ final class SubmissionRunner implements AutoCloseable {
     private String testClass = "";
     private volatile @Nullable SandboxedWorker worker;
     private @Nullable Sandbox sandbox;
-    private int runs;
+    private int runs; // since the worker started
 
     CompletedRun run(RunRequest request) throws MachineException {
       for (int retries = 0; ; retries++) {

@@ -157,7 +157,6 @@ public abstract class LinkedServers {
     setLinksEnabled(server, all(), false);
   }
 
-  /** Reconnects all running servers to each other. */
   public synchronized void connectAll() {
     running().forEach(this::connect);
   }
@@ -221,7 +220,7 @@ public abstract class LinkedServers {
     enabled[from][to] = isEnabled;
   }
 
-  /** Whether the running servers have ever been split into sides with no links between them. */
+  /** Whether the running servers have ever been split into sides that no two-way link joins. */
   public synchronized boolean hasBeenPartitioned() {
     return hasBeenPartitioned;
   }

@@ -18,7 +18,7 @@ final class SimulatedInstance extends ServerInstance {
   private static final Duration WAIT_AFTER_KILL = Duration.ofMillis(150);
   private static final Duration WAIT_AFTER_INTERRUPT = Duration.ofMillis(50);
 
-  final SimulatedHost host;
+  final SimulatedHost host; // the machine
 
   private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 

@@ -194,7 +194,7 @@ public abstract class Connection {
     }
   }
 
-  /** Handles a frame without blocking. */
+  /** Executes a one-way call on this thread, and any other call on a new one. */
   protected void onFrame(Frame frame) {
     if (frame.kind() != Kind.CALL) {
       CompletableFuture<Frame> answer = pendingCalls.remove(frame.callId());
@@ -277,7 +277,7 @@ public abstract class Connection {
     closeActions.add(action);
   }
 
-  /** Fails all outstanding and future calls, because the other end has exited. */
+  /** Fails all calls that await a result, now or later, because the other end has exited. */
   public final void close() {
     isClosed = true;
     pendingCalls.values().forEach(call -> call.completeExceptionally(new ProcessGoneException()));

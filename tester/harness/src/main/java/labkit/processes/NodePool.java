@@ -37,7 +37,6 @@ public final class NodePool {
     refill();
   }
 
-  /** Takes an idle process, or else starts one. */
   public synchronized NodeProcess take() {
     NodeProcess next = idle.pollFirst();
     while (next != null && !next.isAlive()) {

@@ -53,15 +53,12 @@ public final class NodeProcess {
           new DiscardPolicy());
 
   private final AtomicInteger queuedBytes = new AtomicInteger();
-  private volatile boolean isOpen;
+  private volatile boolean wasOpened;
   private volatile Runnable onInputStalled = () -> {};
   private volatile Consumer<String> lineReceiver = line -> System.out.println("a node: " + line);
 
-  /**
-   * The node's descendants, which must not outlive it or keep its output open. Orphaned descendants
-   * are missed. Guarded by this.
-   */
-  private final Set<ProcessHandle> children = new HashSet<>();
+  /** These must not outlive the node or keep its output open. Misses orphans. Guarded by this. */
+  private final Set<ProcessHandle> descendants = new HashSet<>();
 
   /** Whether the node has started a process. If not, the slow search for descendants is skipped. */
   private boolean hasChildren;
@@ -101,7 +98,7 @@ public final class NodeProcess {
   public void open(Consumer<String> onLine, Runnable ifInputStalled) {
     lineReceiver = onLine;
     onInputStalled = ifInputStalled;
-    isOpen = true;
+    wasOpened = true;
   }
 
   public void send(byte[] frame) {
@@ -131,19 +128,19 @@ public final class NodeProcess {
   public synchronized void onChildStarted() {
     if (!hasChildren) {
       hasChildren = true;
-      process.toHandle().onExit().thenRun(this::killChildren);
+      process.toHandle().onExit().thenRun(this::killDescendants);
     }
-    recordChildren();
+    recordDescendants();
   }
 
-  private synchronized void recordChildren() {
+  private synchronized void recordDescendants() {
     if (hasChildren && process.toHandle().isAlive()) {
-      process.toHandle().descendants().forEach(children::add);
+      process.toHandle().descendants().forEach(descendants::add);
     }
   }
 
-  private synchronized void killChildren() {
-    children.forEach(ProcessHandle::destroyForcibly);
+  private synchronized void killDescendants() {
+    descendants.forEach(ProcessHandle::destroyForcibly);
   }
 
   /**
@@ -151,9 +148,9 @@ public final class NodeProcess {
    * the pipe, and so lose persisted state that the node has sent but the test has not read yet.
    */
   public void kill() {
-    recordChildren();
+    recordDescendants();
     process.toHandle().destroyForcibly();
-    killChildren();
+    killDescendants();
   }
 
   /** Waits briefly for the exit status, or returns empty if the process is still running. */
@@ -176,7 +173,7 @@ public final class NodeProcess {
   /** Kills the process and closes its streams. Call this after all its frames have been read. */
   public void close() {
     writer.shutdownNow();
-    if (isOpen) {
+    if (wasOpened) {
       errorOutput.awaitLastLines(); // drains the remaining output
     }
     process.destroyForcibly();

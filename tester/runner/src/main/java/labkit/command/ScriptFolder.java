@@ -33,18 +33,14 @@ final class ScriptFolder {
       Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
 
   private final String lab;
-  private final String program;
+  private final String program; // how the user invokes the kit, such as make
   private final Path folder;
   private final String initialScript;
 
   /** The last saved revision (content hash) of each script, by name. Guarded by this. */
   private final Map<String, String> lastSaved = new HashMap<>();
 
-  /**
-   * Opens a lab's folder, which need not exist yet.
-   *
-   * @param program how the user invokes the kit, such as {@code make}
-   */
+  /** The folder need not exist yet. */
   ScriptFolder(String lab, Path folder, String program, String initialScript) {
     this.lab = lab;
     this.program = program;
@@ -58,7 +54,7 @@ final class ScriptFolder {
    * @param lab such as {@code raft1}
    * @param problems an error message for each script or folder that could not be read
    * @param forms the syntax of each kind of script line, mapped to an example
-   * @param first the script with which the playground opens; empty for its default
+   * @param first the text of the script with which the playground opens; empty for its default
    */
   record Catalog(
       String lab,

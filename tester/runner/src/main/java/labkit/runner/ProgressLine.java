@@ -35,7 +35,6 @@ final class ProgressLine {
         isTerminal ? TERMINAL_INTERVAL : LOG_INTERVAL);
   }
 
-  /** Shows the progress, unless there was output within the minimum interval. */
   void show(String text) {
     long now = System.nanoTime();
     if (now - lastOutputNanos < minInterval.toNanos()) {

@@ -19,7 +19,7 @@ import labkit.simulator.hooks.ObjectNames;
 import labkit.simulator.hooks.ThreadDescriptor;
 
 /**
- * A data race, explained for a student.
+ * A data race, explained for a student. Each of its two accesses is a {@link Side}.
  *
  * @param variable the variable's name without an element index, or its type if it has no name
  * @param summary one line with the variable and both source locations, the same for every seed

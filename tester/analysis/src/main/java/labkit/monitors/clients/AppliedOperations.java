@@ -37,11 +37,11 @@ public final class AppliedOperations extends Monitor
 
   private record SuspectReply(long eventNumber, String operation, Evidence evidence) {}
 
-  // Whether any applied entry has a Get or a Put, respectively.
+  // Whether any applied entry has a Get, and whether any has a Put.
   boolean hasGets;
   boolean hasPuts;
 
-  /** When a command with no Get or Put in it was first applied, or MAX_VALUE if never. */
+  /** The event that first applied a command with no Get or Put in it; MAX_VALUE if none has. */
   private long firstUnrecognizedEventNumber = Long.MAX_VALUE;
 
   /** The first entry that holds only Puts, one of which succeeded, or MAX_VALUE if none does. */
@@ -155,7 +155,7 @@ public final class AppliedOperations extends Monitor
     return knowsAllPuts() && (hasPuts || !executedPuts.isEmpty());
   }
 
-  /** Whether the Put succeeds in the log, and no server has wrongly rejected it. */
+  /** Whether the Put succeeded, in the log or in Lab 2's server, and was not wrongly rejected. */
   boolean isExecuted(String putDescription) {
     return knowsAllPuts() && executedPuts.contains(putDescription);
   }

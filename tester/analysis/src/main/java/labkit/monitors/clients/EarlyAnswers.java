@@ -33,7 +33,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
   private final Map<Integer, Call> lastCallByClient = new HashMap<>();
   private final Map<ClientExchange, Call> callByRequest = new HashMap<>();
   private final Set<Integer> clientsWithLateReply = new HashSet<>();
-  private final Map<Integer, Call> callById = new HashMap<>();
+  private final Map<Integer, Call> callByOperation = new HashMap<>();
 
   @Override
   public void onEvent(Event event) {
@@ -41,13 +41,13 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
       case Event.Called called when !called.key().isEmpty() -> { // a Get or Put
         Call call = new Call(called);
         lastCallByClient.put(called.client(), call);
-        callById.put(called.operation(), call);
+        callByOperation.put(called.operation(), call);
       }
       case Event.Sent _ -> facts.clientRequest().ifPresent(this::onSent);
       case Event.Arrived _ -> facts.clientRequest().ifPresent(this::onReplyArrived);
       case Event.Lost _ -> facts.clientRequest().ifPresent(callByRequest::remove);
-      case Event.Returned returned when callById.containsKey(returned.operation()) ->
-          checkReturn(callById.remove(returned.operation()), returned);
+      case Event.Returned returned when callByOperation.containsKey(returned.operation()) ->
+          checkReturn(callByOperation.remove(returned.operation()), returned);
       default -> {}
     }
   }

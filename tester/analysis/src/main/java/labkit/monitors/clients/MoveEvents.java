@@ -17,7 +17,7 @@ import labkit.timeline.ShardStep;
  */
 final class MoveEvents {
 
-  /** How often the same step and reply are kept. Some solutions retry until the test ends. */
+  /** Limits requests with the same step and reply. Some solutions retry until the test ends. */
   private static final int MAX_PER_OUTCOME = 3;
 
   private static final int MAX_EVENTS = 30_000;

@@ -49,7 +49,7 @@ public final class ServiceAnswers extends Monitor
   /** By server, the store that it would have if it had ignored all snapshots since its start. */
   private final Map<Integer, KvModelState> storesWithoutSnapshot = new HashMap<>();
 
-  /** Replies to Puts sent before anything was applied. Wrong if the service proves to use a log. */
+  /** Replies that Puts got before any entry was applied. Wrong if the service does use a log. */
   private final Map<Request, String> earlyReplies = new LinkedHashMap<>();
 
   /** By server, the last index of the snapshot that it restored. */
@@ -199,7 +199,7 @@ public final class ServiceAnswers extends Monitor
     }
   }
 
-  /** The log indexes of an operation, and of the last Put and last successful Put to its key. */
+  /** The operation's index, and those of the last earlier Put and successful Put to its key. */
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
@@ -262,14 +262,15 @@ public final class ServiceAnswers extends Monitor
   }
 
   private static String difference(String actual, String expected) {
-    boolean hasFound = KvModelState.isFound(actual);
-    if (hasFound && KvModelState.isFound(expected)) {
+    boolean isActualFound = KvModelState.isFound(actual);
+    if (isActualFound && KvModelState.isFound(expected)) {
       boolean isWrongVersion = OperationText.versionIn(actual) != OperationText.versionIn(expected);
       return isWrongVersion ? "the wrong version" : "the wrong value";
     }
     return "%s instead of %s"
         .formatted(
-            hasFound ? "a value" : actual, KvModelState.isFound(expected) ? "a value" : expected);
+            isActualFound ? "a value" : actual,
+            KvModelState.isFound(expected) ? "a value" : expected);
   }
 
   private static String name(KvOperation operation) {

@@ -59,7 +59,7 @@ public final class ClientExchange {
     return deliveryEventNumber;
   }
 
-  /** Whether the request arrived while the client was still waiting for the reply. */
+  /** Whether the request reached the server while the client was still waiting for the reply. */
   public boolean isDeliveredWhileAwaited() {
     return deliveryEventNumber >= 0 && !isDeliveredAfterLoss;
   }
@@ -137,7 +137,10 @@ public final class ClientExchange {
     }
   }
 
-  /** Whether no more events will follow. After a CUT (a disconnection or crash), a reply may. */
+  /**
+   * Whether no more events will follow. After a CUT (a disconnection or crash), the server may
+   * still answer, although the client will not get the reply.
+   */
   private boolean isLostForGood() {
     return loss != null && (isAnswered || loss != Event.Loss.CUT);
   }

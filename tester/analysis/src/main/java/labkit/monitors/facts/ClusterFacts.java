@@ -54,7 +54,7 @@ public final class ClusterFacts {
     return eventNumber;
   }
 
-  /** A clock for timeouts, which shortens long gaps in case the real machine was suspended. */
+  /** A clock for timeouts. It caps each gap between events, in case the machine was suspended. */
   public long unpausedNanos() {
     return unpausedNanos;
   }
@@ -157,12 +157,10 @@ public final class ClusterFacts {
     return areIndicesOneBased;
   }
 
-  /** Whether replies have a readable voteGranted field. */
   public boolean canReadVoteGranted() {
     return canReadVoteGranted;
   }
 
-  /** Whether replies to AppendEntries have a readable success field. */
   public boolean canReadSuccess() {
     return canReadSuccess;
   }

@@ -7,8 +7,8 @@ import java.util.regex.Pattern;
 /** Prepares numbers, and untrusted text from a submission, for a terminal, page or table. */
 public final class PlainText {
 
-  // Control, formatting, unassigned and private-use characters, unpaired surrogates, and Unicode
-  // line separators.
+  // ASCII control characters; formatting, unassigned and private-use characters; unpaired
+  // surrogates; and Unicode line separators.
   private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
 

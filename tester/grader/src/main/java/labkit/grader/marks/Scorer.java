@@ -122,7 +122,8 @@ public record Scorer(
 
   /**
    * Which Raft (the student's or the kit's) the test needs to run on next; empty if the test is
-   * complete. A test that passes every applicable run on one Raft is not run on the other.
+   * complete. A test that passes every applicable run on one Raft is not run on the other, and
+   * {@link Plan#stops} has the rules for giving up on a failing test before its last seed.
    */
   public Optional<RaftImplementation> nextRaftToRun(PlannedTest test, RunJournal journal) {
     for (RaftImplementation raft : plan.rafts(testList.lab(test.name()))) {
@@ -222,6 +223,7 @@ public record Scorer(
         .toList();
   }
 
+  /** Describes the runs by the first one, and by its first invariant violation (firstWrong). */
   private static FailureGroup toFailureGroup(List<CompletedRun> runs) {
     CompletedRun first = runs.getFirst();
     int seedNumber = first.key().seedNumber();

@@ -164,7 +164,6 @@ public final class ClerkTrials {
     }
   }
 
-  /** Reads the key with the other clerk, to find out whether the Put took effect. */
   private boolean isExecuted(KvInput.Put put) {
     GetReply found = otherClerk.get(put.key());
     return found.version() == put.version() + 1 && found.value().equals(CLERK_VALUE);

@@ -25,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 /** Runs tests under the simulator, one at a time, because a process has only one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
 
-  /** How often each seed is run. */
   public enum Runs {
     ONCE,
     /** Runs each seed twice, and fails if the runs differ. */
@@ -101,6 +100,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
+  /** Whether the test has a script that fails, rather than skips, if its scenario never arises. */
   @Override
   public boolean playsStrictScript(String test) {
     return bundledScript(test).filter(script -> !script.skipsIfUnreachable()).isPresent();

@@ -16,7 +16,7 @@ final class OutputCapture {
   private final LineStream err = new LineStream(this::accept);
 
   // Guarded by this.
-  private int characters;
+  private int forwardedCharacters;
 
   OutputCapture(Consumer<String> lineConsumer) {
     this.lineConsumer = lineConsumer;
@@ -30,7 +30,7 @@ final class OutputCapture {
   }
 
   synchronized void resetLimit() {
-    characters = 0;
+    forwardedCharacters = 0;
   }
 
   void flush() {
@@ -41,11 +41,11 @@ final class OutputCapture {
   void accept(String line) {
     boolean exceedsLimit;
     synchronized (this) {
-      if (characters > MAX_CHARACTERS) {
+      if (forwardedCharacters > MAX_CHARACTERS) {
         return;
       }
-      characters += line.length() + 1;
-      exceedsLimit = characters > MAX_CHARACTERS;
+      forwardedCharacters += line.length() + 1;
+      exceedsLimit = forwardedCharacters > MAX_CHARACTERS;
     }
     lineConsumer.accept(line);
     if (exceedsLimit) {

@@ -9,7 +9,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hooks that hide the machine, the JVM, system properties and environment variables, so that
+ * Hooks that hide the machine, the JVM, their system properties and environment variables, so that
  * simulated code sees the same values everywhere. Most replace the JDK method of the same name, and
  * behave like it outside a simulation.
  */

@@ -3,9 +3,9 @@ package labkit.simulator.hooks;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hooks for happens-before edges: monitors, volatile fields in java.util.concurrent, interrupts and
- * joins. Releasing an object happens-before every later acquire of it. An <em>edge</em> is one such
- * ordering between two threads.
+ * Hooks for happens-before edges (orderings between two threads): monitors, volatile fields in
+ * java.util.concurrent, interrupts and joins. Releasing an object happens-before every later
+ * acquire of it.
  */
 public final class HappensBeforeHooks {
 

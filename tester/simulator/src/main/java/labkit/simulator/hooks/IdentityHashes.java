@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Assigns identity hashes that are distinct, yet the same in every run of a seed. The JVM's own
  * vary between processes, so build/sim.args makes them all 1, and these hooks overwrite an object's
- * hash before its first use. Threads outside the simulation are unaffected.
+ * hash before its first use. Only {@link #hashOfEnum} affects threads outside the simulation.
  *
  * <p>Each class has its own counter, so that the JDK's one-time work in a process does not shift
  * the hashes of other classes.

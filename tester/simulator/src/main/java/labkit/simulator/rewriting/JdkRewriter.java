@@ -120,13 +120,15 @@ public final class JdkRewriter {
   private static void rewriteInstruction(
       CodeBuilder code, String owner, boolean callsWait, CodeElement element) {
     // Classes such as Thread keep their real monitors, because the simulator is built on them.
-    boolean isJavaLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
+    boolean keepsMonitors = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
-      case MonitorInstruction monitor when !isJavaLang -> rewriteMonitor(code, callsWait, monitor);
+      case MonitorInstruction monitor when !keepsMonitors ->
+          rewriteMonitor(code, callsWait, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // Dropped: this handler covers itself, and would retry a throwing monitor hook forever.
       }
-      case InvokeInstruction call when !isJavaLang && HookedCalls.monitorHook(call).isPresent() ->
+      case InvokeInstruction call
+          when !keepsMonitors && HookedCalls.monitorHook(call).isPresent() ->
           HookedCalls.monitorHook(call).orElseThrow().call(code);
       case InvokeInstruction call -> rewriteCall(code, owner, call);
       // These two fields randomize the iteration order of Set.of and Map.of.
