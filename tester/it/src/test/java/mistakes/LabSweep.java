@@ -90,6 +90,6 @@ public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, 
             lab.testClass(),
             List.of("SOLUTION=" + PatchedSolution.sourcesIn(copy), "SIM=1"),
             "-run '^" + test + "$'")
-        .forSeed(seed, /* only= */ "");
+        .forSeed(seed, /* onlyFaults= */ "");
   }
 }

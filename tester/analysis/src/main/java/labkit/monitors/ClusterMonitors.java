@@ -117,7 +117,7 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public List<RecordedEvent> eventsToRetain() {
-    return shardMonitors.moveEvents();
+    return shardMonitors.migrationEvents();
   }
 
   @Override

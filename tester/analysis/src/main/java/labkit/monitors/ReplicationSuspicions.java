@@ -84,7 +84,7 @@ final class ReplicationSuspicions {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Delivered(long rpc, int server)
-            when leaders.containsKey(server) && facts.isClientRequestAwaited() ->
+            when leaders.containsKey(server) && facts.isClientStillWaiting() ->
             leaders.get(server).requestNanos.put(rpc, facts.nowNanos());
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
             leaders.get(answered.server()).requestNanos.remove(answered.rpc());

@@ -170,7 +170,7 @@ final class RequestSuspicions {
                 returned.operation(),
                 returned.text().equals(OperationText.WRONG_LEADER),
                 "callers of submit()");
-        case Event.Delivered(long rpc, int server) when facts.isClientRequestAwaited() ->
+        case Event.Delivered(long rpc, int server) when facts.isClientStillWaiting() ->
             onRequest(-rpc, server);
         case Event.Answered answered ->
             facts

@@ -33,7 +33,7 @@ public final class OperationText {
   private static final String ELLIPSIS = "...";
   private static final int MAX_TEXT_LENGTH = 40;
 
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
+  private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
   private static final Pattern SUBMIT = Pattern.compile("submit\\((.*)\\) to S(\\d{1,9})");
   private static final Pattern TO_SERVER = Pattern.compile("(?s).*\\) to S(\\d{1,9})");
   private static final Pattern LOCK = Pattern.compile("(?s)(acquire|release)\\(\"(.*)\"\\)");

@@ -99,7 +99,7 @@ public record Script(String name, int servers, List<Line> lines) {
         }
       } catch (ScriptException e) {
         // The message quotes the file, which may be binary.
-        String problem = String.valueOf(e.getMessage()).replaceAll("\\p{Cntrl}", "?");
+        String problem = String.valueOf(e.getMessage()).replaceAll("\\p{Cc}", "?");
         throw new ScriptException(
             "%s:%d: %s"
                 .formatted(file.name(), number, StringUtils.abbreviate(problem, MAX_ERROR_LENGTH)));

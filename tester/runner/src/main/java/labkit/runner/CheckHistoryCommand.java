@@ -80,7 +80,7 @@ public record CheckHistoryCommand(PrintStream out, PrintStream err) {
   }
 
   private int reportCannotCheck(String problem) {
-    String line = problem.replaceAll("\\p{Cntrl}", "?");
+    String line = problem.replaceAll("\\p{Cc}", "?");
     err.println(StringUtils.abbreviate(line, MAX_ERROR_LENGTH));
     return EXIT_CANNOT_CHECK;
   }

@@ -225,7 +225,7 @@ final class SimulatedThread extends RunQueue.Entry
   }
 
   @Override
-  public long nanosSinceStart() {
+  public long nanosSinceRunStart() {
     return scheduler.timers.sinceStartNanos();
   }
 

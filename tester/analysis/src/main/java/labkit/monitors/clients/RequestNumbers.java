@@ -115,8 +115,7 @@ public final class RequestNumbers extends Monitor
       Evidence evidence =
           reportSuspicion(server, ViolationKind.RETRY_GOT_DIFFERENT_REPLY, code, firstCode)
               .because(
-                  "client %d sent the same request {%s} more than once",
-                  request.client, latest.ids)
+                  "client %d sent the same request {%s} more than once", request.client, latest.ids)
               .harms(Harm.DATA);
       changedReplyByClient.put(request.client, evidence);
     }

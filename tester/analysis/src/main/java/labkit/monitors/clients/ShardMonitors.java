@@ -13,7 +13,7 @@ public final class ShardMonitors {
 
   private final ClusterFacts facts;
   private final ShardMoves moves;
-  private final MoveEvents moveEvents = new MoveEvents();
+  private final MoveEvents migrationEvents = new MoveEvents();
   private final FactsUpdater updater;
 
   public ShardMonitors(ClusterFacts facts) {
@@ -38,12 +38,12 @@ public final class ShardMonitors {
 
   public void onEvent(RecordedEvent recorded) {
     updater.updateAcrossGroups(recorded);
-    moveEvents.record(recorded, facts.clientRequest());
+    migrationEvents.record(recorded, facts.clientRequest());
   }
 
   /** The shard migration events, including those that the event log has already dropped. */
-  public List<RecordedEvent> moveEvents() {
-    return moveEvents.all();
+  public List<RecordedEvent> migrationEvents() {
+    return migrationEvents.all();
   }
 
   /** Creates the tracker that explains timeouts, which needs to know where the shards are. */

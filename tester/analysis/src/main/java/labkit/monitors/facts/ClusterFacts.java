@@ -80,7 +80,7 @@ public final class ClusterFacts {
   }
 
   /** Whether {@link #clientRequest} reached its server before the client gave up on it. */
-  public boolean isClientRequestAwaited() {
+  public boolean isClientStillWaiting() {
     return clientRequest.filter(ClientExchange::isDeliveredWhileAwaited).isPresent();
   }
 
@@ -144,7 +144,7 @@ public final class ClusterFacts {
 
   /** The violations that the current event revealed. */
   public List<Violation> latestViolations() {
-    return violationLog.latest();
+    return violationLog.revealedByCurrentEvent();
   }
 
   /** Certain violations first, then suspected ones, each in the order of detection. */

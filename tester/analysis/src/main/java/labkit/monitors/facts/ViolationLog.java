@@ -140,7 +140,7 @@ final class ViolationLog {
     }
   }
 
-  List<Violation> latest() {
+  List<Violation> revealedByCurrentEvent() {
     return fromCurrentEvent.isEmpty()
         ? List.of()
         : fromCurrentEvent.stream().map(Entry::toViolation).toList();

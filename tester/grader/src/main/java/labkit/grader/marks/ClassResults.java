@@ -66,7 +66,7 @@ public record ClassResults(
   }
 
   /** The student's name and other details; empty if an older release did not store them. */
-  public Optional<AboutFile> about(SubmissionResult result) {
+  public Optional<AboutFile> readAboutFile(SubmissionResult result) {
     try {
       return AboutFile.read(folder(result));
     } catch (IOException e) {

@@ -10,7 +10,7 @@ public final class PlainText {
   // ASCII control characters; formatting, unassigned and private-use characters; unpaired
   // surrogates; and Unicode line separators.
   private static final Pattern UNPRINTABLE =
-      Pattern.compile("[\\p{Cntrl}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
+      Pattern.compile("[\\p{Cc}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
 
   private PlainText() {}
 

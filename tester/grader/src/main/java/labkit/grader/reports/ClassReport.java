@@ -54,7 +54,7 @@ public final class ClassReport {
     for (SubmissionResult result : all.results()) {
       render(
           "feedback.ftlh",
-          new FeedbackView(result, all.about(result), missingParts, replays),
+          new FeedbackView(result, all.readAboutFile(result), missingParts, replays),
           all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
     }
     render("report.ftlh", new ClassView(all, missingParts, replays), resultsFolder.resolve(NAME));

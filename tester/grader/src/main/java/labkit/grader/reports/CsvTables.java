@@ -87,7 +87,7 @@ final class CsvTables {
     List<List<Object>> rows = new ArrayList<>();
     boolean hasDetails = false;
     for (SubmissionResult result : all.results()) {
-      Optional<AboutFile> stored = all.about(result);
+      Optional<AboutFile> stored = all.readAboutFile(result);
       hasDetails |= stored.isPresent();
       AboutFile about =
           stored.orElse(new AboutFile(result.id(), result.id(), List.of(), List.of()));

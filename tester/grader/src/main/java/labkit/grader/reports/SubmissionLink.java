@@ -15,7 +15,8 @@ public record SubmissionLink(String name, String href) {
     // An id may contain characters that are special in a URL.
     String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
     return new SubmissionLink(
-        FeedbackText.studentLabel(result, all.about(result)), "./" + folder + "/" + FEEDBACK_PAGE);
+        FeedbackText.studentLabel(result, all.readAboutFile(result)),
+        "./" + folder + "/" + FEEDBACK_PAGE);
   }
 
   static SubmissionLink withoutPage(String id) {

@@ -26,7 +26,7 @@ public final class FailureText {
   private static final String INDENT = "    ";
 
   /** Control characters, which a terminal would interpret instead of displaying. */
-  private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t]]");
+  private static final Pattern CONTROL = Pattern.compile("[\\p{Cc}&&[^\\t]]");
 
   private FailureText() {}
 

@@ -56,7 +56,9 @@ public enum Jit {
 
   /** Estimates the work in these runs. One run of an average course test costs 1. */
   public static long cost(long runs, String testClass) {
-    return Lab.isTortureClass(testClass) ? runs * TORTURE_RUN_COST : runs;
+    return Lab.isTortureClass(testClass)
+        ? Math.min(runs, Integer.MAX_VALUE) * TORTURE_RUN_COST
+        : runs;
   }
 
   /** The setting with which one worker finishes runs of this {@link #cost} soonest. */

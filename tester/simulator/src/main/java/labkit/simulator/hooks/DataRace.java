@@ -25,7 +25,7 @@ public record DataRace(String variable, String containerType, int index, Side fi
   public record Stack(long nanos, List<StackTraceElement> frames) {
 
     static Stack now(ThreadDescriptor thread) {
-      return new Stack(thread.nanosSinceStart(), List.of(new Throwable().getStackTrace()));
+      return new Stack(thread.nanosSinceRunStart(), List.of(new Throwable().getStackTrace()));
     }
   }
 

@@ -15,5 +15,5 @@ public interface ThreadDescriptor {
   OptionalInt server();
 
   /** The current virtual time, relative to the start of the run. */
-  long nanosSinceStart();
+  long nanosSinceRunStart();
 }

@@ -15,7 +15,7 @@ public record FakeThread(int number, OptionalInt server) implements ThreadDescri
   }
 
   @Override
-  public long nanosSinceStart() {
+  public long nanosSinceRunStart() {
     return 0;
   }
 }
