@@ -104,7 +104,7 @@ final class ReproScriptWriter {
     return script;
   }
 
-  /** Whether the solution's own service took snapshots, rather than the test's service. */
+  /** Whether the solution's own service took snapshots, which record no SnapshotTaken event. */
   private boolean usesServiceSnapshots() {
     return timeline.events(Event.Saved.class).anyMatch(Event.Saved::hasNewSnapshot)
         && timeline.events(Event.SnapshotTaken.class).findAny().isEmpty();

@@ -214,7 +214,7 @@ public final class KitFiles {
     // In a handout the main sources may have been edited, so the originals come from the jar.
     if (!KitJar.isInHandout()) {
       roots.addFirst(KitJar.HOME.mainSources());
-      roots.addAll(TesterSources.roots());
+      roots.addAll(TesterSources.roots()); // the modules under tester/
     }
     for (Path root : roots) {
       if (Files.exists(root.resolve(file))) {

@@ -250,7 +250,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void beforeUnpark(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
-    // If this thread has made an RPC, the woken thread may have held a lock while waiting for it.
+    // If this thread has made an RPC, the woken thread may have held a lock across that RPC.
     if (me != null && me.kitCalls.lastRpcEndNanos() > 0 && thread.isVirtual()) {
       threads.find(thread).ifPresent(woken -> scheduler.warnings.onUnpark(me, woken));
     }

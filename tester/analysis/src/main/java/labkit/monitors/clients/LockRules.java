@@ -43,7 +43,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     /** The client whose write this client read just before its last Put, or NOBODY. */
     private int seenWriterId = NOBODY;
 
-    /** The last Put in the client's most recent release(); it outlasts that call. */
+    /** The client's last Put outside acquire(), which is normally the one in release(). */
     @Nullable Put releasePut;
 
     private Client(long firstCallEventNumber) {

@@ -16,7 +16,7 @@ final class UnservedShard {
 
   private UnservedShard() {}
 
-  /** Blames a controller if the stored configurations show its mistake, or else the group. */
+  /** Blames a controller if the stored configurations show its bug, or else the group or clerks. */
   static Evidence diagnose(ShardFacts shard, StoredConfigs configs) {
     return blameController(shard, configs).orElseGet(() -> blameGroup(shard));
   }

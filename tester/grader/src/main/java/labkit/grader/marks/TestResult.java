@@ -91,7 +91,7 @@ public record TestResult(
     return seeds > 0 && passed == seeds;
   }
 
-  /** Whether the test counts, which it does unless all of its runs were skipped. */
+  /** Whether the test counts: it has runs that were not skipped, and no format 1 skip reason. */
   boolean applies() {
     return seeds > 0 && format1SkipReason().isEmpty();
   }

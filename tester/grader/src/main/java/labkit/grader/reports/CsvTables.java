@@ -41,7 +41,8 @@ final class CsvTables {
     List<String> parts = all.partNames();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     header.addAll(parts);
-    // "audit" says whether tests still pass with each server in its own process. The last four
+    // "audit" says whether tests still pass with each server in its own process, "isolation" names
+    // the kind of sandbox, and "why" explains a status other than GRADED. The last four
     // columns hold hashes of the files, the kit, the plan (after its name) and the secret seed key.
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
     List<List<Object>> rows = new ArrayList<>();
@@ -80,8 +81,8 @@ final class CsvTables {
   }
 
   /**
-   * One row per submission, with the student's name, what the grading plan allows or waives for
-   * this student, and any notes. Empty for results from kits that did not record these.
+   * One row per submission, with the student's name, the extra classes and waived tests that the
+   * plan grants this student, and any notes. Empty for results from kits that did not record these.
    */
   static String submissions(ClassResults all) throws IOException {
     List<List<Object>> rows = new ArrayList<>();

@@ -7,7 +7,7 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 
 /**
- * Repeats a scenario as often as the test's time limit allows. The labs bound the time of each
+ * Repeats a scenario as often as the default time limit allows. The labs bound the time of each
  * operation but not the total, so a slow but correct solution gets fewer rounds instead of timing
  * out.
  */

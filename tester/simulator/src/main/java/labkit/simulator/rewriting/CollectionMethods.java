@@ -18,6 +18,7 @@ final class CollectionMethods {
     /** Adds or replaces an element, as {@code Map.put} does. */
     ADDS_OR_REPLACES,
     MAY_ADD_OR_REMOVE,
+    /** Also any write that affects the whole collection, such as {@code sort}. */
     CHANGES_STRUCTURE,
     /** {@code Map.Entry.setValue}. */
     SETS_ENTRY_VALUE,
