@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.command.JvmCaches;
 import labkit.grader.marks.Plan;
 import labkit.grader.reports.ClassReport;
 import labkit.grader.submissions.Submission;
@@ -87,9 +86,6 @@ final class RunCommand extends GraderCommand.Subcommand {
     GradingSettings settings = initialize(ids);
     List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.chooseParallelRuns(settings.plan());
-    if (Boolean.getBoolean("grader.recordCaches")) { // set by build/grade
-      JvmCaches.recordInBackground(System.getenv()); // speeds up later JVM starts
-    }
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
     results.writeReports(settings.testList());
     if (summary.isEmpty()) {

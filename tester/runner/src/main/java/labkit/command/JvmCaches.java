@@ -32,7 +32,7 @@ import labkit.solution.SolutionRejectedException;
  * classes rewritten for simulation. They depend on the JDK, so each machine records its own after
  * the first run.
  */
-public record JvmCaches(ProjectLayout project) {
+record JvmCaches(ProjectLayout project) {
 
   private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
@@ -81,7 +81,7 @@ public record JvmCaches(ProjectLayout project) {
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
    * this one. An empty make variable {@code AOT} turns this off.
    */
-  public static void recordInBackground(Map<String, String> variables) {
+  static void recordInBackground(Map<String, String> variables) {
     if (variables.getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
     }
