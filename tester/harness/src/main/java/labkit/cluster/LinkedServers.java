@@ -136,7 +136,7 @@ public abstract class LinkedServers {
     connect(server, all());
   }
 
-  /** Connects a server to those of {@code others} that are connected. */
+  /** Connects a server to each connected server in {@code others}. */
   synchronized void connect(int server, Collection<Integer> others) {
     if (!hasLinks(server)) {
       throw new IllegalStateException(serverName(server) + " is not running; start it first");

@@ -156,7 +156,7 @@ final class ServerThreads {
         .collect(Collectors.joining(","));
   }
 
-  /** The threads of a test and of those of its servers that have not been stopped. */
+  /** The threads that belong to a test or to one of its running servers. */
   static List<OwnedThread> liveThreadsOf(TestRun run) {
     return find(owner -> owner.testRun() == run && !owner.isGone());
   }

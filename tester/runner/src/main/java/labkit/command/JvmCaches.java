@@ -79,7 +79,7 @@ record JvmCaches(ProjectLayout project) {
 
   /**
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
-   * this one. An empty make variable {@code AOT} turns this off.
+   * this one. An empty {@code AOT=} turns this off.
    */
   static void recordInBackground(Map<String, String> variables) {
     if (variables.getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {

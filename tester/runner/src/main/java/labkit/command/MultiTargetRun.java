@@ -55,7 +55,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return 0;
   }
 
-  /** Windows exit statuses are unsigned, so that of a native crash is negative as an int. */
+  /** Compares as unsigned, because a native crash on Windows exits with a negative status. */
   static int worseStatus(int first, int second) {
     return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }

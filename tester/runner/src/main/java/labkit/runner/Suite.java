@@ -63,9 +63,9 @@ record Suite(
   }
 
   /**
-   * Selects the tests that match the flags. Skips those of packages that students get precompiled,
-   * unless {@code -run} is set or the package is the lab's own: they take most of the time, and
-   * check nothing that the student wrote.
+   * Selects the tests that match the flags. Skips tests for precompiled packages, unless {@code
+   * -run} is set or the package is the lab's own: they take most of the time, and check nothing
+   * that the student wrote.
    */
   static Suite of(Flags flags, List<TestMethod> all, Set<String> providedPackages) {
     List<TestMethod> matching =

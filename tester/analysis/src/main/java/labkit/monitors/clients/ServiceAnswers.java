@@ -199,7 +199,7 @@ public final class ServiceAnswers extends Monitor
     }
   }
 
-  /** The operation's index, and those of the last earlier Put and successful Put to its key. */
+  /** The log indexes of the operation, and of its key's previous Put and last successful Put. */
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {

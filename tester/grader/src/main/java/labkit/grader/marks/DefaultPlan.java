@@ -13,10 +13,10 @@ import labkit.grader.marks.TestList.Part;
 
 /**
  * Creates default grading plans. For the course's labs, a plan has MIT's original tests (course
- * tests), the kit's script and contract tests, and those of its torture tests that catch a mutant
- * (a copy of the reference solution with one planted bug). Script, contract and torture tests are
- * called scenario tests, because each sets up one particular situation. For a custom lab, a plan
- * has every test, with equal points.
+ * tests), the kit's script and contract tests, and every torture test that catches a mutant (a copy
+ * of the reference solution with one planted bug). Script, contract and torture tests are called
+ * scenario tests, because each sets up one particular situation. For a custom lab, a plan has every
+ * test, with equal points.
  *
  * <p>No whole part, such as 3B, depends on another, because a bug in one part should not cost the
  * next. {@code make marks-of-mistakes} prints the grade that each mutant earns.

@@ -47,7 +47,7 @@ public final class ReadableFiles {
         } else {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
           Files.setPosixFilePermissions(copy, FILE_PERMISSIONS);
-          // The JVM ignores a class cache if the time of one of its jars has changed.
+          // The JVM ignores a class cache if a jar's modification time has changed.
           Files.setLastModifiedTime(copy, Files.getLastModifiedTime(file));
         }
       }

@@ -22,7 +22,7 @@ final class LineStream extends OutputStream {
     this.lineConsumer = lineConsumer;
   }
 
-  /** Its {@code close()} only flushes, so that a solution cannot close System.out for everyone. */
+  /** Closing the returned stream only flushes it, so a solution cannot close System.out. */
   PrintStream toPrintStream() {
     return new PrintStream(this, false, StandardCharsets.UTF_8) {
       @Override

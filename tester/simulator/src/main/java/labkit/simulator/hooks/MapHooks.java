@@ -17,7 +17,7 @@ public final class MapHooks {
 
   /** Entries in {@link ShadowState#syncsByKey} that are not map keys. */
   enum SpecialKey {
-    /** Stands for every key. Also used if hashing the real key would run user code. */
+    /** A wildcard that matches every key. Also used if hashing the real key would run user code. */
     ALL,
     /** Not for maps: {@link HappensBeforeHooks} keeps a read-write lock's readers here. */
     READERS

@@ -6,8 +6,8 @@ import java.util.concurrent.locks.ReentrantReadWriteLock;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives each lock, array and collection a name for race reports: that of the first field to hold
- * it. The name is stored in its shadow, the race detector's state for that object.
+ * Names each lock, array and collection in race reports after the first field that holds it. The
+ * name is stored in its shadow, the race detector's state for that object.
  */
 public final class ObjectNames {
 
