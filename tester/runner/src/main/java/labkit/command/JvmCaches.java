@@ -81,8 +81,8 @@ record JvmCaches(ProjectLayout project) {
    * If any cache is missing or outdated, records them all in a low-priority process that outlives
    * this one. An empty {@code AOT=} turns this off.
    */
-  static void recordInBackground(Map<String, String> variables) {
-    if (variables.getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
+  static void recordInBackground(Variables variables) {
+    if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
     }
     List<String> command = labCommand(List.of(), List.of("record-caches"));

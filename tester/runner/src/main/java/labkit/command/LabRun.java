@@ -90,7 +90,7 @@ record LabRun(
 
           @Override
           public void beforeExit() {
-            JvmCaches.recordInBackground(variables.values());
+            JvmCaches.recordInBackground(variables);
           }
         });
   }
