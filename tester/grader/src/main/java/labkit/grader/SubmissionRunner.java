@@ -237,7 +237,8 @@ final class SubmissionRunner implements AutoCloseable {
     void switchOrDiscard(RunRequest request, List<String> freshOrder) {
       SandboxedWorker warm = worker;
       WorkerSetup setup = SandboxedWorker.setup(request.testClass(), limits);
-      if (warm != null && warm.worker().trySwitchTo(setup, freshOrder)) {
+      // Without an order, an attempt would only repeat a failing or hanging initializer.
+      if (warm != null && !freshOrder.isEmpty() && warm.worker().trySwitchTo(setup, freshOrder)) {
         testClass = request.testClass();
       } else {
         discard();

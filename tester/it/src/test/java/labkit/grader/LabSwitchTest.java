@@ -6,6 +6,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import javax.tools.ToolProvider;
@@ -17,6 +18,10 @@ import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RaftImplementation;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.RunFixtures;
+import labkit.grader.submissions.Sandbox;
+import labkit.runner.workers.Jit;
+import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerSetup;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -54,6 +59,8 @@ class LabSwitchTest {
         @Test void test() throws Exception { Class.forName("dice.Hidden"); }
       }
       """;
+
+  private static final RunLimits LIMITS = new RunLimits(20, 256, 50);
 
   @TempDir static Path folder;
   private static String classPath;
@@ -104,14 +111,28 @@ class LabSwitchTest {
     }
   }
 
+  @Test
+  void refusesTheOrderOfDifferentClasses() throws Exception {
+    try (Sandbox sandbox = Sandbox.open(Isolation.NONE);
+        SandboxedWorker started =
+            SandboxedWorker.start(sandbox, classPath, "dice.RedFirst", LIMITS, Jit.QUICK)) {
+      Worker worker = started.worker();
+      List<String> order = new ArrayList<>(worker.initializerOrder());
+      WorkerSetup sameLab = SandboxedWorker.setup("dice.RedFirst", LIMITS);
+      assertThat(worker.trySwitchTo(sameLab, order)).isTrue();
+
+      assertThat(order.remove("dice.Blue")).isTrue();
+      assertThat(worker.trySwitchTo(sameLab, order)).isFalse();
+    }
+  }
+
   private static void assertSameRun(CompletedRun actual, CompletedRun expected) {
     assertThat(actual.reason()).isEqualTo(expected.reason());
     assertThat(actual.hash()).isEqualTo(expected.hash());
   }
 
   private static SubmissionRunner runner() {
-    MemoryBudget memory = new MemoryBudget(16_384, new RunLimits(20, 256, 50));
-    return new SubmissionRunner(memory, Isolation.NONE, classPath);
+    return new SubmissionRunner(new MemoryBudget(16_384, LIMITS), Isolation.NONE, classPath);
   }
 
   private static CompletedRun runInFreshJvm(String lab) throws Exception {
