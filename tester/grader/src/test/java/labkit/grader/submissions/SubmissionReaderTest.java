@@ -251,7 +251,7 @@ class SubmissionReaderTest {
   void refusesTooManyOrTooLargeFiles() throws IOException {
     assertRefusal(numbered(201, 10)).contains(" 200 ");
     assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");
-    assertRefusal(numbered(10_000, 1)).contains(" 5000 ");
+    assertRefusal(numbered(10_000, 1)).contains(" 5000 Java files");
     assertThat(selectedFiles(numbered(200, 20 << 10))).hasSize(200);
   }
 
