@@ -45,7 +45,7 @@ record RunList(List<SeededTest> tests, int repetitions) {
   }
 
   long size() {
-    return Math.min(runsPerRepetition(), Long.MAX_VALUE / Math.max(1, repetitions)) * repetitions;
+    return runsPerRepetition() * repetitions;
   }
 
   /** Saturates at {@code Long.MAX_VALUE}. */

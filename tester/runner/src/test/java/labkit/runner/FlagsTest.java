@@ -46,6 +46,7 @@ class FlagsTest {
     assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forCost))
         .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
     assertThat(Jit.cost(70, "raft.TortureTest")).isGreaterThan(Jit.cost(70, "raft.RaftTest"));
+    assertThat(Jit.forCost(Jit.cost(Long.MAX_VALUE / 2, "raft.TortureTest"))).isEqualTo(Jit.FULL);
 
     assertThat(WorkerCommand.withJit(Jit.LIGHT, WorkerCommand.forSweep(RaceDetection.OFF, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");

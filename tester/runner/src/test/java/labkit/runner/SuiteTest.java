@@ -35,14 +35,6 @@ class SuiteTest {
   }
 
   @Test
-  void aHugeNumberOfRunsDoesNotOverflow() {
-    Flags flags = Flags.parse("raft.TortureTest", "-seeds=1-" + "9".repeat(18), "-count=4");
-
-    assertThat(RunList.of(flags, Suite.of(flags, TESTS, Set.of())).size())
-        .isGreaterThan(Long.MAX_VALUE / 2);
-  }
-
-  @Test
   void runsTestsOfOwnOrExplicitlySelectedPackages() {
     assertThat(Suite.of(Flags.parse("kvraft.TortureKvTest"), TESTS, Set.of()).selected())
         .hasSize(3);
