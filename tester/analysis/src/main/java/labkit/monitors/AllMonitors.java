@@ -1,7 +1,13 @@
 package labkit.monitors;
 
+import static labkit.events.Assumption.FIXED_MEMBERSHIP;
+import static labkit.events.Assumption.LOGGED_READS;
+import static labkit.events.Assumption.RAFT;
+import static labkit.events.Assumption.REGULAR_TIMING;
+
 import java.util.ArrayList;
 import java.util.List;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.RuleId;
 import labkit.events.ViolationKind;
@@ -32,54 +38,68 @@ final class AllMonitors {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers(); // the clerks' deduplication IDs
     List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules()));
-    all.addAll(VoteRules.createMonitors());
-    all.addAll(LogRules.createMonitors());
-    all.addAll(PersistenceRules.createMonitors());
-    all.addAll(ApplyRules.createMonitors());
-    all.addAll(SnapshotRules.createMonitors(operations));
+    all.addAll(assuming(RAFT, VoteRules.createMonitors()));
+    all.addAll(assuming(RAFT, LogRules.createMonitors()));
+    all.addAll(assuming(RAFT, PersistenceRules.createMonitors()));
+    all.addAll(assuming(RAFT, ApplyRules.createMonitors()));
+    all.addAll(assuming(RAFT, SnapshotRules.createMonitors(operations)));
     all.add(new SingleServerPuts(operations));
     all.add(new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS));
     all.add(new EarlyAnswers());
     all.add(requestIds);
     all.addAll(ClerkRules.createMonitors(operations, requestIds));
+    all.add(new LockRules());
+    all.add(new JobRules());
+    all.add(new ServerSuspicions.RepeatedTasks()); // a periodic task has died
     all.addAll(
-        List.of(
-            new LockRules(),
-            new JobRules(),
-            new RequestSuspicions.LeaderRefuses(),
-            new BacktrackingSuspicions.RefusedAgain(), // a follower keeps rejecting one request
-            new LeaderSuspicions.HeartbeatPace(),
-            new ServerSuspicions.RepeatedTasks(), // a periodic task has died
-            new ServerSuspicions.FailedLookups(), // an index is outside the log
-            // A server's log or snapshot differs after a restart.
-            new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS)));
+        assuming(
+            RAFT,
+            List.of(
+                new RequestSuspicions.LeaderRefuses()
+                    .assuming(FIXED_MEMBERSHIP)
+                    .assuming(REGULAR_TIMING),
+                new BacktrackingSuspicions.RefusedAgain(), // a follower keeps rejecting one request
+                new LeaderSuspicions.HeartbeatPace().assuming(REGULAR_TIMING),
+                new ServerSuspicions.FailedLookups(), // an index is outside the log
+                // A server's log or snapshot differs after a restart.
+                new ServerSuspicions.KeptOverRestarts().identifiedAs(RuleId.KEPT_OVER_RESTARTS))));
     // These monitors depend on timing, and would blame a server that was merely paused.
     if (pace == MonitorRunner.Pace.STEADY) {
-      all.addAll(
-          List.of(
-              new LeaderSuspicions.CommitsInTime(),
-              new ReplicationSuspicions.CommittedNotApplied(),
-              new ReplicationSuspicions.LeftBehind(),
-              new BacktrackingSuspicions.AcknowledgedSnapshots(),
-              new ReplicationSuspicions.DelayedEntries(),
-              new BacktrackingSuspicions.OneEntryAHeartbeat(),
-              new ElectionSuspicions.EndlessElections(),
-              new LeaderSuspicions.SilentLeader(),
-              new VotingSuspicions.RefusedVotes(),
-              new CandidateSuspicions.WonElections(),
-              new CandidateSuspicions.VotesInParallel(),
-              new CandidateSuspicions.SilentCandidates(),
-              new CandidateSuspicions.TermsOfCampaigns(),
-              new VotingSuspicions.LeaderCampaigns(),
-              new VotingSuspicions.LaterTermIgnored(),
-              new ElectionSuspicions.ElectionDue(),
-              new ServerSuspicions.PromptHandlers(),
-              new RequestSuspicions.AnswersInTime(pace),
-              new UnluckyElections()));
+      all.addAll(assuming(RAFT, timingMonitors()));
     } else {
-      all.add(new RequestSuspicions.AnswersInTime(pace)); // it can tell a pause from a hang
+      // This one can tell a pause from a hang.
+      all.add(new RequestSuspicions.AnswersInTime(pace).assuming(RAFT).assuming(LOGGED_READS));
     }
     return all;
+  }
+
+  private static List<Monitor> timingMonitors() {
+    return List.of(
+        new LeaderSuspicions.CommitsInTime().assuming(FIXED_MEMBERSHIP),
+        new ReplicationSuspicions.CommittedNotApplied(),
+        new ReplicationSuspicions.LeftBehind().assuming(FIXED_MEMBERSHIP),
+        new BacktrackingSuspicions.AcknowledgedSnapshots(),
+        new ReplicationSuspicions.DelayedEntries().assuming(FIXED_MEMBERSHIP),
+        new BacktrackingSuspicions.OneEntryAHeartbeat(),
+        new ElectionSuspicions.EndlessElections()
+            .assuming(FIXED_MEMBERSHIP)
+            .assuming(REGULAR_TIMING),
+        new LeaderSuspicions.SilentLeader().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new VotingSuspicions.RefusedVotes().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new CandidateSuspicions.WonElections().assuming(FIXED_MEMBERSHIP),
+        new CandidateSuspicions.VotesInParallel().assuming(FIXED_MEMBERSHIP),
+        new CandidateSuspicions.SilentCandidates().assuming(FIXED_MEMBERSHIP),
+        new CandidateSuspicions.TermsOfCampaigns(),
+        new VotingSuspicions.LeaderCampaigns().assuming(REGULAR_TIMING),
+        new VotingSuspicions.LaterTermIgnored().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new ElectionSuspicions.ElectionDue().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING),
+        new ServerSuspicions.PromptHandlers(),
+        new RequestSuspicions.AnswersInTime(MonitorRunner.Pace.STEADY).assuming(LOGGED_READS),
+        new UnluckyElections().assuming(FIXED_MEMBERSHIP).assuming(REGULAR_TIMING));
+  }
+
+  private static List<Monitor> assuming(Assumption assumption, List<Monitor> monitors) {
+    return monitors.stream().map(monitor -> monitor.assuming(assumption)).toList();
   }
 
   /** Whether other monitors depend on this monitor's state, and so cannot continue without it. */

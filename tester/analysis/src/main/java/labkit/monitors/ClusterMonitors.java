@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventListener;
@@ -40,6 +41,7 @@ public final class ClusterMonitors implements EventListener {
   /** Replayed to each new group's monitors. */
   private final List<RecordedEvent> networkModeEvents = new ArrayList<>();
 
+  private final List<Assumption> waived = new ArrayList<>();
   private boolean isSingleGroup = true;
 
   private Collection<MonitorRunner> latestEventRunners;
@@ -84,6 +86,7 @@ public final class ClusterMonitors implements EventListener {
   private void addGroup(int group) {
     removeGroup(group);
     MonitorRunner added = new MonitorRunner(pace, onFailure);
+    waived.forEach(added::waive);
     networkModeEvents.forEach(added::onEvent);
     runnersByGroup.put(group, added);
     // Some monitors assume that one log holds all operations.
@@ -110,6 +113,12 @@ public final class ClusterMonitors implements EventListener {
       // The buffer ID is the server that the event belongs to, or negative if there is none.
       default -> event.bufferId() < 0 ? ALL_GROUPS : ServerId.groupOf(event.bufferId());
     };
+  }
+
+  @Override
+  public void waive(Assumption assumption) {
+    waived.add(assumption);
+    runnersByGroup.values().forEach(runner -> runner.waive(assumption));
   }
 
   @Override

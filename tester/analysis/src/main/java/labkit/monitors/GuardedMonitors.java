@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -57,6 +58,11 @@ public final class GuardedMonitors implements EventListener {
     } catch (RuntimeException | Error thrown) {
       disableAll(thrown);
     }
+  }
+
+  @Override
+  public void waive(Assumption assumption) {
+    monitors.waive(assumption);
   }
 
   @Override

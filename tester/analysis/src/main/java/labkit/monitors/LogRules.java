@@ -1,5 +1,7 @@
 package labkit.monitors;
 
+import static labkit.events.Assumption.FIXED_MEMBERSHIP;
+
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -30,7 +32,7 @@ final class LogRules {
         new LogMatching(),
         new AcknowledgedEntries(),
         new LeaderAppendOnly().identifiedAs(RuleId.LEADER_APPEND_ONLY),
-        new CommitRule().identifiedAs(RuleId.COMMIT_RULE),
+        new CommitRule().identifiedAs(RuleId.COMMIT_RULE).assuming(FIXED_MEMBERSHIP),
         new LeaderCompleteness().identifiedAs(RuleId.LEADER_COMPLETENESS));
   }
 

@@ -1,6 +1,7 @@
 package labkit.monitors;
 
 import java.util.List;
+import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
@@ -61,6 +62,12 @@ public final class MonitorRunner implements EventListener {
   @Override
   public void onEvent(RecordedEvent recorded) {
     updater.update(recorded);
+  }
+
+  @Override
+  public void waive(Assumption assumption) {
+    facts.waive(assumption);
+    monitors.removeIf(monitor -> monitor.reliesOn(assumption));
   }
 
   @Override

@@ -1,5 +1,7 @@
 package labkit.monitors;
 
+import static labkit.events.Assumption.FIXED_MEMBERSHIP;
+
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,9 +33,9 @@ final class VoteRules {
   static List<Monitor> createMonitors() {
     return List.of(
         new OneVote().identifiedAs(RuleId.ONE_VOTE),
-        new LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES),
+        new LeadersVotes().identifiedAs(RuleId.LEADERS_VOTES).assuming(FIXED_MEMBERSHIP),
         new OneLeader().identifiedAs(RuleId.ONE_LEADER),
-        new SaidToLead(),
+        new SaidToLead().assuming(FIXED_MEMBERSHIP),
         new TermsGrow().identifiedAs(RuleId.TERMS_GROW),
         new UpToDateVotes().identifiedAs(RuleId.UP_TO_DATE_VOTES));
   }

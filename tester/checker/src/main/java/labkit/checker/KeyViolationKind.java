@@ -57,24 +57,31 @@ enum KeyViolationKind {
    * restored snapshots, if that is known.
    */
   String commonCause(Optional<Set<RunCondition>> knownConditions) {
-    boolean mayBeDataLoss =
-        this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
-    if (!mayBeDataLoss || knownConditions.isEmpty()) {
+    if (knownConditions.isEmpty()) {
       return commonCause;
     }
     Set<RunCondition> conditions = knownConditions.get();
+    boolean mayBeDataLoss =
+        this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
+    if (!mayBeDataLoss) {
+      return this == STALE_READ ? causeBesidesDataLoss(conditions) : commonCause;
+    }
     boolean canLoseEntries =
         conditions.contains(RunCondition.CRASHES)
             || conditions.contains(RunCondition.LOST_MESSAGES);
-    String cause = canLoseEntries && this == LOST_UPDATE ? commonCause : causeBesidesDataLoss();
+    String cause =
+        canLoseEntries && this == LOST_UPDATE ? commonCause : causeBesidesDataLoss(conditions);
     return conditions.contains(RunCondition.SNAPSHOTS_RESTORED)
         ? "a snapshot or a restart lost earlier Puts; or " + cause
         : cause;
   }
 
-  private String causeBesidesDataLoss() {
-    return this == LOST_UPDATE
-        ? "a server replies before executing the operation, or with another operation's result"
+  private String causeBesidesDataLoss(Set<RunCondition> conditions) {
+    if (this == LOST_UPDATE) {
+      return "a server replies before executing the operation, or with another operation's result";
+    }
+    return conditions.contains(RunCondition.UNLOGGED_READS)
+        ? "a server serves a Get without making sure that its state is up to date"
         : STALE_READ.commonCause;
   }
 }

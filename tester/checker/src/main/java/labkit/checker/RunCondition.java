@@ -7,5 +7,7 @@ public enum RunCondition {
   /** Restarted servers may have restored snapshots. */
   SNAPSHOTS_RESTORED,
   /** Messages were dropped, or servers were partitioned. */
-  LOST_MESSAGES
+  LOST_MESSAGES,
+  /** The lab requires or allows reads that bypass the log. */
+  UNLOGGED_READS
 }

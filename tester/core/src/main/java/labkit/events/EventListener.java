@@ -9,6 +9,9 @@ public interface EventListener {
   /** An event always arrives after the events that caused it. */
   void onEvent(RecordedEvent entry);
 
+  /** Stops relying on an assumption for the rest of the run. */
+  default void waive(Assumption assumption) {}
+
   /** Called when recording stops, possibly more than once. */
   void onEnd();
 

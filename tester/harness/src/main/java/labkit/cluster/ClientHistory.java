@@ -16,6 +16,7 @@ import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.checker.OverlappingCalls;
 import labkit.checker.RunCondition;
+import labkit.events.Assumption;
 import labkit.events.Harm;
 import labkit.events.TraceLevel;
 
@@ -110,6 +111,9 @@ public final class ClientHistory {
     }
     if (!cluster.network().isReliable()) {
       conditions.add(RunCondition.LOST_MESSAGES);
+    }
+    if (!cluster.run().events().assumes(Assumption.LOGGED_READS)) {
+      conditions.add(RunCondition.UNLOGGED_READS);
     }
     return new KvChecker(conditions).check(recorder.operations());
   }

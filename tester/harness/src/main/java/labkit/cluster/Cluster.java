@@ -14,8 +14,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import labkit.cluster.clients.Await;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
@@ -263,6 +265,23 @@ public final class Cluster {
   /** Records operations for the timeline, a run's HTML visualization. */
   public OperationRecorder operations() {
     return operationRecorder;
+  }
+
+  /**
+   * Waits for a condition, and fails the test if it does not hold by the deadline. If faults that
+   * the simulator adds (FAULTS=) use up the time, the wait starts over without them.
+   *
+   * @param failure what went wrong, such as "no leader was elected"; the limit is appended to it
+   */
+  public void await(Duration limit, BooleanSupplier condition, String failure)
+      throws InterruptedException {
+    Expect.expect(
+        Await.byDeadline(this, limit, condition), "%s within %d ms", failure, limit.toMillis());
+  }
+
+  /** Waits for a condition that need not come true, and returns whether it did. */
+  public boolean tryAwait(Duration limit, BooleanSupplier condition) throws InterruptedException {
+    return Await.until(limit, condition);
   }
 
   /** Starts a part of the test, and prints its title. */

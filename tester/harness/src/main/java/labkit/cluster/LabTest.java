@@ -6,6 +6,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import java.lang.reflect.Method;
 import java.util.Optional;
+import labkit.events.Assumption;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -13,7 +15,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
 /**
  * Marks a lab's test class. Each of its test methods runs as a {@link TestRun}. A subclass or a
- * nested class without this annotation gets the same time limit and fault profile.
+ * nested class without this annotation gets the same settings.
  */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
@@ -28,6 +30,11 @@ public @interface LabTest {
 
   /** The time limit for each test in this class, in virtual time if the test is simulated. */
   int limitSeconds() default 120;
+
+  /** What failure reports may take for granted about a correct solution; by default, everything. */
+  Assumption[] assumes() default {
+    Assumption.RAFT, Assumption.FIXED_MEMBERSHIP, Assumption.LOGGED_READS, Assumption.REGULAR_TIMING
+  };
 
   /** How severe the simulator's faults may be. */
   enum FaultProfile {
@@ -44,6 +51,19 @@ public @interface LabTest {
       return Optional.ofNullable(type.getAnnotation(LabTest.class))
           .or(() -> Optional.ofNullable(type.getSuperclass()).flatMap(Extension::annotationOf))
           .or(() -> Optional.ofNullable(type.getEnclosingClass()).flatMap(Extension::annotationOf));
+    }
+
+    /** Returns a body that first waives the assumptions that the class does not make. */
+    public static TestRun.Body withAssumptionsOf(Class<?> testClass, TestRun.Body body) {
+      Assumption[] assumed =
+          annotationOf(testClass).map(LabTest::assumes).orElse(Assumption.values());
+      Assumption[] waived = ArrayUtils.removeElements(Assumption.values(), assumed);
+      return () -> {
+        for (Assumption assumption : waived) {
+          TestRun.current().events().waive(assumption);
+        }
+        body.run();
+      };
     }
 
     /** Covers each invocation of a repeated or parameterized test. */
@@ -72,7 +92,7 @@ public @interface LabTest {
           testClass.getName(),
           method.getExecutable().getName(),
           settings.withTimeLimitOf(testClass),
-          invocation::proceed);
+          withAssumptionsOf(testClass, invocation::proceed));
     }
   }
 }

@@ -23,7 +23,10 @@ public final class SimulatedTest {
     Method method = method(testClass, test, settings.script().isPresent());
     method.setAccessible(true);
     Object instance = constructor.newInstance();
-    TestRun.execute(test, settings.withTimeLimitOf(testClass), () -> invoke(method, instance));
+    TestRun.execute(
+        test,
+        settings.withTimeLimitOf(testClass),
+        LabTest.Extension.withAssumptionsOf(testClass, () -> invoke(method, instance)));
   }
 
   private static Method method(Class<?> testClass, String test, boolean runsScript)

@@ -37,9 +37,9 @@ public final class SimulatedHost extends Chooser {
   private final OptionalInt server;
   private final Scheduler scheduler;
 
-  private final double clockRate; // 1 for an exact clock
+  private double clockRate; // 1 for an exact clock
 
-  /** The total of all {@link #advanceClock} calls. */
+  /** The offset that jumps of the clock and changes of its rate have left behind. */
   private long aheadNanos;
 
   private @Nullable SyncObject constructionSync;
@@ -184,7 +184,19 @@ public final class SimulatedHost extends Chooser {
   public void advanceClock(Duration amount) {
     long nanos = amount.toNanos();
     aheadNanos += nanos;
-    scheduler.timers.expedite(this, toVirtualNanos(nanos));
+    long virtualNanos = toVirtualNanos(nanos);
+    scheduler.timers.reschedule(this, remaining -> remaining - virtualNanos);
+  }
+
+  /** Changes how fast this host's clock runs from now on, without making it jump. */
+  public void setClockRate(double rate) {
+    long now = scheduler.timers.nowNanos();
+    long reading = toHostTime(now);
+    double oldRate = clockRate;
+    clockRate = rate;
+    aheadNanos += reading - toHostTime(now);
+    scheduler.timers.reschedule(
+        this, remaining -> (long) Math.min(Math.ceil(remaining * oldRate / rate), MAX_DELAY_NANOS));
   }
 
   /** What this host's clock reads when the simulation's virtual clock reads {@code nanos}. */

@@ -7,6 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -98,11 +99,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return timer;
   }
 
-  /** Makes the timers of a host (a simulated machine) fire earlier when its clock jumps ahead. */
-  void expedite(SimulatedHost host, long nanos) {
+  /** Changes the time left on the timers of a host (a simulated machine) whose clock changed. */
+  void reschedule(SimulatedHost host, LongUnaryOperator newRemaining) {
     List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
     pending.removeAll(affected);
-    affected.forEach(timer -> timer.atNanos -= nanos);
+    affected.forEach(
+        timer -> timer.atNanos = nowNanos + newRemaining.applyAsLong(timer.atNanos - nowNanos));
     pending.addAll(affected);
   }
 

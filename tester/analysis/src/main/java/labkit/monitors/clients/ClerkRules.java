@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.Plurals;
@@ -161,7 +162,7 @@ public final class ClerkRules {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
       // If the log has held Puts but never a Get, Gets must be bypassing the log.
-      return operations.hasPuts && !operations.hasGets
+      return operations.hasPuts && !operations.hasGets && facts.assumes(Assumption.LOGGED_READS)
           ? ViolationKind.STALE_READ_BYPASSED_LOG
           : ViolationKind.STALE_READ;
     }

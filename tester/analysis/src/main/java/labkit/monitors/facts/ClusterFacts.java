@@ -1,5 +1,6 @@
 package labkit.monitors.facts;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
@@ -44,6 +46,16 @@ public final class ClusterFacts {
   boolean areRequestsForwarded;
   boolean mayHaveDuplicates;
   private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
+
+  private final List<Assumption> waived = new ArrayList<>();
+
+  public void waive(Assumption assumption) {
+    waived.add(assumption);
+  }
+
+  public boolean assumes(Assumption assumption) {
+    return !waived.contains(assumption);
+  }
 
   /** The time of the current event, on the test's clock. */
   public long nowNanos() {
@@ -111,6 +123,7 @@ public final class ClusterFacts {
     return servers.isEmpty() ? 0 : ServerId.numberOf(servers.lastKey()) + 1;
   }
 
+  /** Meaningful only under {@link Assumption#FIXED_MEMBERSHIP}. */
   public int majority() {
     return serverCount() / 2 + 1;
   }

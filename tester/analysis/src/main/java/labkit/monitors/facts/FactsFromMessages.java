@@ -1,5 +1,7 @@
 package labkit.monitors.facts;
 
+import static labkit.events.Assumption.FIXED_MEMBERSHIP;
+
 import java.util.HashSet;
 import labkit.events.Plurals;
 import labkit.monitors.facts.Monitor.ServerTerm;
@@ -67,6 +69,9 @@ final class FactsFromMessages {
       sender.snapshot.onInstallSent(rpc.lastIndex);
     }
     if (rpc.term == sender.leadership.term && rpc.leaderCommit > 0) {
+      if (!facts.assumes(FIXED_MEMBERSHIP)) { // the quorum is unknown, so take the leader's word
+        sender.legalCommitIndex = Math.max(sender.legalCommitIndex, rpc.leaderCommit);
+      }
       facts.committed.add(sender, Math.min(rpc.leaderCommit, sender.maxLegalCommitIndex()));
     }
   }
@@ -266,7 +271,7 @@ final class FactsFromMessages {
     }
     if (rpc.isVoteGrantedInTerm()) {
       sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>()).add(rpc.to);
-      if (sender.voters(rpc.term).size() >= facts.majority()) {
+      if (sender.voters(rpc.term).size() >= facts.majority() || !facts.assumes(FIXED_MEMBERSHIP)) {
         sender.isLogLengthBounded = false; // it may be leader now and append commands
       }
       if (rpc.term < sender.maxTermSent) {
@@ -282,7 +287,7 @@ final class FactsFromMessages {
         && (rpc.isAccepted() || rpc.isRejectedForLogMismatch())) {
       int matched =
           Math.max(rpc.isAccepted() ? rpc.lastCoveredIndex() : 0, lastMatchingIndex(rpc, sender));
-      if (sender.leadership.advanceMatchIndex(rpc.to, matched)) {
+      if (sender.leadership.advanceMatchIndex(rpc.to, matched) && facts.assumes(FIXED_MEMBERSHIP)) {
         advanceLegalCommitIndex(sender);
       }
     }

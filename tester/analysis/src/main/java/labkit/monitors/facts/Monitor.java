@@ -1,7 +1,10 @@
 package labkit.monitors.facts;
 
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.stream.Stream;
+import labkit.events.Assumption;
 import labkit.events.RuleId;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
@@ -28,6 +31,18 @@ public abstract class Monitor {
   protected ClusterFacts facts = new ClusterFacts();
 
   private RuleId id = new RuleId(getClass().getSimpleName());
+
+  private final List<Assumption> assumptions = new ArrayList<>();
+
+  /** Switches this monitor off in a run that waives the assumption. */
+  public final Monitor assuming(Assumption assumption) {
+    assumptions.add(assumption);
+    return this;
+  }
+
+  public final boolean reliesOn(Assumption assumption) {
+    return assumptions.contains(assumption);
+  }
 
   /** Identifies the monitor in reports. Defaults to the class's simple name. */
   public final RuleId id() {

@@ -7,6 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import labkit.events.Assumption;
 import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
@@ -54,6 +55,11 @@ final class BackgroundMonitors implements EventListener {
   @Override
   public void onEvent(RecordedEvent entry) {
     executor.execute(() -> monitors.onEvent(entry));
+  }
+
+  @Override
+  public void waive(Assumption assumption) {
+    executor.execute(() -> monitors.waive(assumption));
   }
 
   @Override
