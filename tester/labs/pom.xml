@@ -50,6 +50,14 @@
                 <exec executable="sh" dir="${root}" outputproperty="contracts" failonerror="true">
                   <arg line="build/kit contracts" />
                 </exec>
+                <sync todir="${project.build.directory}/skeletons">
+                  <fileset dir="${root}/src/skeleton/java">
+                    <present targetdir="${solution}" present="srconly" />
+                    <present targetdir="${root}/src/solutions">
+                      <mapper type="regexp" from="^([^/]+)/.*" to="\1" />
+                    </present>
+                  </fileset>
+                </sync>
               </target>
             </configuration>
           </execution>
@@ -107,6 +115,16 @@
                   <excludes combine.self="override">${contracts},**/.*</excludes>
                   <!-- Lint only warns about a solution. -->
                   <failOnWarning>false</failOnWarning>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- If a lab's solution is in src/solutions, its tests compile against its skeleton. -->
+                  <compileSourceRoots>
+                    <root>${project.build.testSourceDirectory}</root>
+                    <root>${project.build.directory}/skeletons</root>
+                  </compileSourceRoots>
                 </configuration>
               </execution>
             </executions>

@@ -1,8 +1,10 @@
 package labkit;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -37,7 +39,8 @@ public record Lab(
    * The packages of labs added after the first release. A solution may contain them even if this
    * handout does not list those labs, and an older solution may use their names for something else.
    */
-  public static final Set<String> PACKAGES_ADDED_LATER = Set.of("kvsrv", "mr", "shardkv");
+  public static final Set<String> PACKAGES_ADDED_LATER =
+      Set.of("kvsrv", "mr", "production", "shardkv");
 
   /** The suffix of a test class that runs scenario scripts ({@code .play} files). */
   public static final String SCRIPT_TEST = ".ScriptTest";
@@ -74,8 +77,35 @@ public record Lab(
   /** The packages that these labs need, but that students get precompiled instead of writing. */
   public static Set<String> precompiledPackages(Collection<Lab> labs) {
     Set<String> packages = packagesOf(labs);
-    labs.forEach(lab -> packages.remove(lab.testPackage()));
+    labs.forEach(lab -> packages.removeAll(lab.studentPackages()));
     return packages;
+  }
+
+  /** The packages that students write or extend in this lab. */
+  public Set<String> studentPackages() {
+    return separateSolution().isPresent() ? packages : Set.of(testPackage());
+  }
+
+  /**
+   * The source root of a complete solution just for this lab. A lab has one if students extend
+   * their code from earlier labs, whose own reference must not give the extensions away.
+   */
+  public Optional<Path> separateSolution() {
+    return Optional.of(project.separateSolutions().resolve(testPackage()))
+        .filter(Files::isDirectory);
+  }
+
+  /** The solution that runs unless the user names another. Work in the main sources comes first. */
+  public Path defaultSolution() {
+    File folder = project.mainSources().resolve(testPackage()).toFile();
+    String[] sources = folder.list((_, name) -> name.matches("\\w+\\.java"));
+    boolean isSolvedThere = sources != null && sources.length > 0;
+    return separateSolution().filter(_ -> !isSolvedThere).orElse(project.mainSources());
+  }
+
+  /** Whether the main sources leave this lab to its {@link #separateSolution}. */
+  public boolean isSolvedSeparately() {
+    return !defaultSolution().equals(project.mainSources());
   }
 
   /** A copy whose test class is the one that runs scripts; empty if the lab has no such class. */

@@ -32,6 +32,11 @@ public record ProjectLayout(Path root) {
     return root.resolve("src/skeleton/java");
   }
 
+  /** The folder that holds each {@link Lab#separateSolution}. */
+  public Path separateSolutions() {
+    return root.resolve("src/solutions");
+  }
+
   /** The editable copies of the kit's scripts, in one subfolder per lab package. */
   public Path scripts() {
     return root.resolve("scripts");

@@ -16,6 +16,9 @@ enum BaseSolution {
   MONITORS(Path.of("src", "test", "fixtures", "monitors")),
   /** Event loops: executors, futures, no locks. */
   EXECUTORS(Path.of("src", "test", "fixtures", "executors")),
+  /** Lab 6: a pure state machine, driven by one event loop. */
+  PRODUCTION(Path.of("src", "solutions", "production")),
+
   /** The starter code. */
   SKELETON(Path.of("src", "skeleton", "java"));
 
@@ -33,7 +36,7 @@ enum BaseSolution {
   List<Path> files() throws IOException {
     return switch (this) {
       case REFERENCE -> SolutionSources.studentFiles();
-      case MONITORS, EXECUTORS, SKELETON ->
+      case MONITORS, EXECUTORS, PRODUCTION, SKELETON ->
           FileTree.files(root).stream().map(root::relativize).toList();
     };
   }

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,17 @@ record BuildRequest(
   BuildRequest {
     givenJars = List.copyOf(givenJars);
     libraries = List.copyOf(libraries);
+  }
+
+  /** Like {@link #from}, but the default solution is the lab's. */
+  static BuildRequest forLab(Lab lab, Map<String, String> variables)
+      throws SolutionRejectedException {
+    Map<String, String> chosen = new HashMap<>(variables);
+    if (lab.isSolvedSeparately()) {
+      chosen.remove("SOLUTION", ProjectLayout.DEFAULT_SOLUTION); // as replay commands do
+      chosen.putIfAbsent("SOLUTION", lab.defaultSolution().toString());
+    }
+    return from(lab.project(), chosen);
   }
 
   static BuildRequest from(ProjectLayout project, Map<String, String> variables)

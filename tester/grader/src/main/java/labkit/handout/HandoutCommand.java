@@ -81,7 +81,8 @@ public final class HandoutCommand {
     this.labs = labs;
     this.environment = environment;
     pages = new LabPages(labs, Lab.all(project));
-    studentPackages = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
+    studentPackages =
+        labs.stream().flatMap(lab -> lab.studentPackages().stream()).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
     precompiledPackages = Lab.precompiledPackages(labs);
     if (!environment.getOrDefault("RAFT", "").isBlank()) {
@@ -185,7 +186,8 @@ public final class HandoutCommand {
       copy(Path.of(file), Path.of(file));
     }
     for (Path file : filesIn(DOCS)) {
-      if (LabPages.isNumbered(file) && !pages.isOmitted(file)) {
+      boolean isReplaced = Files.exists(TEMPLATES.resolve(file));
+      if (LabPages.isNumbered(file) && !pages.isOmitted(file) && !isReplaced) {
         copy(file, file);
       }
     }

@@ -18,6 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import labkit.cluster.clients.Await;
+import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
@@ -337,6 +338,16 @@ public final class Cluster {
   /** Whether the simulator adds faults to the test's own, as chosen by FAULTS= or by the seed. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areRequested();
+  }
+
+  /**
+   * Stops the pauses, slow writes and one-way partitions that FAULTS= adds, for a scenario that
+   * needs a stable leader. Any that are in progress end within a second.
+   *
+   * @return an action that resumes them
+   */
+  public Runnable suspendExtraFaults() {
+    return CalmPeriod.begin()::close;
   }
 
   /** Whether added faults or an unfair schedule may stall a server and make it fall behind. */

@@ -17,6 +17,7 @@ import labrpc.ClientEnd;
 import labrpc.Server;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
+import raft.RaftPeer;
 
 /**
  * One incarnation of a server, from its start to its crash, like an operating system process. A
@@ -58,6 +59,7 @@ abstract sealed class ServerInstance extends ThreadOwner
 
   private volatile Runnable kill = () -> {};
   private volatile Optional<Program> program = Optional.empty();
+  volatile Optional<RaftPeer> raft = Optional.empty();
 
   /**
    * @param server its {@link ServerId}
@@ -98,6 +100,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     ServerFactory.Replica replica = factory.start(peers, ServerId.numberOf(server), disk);
     UncaughtExceptions.install();
     kill = replica.kill();
+    raft = replica.raft();
     program = replica.program();
     if (this instanceof SimulatedInstance simulated) {
       // Tells the race detector that construction happens before all later work.

@@ -76,7 +76,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
 
   /** False only if the solution lacks the lab's package, and early kits did not have that lab. */
   private boolean shouldRun(Lab lab) {
-    Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
+    Path solution = variables.get("SOLUTION").map(Path::of).orElse(lab.defaultSolution());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
     if (isMissing && Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage())) {
       System.err.printf(

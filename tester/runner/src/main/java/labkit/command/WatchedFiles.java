@@ -26,7 +26,8 @@ final class WatchedFiles {
   WatchedFiles(ProjectLayout project, Variables variables) {
     folders =
         Stream.concat(
-                Stream.of(project.mainSources(), project.testSources()),
+                Stream.of(
+                    project.mainSources(), project.separateSolutions(), project.testSources()),
                 Stream.of("SOLUTION", "RAFT")
                     .flatMap(name -> variables.get(name).map(Path::of).stream()))
             .filter(Files::isDirectory)

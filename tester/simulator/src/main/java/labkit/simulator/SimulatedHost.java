@@ -37,9 +37,13 @@ public final class SimulatedHost extends Chooser {
   private final OptionalInt server;
   private final Scheduler scheduler;
 
-  private double clockRate; // 1 for an exact clock
+  private final double clockRate; // 1 for an exact clock
 
-  /** The offset that jumps of the clock and changes of its rate have left behind. */
+  // The factor from setClockRate, and the offset that keeps the clock from jumping when it changes.
+  private double rateFactor = 1;
+  private long rateOffsetNanos;
+
+  /** The total of all {@link #advanceClock} calls. */
   private long aheadNanos;
 
   private @Nullable SyncObject constructionSync;
@@ -188,25 +192,42 @@ public final class SimulatedHost extends Chooser {
     scheduler.timers.reschedule(this, remaining -> remaining - virtualNanos);
   }
 
-  /** Changes how fast this host's clock runs from now on, without making it jump. */
-  public void setClockRate(double rate) {
+  /** Changes how fast this host's clock runs from now on. Message latencies are unaffected. */
+  public void setClockRate(double factor) {
     long now = scheduler.timers.nowNanos();
     long reading = toHostTime(now);
-    double oldRate = clockRate;
-    clockRate = rate;
-    aheadNanos += reading - toHostTime(now);
-    scheduler.timers.reschedule(
-        this, remaining -> (long) Math.min(Math.ceil(remaining * oldRate / rate), MAX_DELAY_NANOS));
+    double speedup = factor / rateFactor;
+    rateFactor = factor;
+    rateOffsetNanos += reading - toHostTime(now);
+    scheduler.timers.reschedule(this, remaining -> divide(remaining, speedup));
   }
 
   /** What this host's clock reads when the simulation's virtual clock reads {@code nanos}. */
   long toHostTime(long nanos) {
-    return (clockRate == 1 ? nanos : (long) (nanos * clockRate)) + aheadNanos;
+    return multiply(nanos, clockRate * rateFactor) + aheadNanos + rateOffsetNanos;
   }
 
   /** The virtual time in which this host's clock advances by the given amount. */
   long toVirtualNanos(long hostNanos) {
-    return clockRate == 1 ? hostNanos : (long) Math.min(hostNanos / clockRate, MAX_DELAY_NANOS);
+    return divide(hostNanos, clockRate * rateFactor);
+  }
+
+  // The network times its delays on the caller's thread, so it gets a clock without rateFactor.
+
+  long toNetworkTime(long nanos) {
+    return multiply(nanos, clockRate) + aheadNanos;
+  }
+
+  long networkDelayToVirtualNanos(long delayNanos) {
+    return divide(delayNanos, clockRate);
+  }
+
+  private static long multiply(long nanos, double rate) {
+    return rate == 1 ? nanos : (long) (nanos * rate);
+  }
+
+  private static long divide(long nanos, double rate) {
+    return rate == 1 ? nanos : (long) Math.min(nanos / rate, MAX_DELAY_NANOS);
   }
 
   // ---- Disk

@@ -81,9 +81,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     SimulatedThread sleeper = scheduler.runningOrNull();
     long nanos = unit.toNanos(delay); // by the clock of the sleeper's machine, which may be skewed
-    return sleeper == null || sleeper.host == null
-        ? runAfter(nanos, command)
-        : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.clockHost());
+    if (sleeper == null || sleeper.host == null) {
+      return runAfter(nanos, command);
+    }
+    return sleeper.clockHost() == null
+        ? runAfter(sleeper.host.networkDelayToVirtualNanos(nanos), command)
+        : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.host);
   }
 
   ScheduledFuture<?> runAfter(long nanos, Runnable command) {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.OperationText;
@@ -141,6 +142,9 @@ public final class ServiceAnswers extends Monitor
         || replyCode.isEmpty()
         || rpc.isWrongLeader()) {
       return;
+    }
+    if (!operation.isPut() && !facts.assumes(Assumption.LOGGED_READS)) {
+      return; // a Get in the log says nothing about this one
     }
     // Until the log has shown this kind of operation, there is nothing to compare with.
     if (!(operation.isPut() ? operations.hasPuts : operations.hasGets)) {

@@ -65,6 +65,11 @@ record CompiledTests(Map<Lab, LabTests> byLab, SortedSet<Path> sources) {
   private static Path compileOnce(ProjectLayout project, List<Lab> labs) throws IOException {
     SortedMap<Path, String> reference =
         read(project.mainSources(), file -> !KitFiles.isKitFile(file));
+    for (Lab lab : labs) {
+      if (lab.isSolvedSeparately()) { // that solution's Raft would clash with the reference's
+        reference.putAll(read(project.skeletons(), file -> file.startsWith(lab.testPackage())));
+      }
+    }
     SortedMap<Path, String> tests = read(project.testSources(), _ -> true);
     ShortHash hash = new ShortHash().add("Java " + Runtime.version().feature());
     labs.forEach(lab -> hash.add(lab.testClass()));

@@ -79,7 +79,13 @@ public final class KitClasses {
   }
 
   private void compileInto(Path newFolder) throws IOException {
-    reference.writeTo(newFolder.resolve("src"));
+    SortedMap<String, byte[]> sources = new TreeMap<>(reference.files());
+    for (Lab lab : Lab.all(project)) {
+      if (lab.isSolvedSeparately()) { // its tests need only the skeleton's signatures
+        sources.putAll(FileNames.filesUnder(lab.testPackage(), skeleton().files()));
+      }
+    }
+    reference.withFiles(sources).writeTo(newFolder.resolve("src"));
     Path referenceClasses = Files.createDirectories(newFolder.resolve("solution"));
     compile(FileTree.files(newFolder.resolve("src")), List.of(), referenceClasses);
     List<Path> tests = TestList.read(project).sources();
