@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,32 @@ class LabListTest {
     assertThatThrownBy(() -> Lab.all(project))
         .isInstanceOf(LabList.InvalidException.class)
         .hasMessageContainingAll("labs:2: ", problem);
+  }
+
+  @Test
+  void aCustomLab6KeepsItsNumber() throws IOException {
+    String ours = "production 6 production.ProductionTest raft,production x\n";
+    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest echo x", "UTF-8")))
+        .extracting(Lab::part)
+        .containsExactly("production", "6");
+    assertThat(LabList.read(project(ours + "echo 6 echo.EchoTest production,echo x", "UTF-8")))
+        .extracting(Lab::part)
+        .containsExactly("6", "6");
+  }
+
+  @Test
+  void aSeparateSolutionIsTheDefaultUntilTheMainSourcesHaveOne() throws IOException {
+    ProjectLayout project = project("echo1 echo echo.EchoTest raft,echo x", "UTF-8");
+    Lab lab = Lab.all(project).getFirst();
+    assertThat(Lab.precompiledPackages(List.of(lab))).containsExactly("raft");
+
+    Path separate = Files.createDirectories(project.separateSolutions().resolve("echo"));
+    Files.createFile(FileTree.withParents(project.mainSources().resolve("echo/rpc/Echo.java")));
+    assertThat(lab.defaultSolution()).isEqualTo(separate);
+    assertThat(Lab.precompiledPackages(List.of(lab))).isEmpty();
+
+    Files.createFile(project.mainSources().resolve("echo/Server.java"));
+    assertThat(lab.defaultSolution()).isEqualTo(project.mainSources());
   }
 
   @Test

@@ -25,7 +25,8 @@ record CorrectVariant(PatchedSolution solution, Pattern tests) {
     SINGLE_SERVER(List.of("kvsrv1", "lock1"), List.of()),
     RAFT(List.of("raft1"), List.of("rsm1", "kvraft1", "torture4")),
     SERVICE(List.of("rsm1", "kvraft1"), List.of("torture4")),
-    SHARDS(List.of("shardkv"), List.of("torture5"));
+    SHARDS(List.of("shardkv"), List.of("torture5")),
+    PRODUCTION(List.of("production"), List.of());
 
     private final List<String> directLabs;
     private final List<String> dependentLabs;
@@ -61,6 +62,9 @@ record CorrectVariant(PatchedSolution solution, Pattern tests) {
   }
 
   Layer layer() {
+    if (solution.isForLab6()) {
+      return Layer.PRODUCTION;
+    }
     Set<String> packages =
         solution.patches().stream()
             .map(patch -> patch.file().substring(0, patch.file().indexOf('/')))

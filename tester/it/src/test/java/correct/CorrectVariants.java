@@ -16,7 +16,7 @@ public final class CorrectVariants {
   static List<CorrectVariant> all() {
     return Stream.of(
             Catalog.variants().stream().map(CorrectVariant::of),
-            Stream.of("2A", "3A", "3B", "3C", "4B", "5A", "5B")
+            Stream.of("2A", "3A", "3B", "3C", "4B", "5A", "5B", "6A", "6B")
                 .map(CorrectVariant::implementedThrough),
             Stream.of(withoutFastBacktracking()))
         .flatMap(variants -> variants)

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class CorrectVariantsTest {
 
   private static final Pattern CONTRACT_AND_SCRIPT_TESTS =
-      Pattern.compile("^Test(Contract|Script)");
+      Pattern.compile("^Test(Contract|Script)|6[A-C]$"); // all of Lab 6 is our own
   private static final int LAST_SEED = 3;
 
   static List<CorrectVariant> all() {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Tag("soak")
 class DocumentsTest {
 
-  private static final HandoutCopy ALL_LABS = HandoutCopy.build("documents", "PARTS='1 2 3 4 5'");
+  private static final HandoutCopy ALL_LABS = HandoutCopy.build("documents", "PARTS='1 2 3 4 5 6'");
 
   private static final String MUTANT_PREFIX = "mistake ";
 

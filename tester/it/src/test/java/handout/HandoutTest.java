@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
 import labkit.TesterSources;
+import labkit.handout.Archive;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -183,6 +184,27 @@ class HandoutTest {
     for (Path file : handout.files()) {
       assertThat(reference.leakedIn(handout.folder().resolve(file))).as(file.toString()).isEmpty();
     }
+  }
+
+  @Test
+  @Tag("long")
+  void lab6ComesWithSkeletonsAndNoPartOfItsSolution() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared("6");
+    for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "production/Node.java")) {
+      assertThat(handout.folder().resolve(CURRENT.mainSources()).resolve(file))
+          .hasSameBinaryContentAs(CURRENT.skeletons().resolve(file));
+    }
+    List<String> shipped = new ArrayList<>();
+    for (Path file : handout.files()) {
+      shipped.add(file.toString());
+      if (file.toString().endsWith(".jar")) {
+        shipped.addAll(Archive.read(handout.folder().resolve(file), _ -> true).keySet());
+      }
+    }
+    assertThat(shipped)
+        .contains("docs/lab6.md", "production/rpc/ProductionRsm.class")
+        .doesNotContain("raft/Raft.class", "rsm/Rsm.class", "production/Node.class")
+        .noneMatch(name -> name.contains("raft/Core.") || name.contains("raft/Leadership."));
   }
 
   @Test

@@ -44,7 +44,7 @@ class SkeletonTest {
   private static final Pattern PLACEHOLDER =
       Pattern.compile(
           ".*// Your (data|code|initialization code) here"
-              + "(, if desired| \\([2-5][A-D](, [2-5][A-D])*\\))?[.:].*");
+              + "(, if desired| \\([2-6][A-D](, [2-6][A-D])*\\))?[.:].*");
 
   private static final String OR_SCRIPT_FAILURE = "|[a-z0-9-]+\\.play:\\d+: .*";
 

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.Lab;
 
 /**
  * A solution that patches apply to. All but the skeleton are correct, each with its own style of
@@ -30,6 +31,11 @@ enum BaseSolution {
 
   Path root() {
     return root;
+  }
+
+  /** Whether this solution has code for a lab. Lab 6 has a solution of its own. */
+  boolean solves(Lab lab) {
+    return this == SKELETON || (this == PRODUCTION) == lab.isSolvedSeparately();
   }
 
   /** The files that a student would have written, relative to the root. */

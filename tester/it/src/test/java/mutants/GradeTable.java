@@ -36,7 +36,8 @@ final class GradeTable {
         .forEach(solutions::add);
     solutions.addAll(Catalog.nonRaceMutants());
     TestList testList = TestList.read(ProjectLayout.CURRENT);
-    Plan plan = DefaultPlan.of(testList, List.of("2", "3", "4", "5"), DefaultPlan.DEFAULT_SEEDS);
+    Plan plan =
+        DefaultPlan.of(testList, List.of("2", "3", "4", "5", "6"), DefaultPlan.DEFAULT_SEEDS);
     String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();

@@ -69,7 +69,10 @@ record MeasuredGrades(
         }
       }
       List<LabPart> chosen =
-          plan.parts().stream().filter(part -> isChosen(part.name(), parts, mutatedPart)).toList();
+          plan.parts().stream()
+              .filter(part -> isChosen(part.name(), parts, mutatedPart))
+              .filter(part -> solution.base().solves(testList.lab(part.tests().getFirst().name())))
+              .toList();
       for (int seed = 1; seed <= lastSeed; seed++) {
         for (LabPart part : chosen) {
           for (PlannedTest test : part.tests()) {

@@ -20,6 +20,7 @@ class MutantsTest {
             "reply-by-index",
             "local-get",
             "silent-group-is-done",
+            "read-confirmed-by-old-reply",
             "role-without-lock")
         .map(Catalog::mutant);
   }

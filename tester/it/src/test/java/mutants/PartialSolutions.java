@@ -20,9 +20,10 @@ public final class PartialSolutions {
           List.of("2A", "2Maybe", "2B"), // 2Maybe only names the patch that removes ErrMaybe
           List.of("3A", "3B", "3C", "3D"),
           List.of("4A", "4B", "4C"),
-          List.of("5A", "5B", "5C"));
+          List.of("5A", "5B", "5C"),
+          List.of("6A", "6B", "6C"));
 
-  private static final Pattern PART = Pattern.compile("[345][A-D]$");
+  private static final Pattern PART = Pattern.compile("[3-6][A-D]$");
 
   /** The Lab 2 tests that a clerk can pass without ever returning ErrMaybe. */
   private static final Pattern RELIABLE_PUTS =
@@ -59,12 +60,8 @@ public final class PartialSolutions {
   public static PatchedSolution implementedThrough(String part) {
     String title = "after-" + part.toLowerCase(Locale.ROOT);
     String description = "the parts after " + part + " are not written yet";
-    return new PatchedSolution(
-        title,
-        description,
-        BaseSolution.REFERENCE,
-        removalsAfter(part, BaseSolution.REFERENCE),
-        Detector.NONE);
+    BaseSolution base = part.startsWith("6") ? BaseSolution.PRODUCTION : BaseSolution.REFERENCE;
+    return new PatchedSolution(title, description, base, removalsAfter(part, base), Detector.NONE);
   }
 
   private static List<Patch> removalsAfter(String part, BaseSolution base) {

@@ -62,6 +62,10 @@ public record PatchedSolution(
         .orElseThrow(() -> new IllegalArgumentException("unknown solution: " + title));
   }
 
+  public boolean isForLab6() {
+    return base == BaseSolution.PRODUCTION;
+  }
+
   /** Applies this solution's patches after those of another solution. */
   PatchedSolution onTopOf(PatchedSolution other) {
     List<Patch> all = Stream.of(other.patches, patches).flatMap(List::stream).toList();

@@ -7,13 +7,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.events.Assumption;
 import labkit.events.RuleId;
+import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.report.EntryHistory;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerStates;
@@ -26,6 +29,7 @@ import labkit.timeline.UnrecognizedMessages;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
@@ -61,13 +65,19 @@ class SyntheticRunsTest {
 
   /** The monitors that report something in at least one run. */
   static Set<RuleId> rulesViolated() throws IOException {
-    Set<RuleId> rules = new HashSet<>();
+    return violationsOfAllRuns().map(Violation::rule).collect(Collectors.toSet());
+  }
+
+  private static Stream<Violation> violationsOfAllRuns(Assumption... waived) throws IOException {
+    List<Violation> found = new ArrayList<>();
     for (Run known : runs()) {
       SyntheticRunParser run = new SyntheticRunParser();
       known.text.lines().filter(line -> !line.matches("[ #].*|.*\\?")).forEach(run::step);
-      monitors(run.run()).violations().forEach(violation -> rules.add(violation.rule()));
+      ClusterMonitors monitors = new ClusterMonitors(MonitorRunner.Pace.STEADY);
+      Stream.of(waived).forEach(monitors::waive);
+      found.addAll(run.run().replayTo(monitors).violations());
     }
-    return rules;
+    return found.stream();
   }
 
   @ParameterizedTest
@@ -93,6 +103,23 @@ class SyntheticRunsTest {
     } else {
       assertThat(text).isEqualTo(known.text);
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "RAFT, TWO_LEADERS, EXECUTED_PUT_RETURNED_ERROR",
+    "FIXED_MEMBERSHIP, ELECTED_WITHOUT_MAJORITY, TWO_LEADERS",
+    "FIXED_MEMBERSHIP, COMMITTED_BEFORE_SENDING, STATE_MACHINE_SAFETY",
+    "LOGGED_READS, STALE_READ_BYPASSED_LOG, STALE_READ",
+    "REGULAR_TIMING, SILENT_LEADER, VOTED_TWICE"
+  })
+  void waivingAnAssumptionExcusesOnlyWhatDependsOnIt(
+      Assumption assumption, ViolationKind excused, ViolationKind stillReported)
+      throws IOException {
+    assertThat(violationsOfAllRuns().map(Violation::kind)).contains(excused);
+    assertThat(violationsOfAllRuns(assumption).map(Violation::kind))
+        .contains(stillReported)
+        .doesNotContain(excused);
   }
 
   private static List<String> answer(String question, SyntheticRun synthetic) {

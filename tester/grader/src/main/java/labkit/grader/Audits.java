@@ -45,7 +45,10 @@ public record Audits(RaftSetting raft) {
           "TestContractVersions4C",
           "TestDeleteBasic5A",
           "TestJoinLeave5B",
-          "TestPartitionControllerJoin5C");
+          "TestPartitionControllerJoin5C",
+          "TestNewLeaderReads6A",
+          "TestFailedTransfer6B",
+          "TestJoinBySnapshot6C");
 
   /** Maps a test to the tests whose audits its own audit makes unnecessary. */
   private static final Map<String, Set<String>> SUBSUMED =
@@ -63,7 +66,7 @@ public record Audits(RaftSetting raft) {
       Map.of("TestContractVersions4C", Set.of("TestPersist13C"));
 
   private static final Set<String> AUDITED_PACKAGES =
-      Set.of("mr", "kvsrv", "raft", "rsm", "kvraft", "shardkv");
+      Set.of("mr", "kvsrv", "raft", "rsm", "kvraft", "shardkv", "production");
 
   private static List<String> auditableTests(SubmissionResult result) {
     return result.status() != Status.GRADED

@@ -116,10 +116,9 @@ final class SolutionLeaks {
   List<String> copiesIn(Path handout) throws IOException {
     List<Path> files = HandoutCommand.filesIn(handout);
     List<String> copies = new ArrayList<>();
-    for (Path relative : javaFiles(project.mainSources())) {
-      Path solution = project.mainSources().resolve(relative);
-      if (KitFiles.isContract(relative) || text(solution).contains("Your code here")) {
-        continue; // a contract or unfinished starter code gives nothing away
+    for (Path solution : solutionFiles()) {
+      if (text(solution).contains("Your code here")) {
+        continue; // unfinished starter code gives nothing away
       }
       for (Path file : files) {
         if (Files.size(file) == Files.size(solution) && Files.mismatch(file, solution) < 0) {
@@ -130,6 +129,19 @@ final class SolutionLeaks {
       }
     }
     return copies;
+  }
+
+  private List<Path> solutionFiles() throws IOException {
+    List<Path> files = new ArrayList<>();
+    for (Path root : List.of(project.mainSources(), project.separateSolutions())) {
+      if (Files.isDirectory(root)) {
+        javaFiles(root).stream()
+            .filter(file -> !KitFiles.isContract(file))
+            .map(root::resolve)
+            .forEach(files::add);
+      }
+    }
+    return files;
   }
 
   private static boolean isInRpcPackage(Path file) {

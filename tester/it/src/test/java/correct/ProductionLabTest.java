@@ -1,0 +1,42 @@
+package correct;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import mutants.Catalog;
+import mutants.LabSweep;
+import mutants.PartialSolutions;
+import mutants.PatchedSolution;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Lab 6 gives credit for exactly the parts that a solution implements. */
+@Tag("long")
+class ProductionLabTest {
+
+  private static final List<String> LAB = List.of("production");
+
+  @Test
+  void part6AAlonePassesItsOwnTestsAndNoOthers() {
+    LabSweep sweep = LabSweep.run(PartialSolutions.implementedThrough("6A"), LAB, _ -> true, 1);
+    assertThat(sweep.failed()).noneMatch(failed -> failed.test().endsWith("6A"));
+    assertThat(sweep.runs() - sweep.failed().size()).as("the number of 6A tests").isEqualTo(7);
+  }
+
+  @Test
+  void loggedReadsPassNoTestOf6A() {
+    LabSweep sweep =
+        LabSweep.run(Catalog.mutant("reads-are-logged"), LAB, test -> test.endsWith("6A"), 1);
+    assertThat(sweep.failed()).isNotEmpty().hasSize(sweep.runs());
+  }
+
+  @Test
+  @Tag("soak")
+  void theSolutionAlsoPassesLabs3And4() {
+    PatchedSolution solution = PartialSolutions.implementedThrough("6C");
+    LabSweep sweep =
+        LabSweep.run(solution, List.of("raft1", "rsm1", "kvraft1", "torture4"), _ -> true, 2);
+    assertThat(sweep.runs()).isGreaterThan(200);
+    assertThat(sweep.failed()).isEmpty();
+  }
+}
