@@ -10,7 +10,7 @@ package rsm;
  *
  * <p>Threading: these methods are called by one thread at a time. The {@link Rsm} constructor may
  * call {@link #restore}. All later calls come from the <i>reader thread</i>, which receives
- * committed operations from Raft.
+ * committed operations from Raft. (Only the optional Lab 6 relaxes this, for reads.)
  */
 public interface StateMachine {
 

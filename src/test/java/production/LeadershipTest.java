@@ -2,9 +2,9 @@ package production;
 
 import static labkit.cluster.Expect.expect;
 import static labkit.labs.production.Operator.Action.TRANSFER;
-import static labkit.labs.production.StoreCluster.ELECTIONS;
-import static labkit.labs.production.StoreCluster.HEARTBEAT;
-import static labkit.labs.production.StoreCluster.RECOVERY;
+import static labkit.labs.production.ProductionCluster.ELECTIONS;
+import static labkit.labs.production.ProductionCluster.HEARTBEAT;
+import static labkit.labs.production.ProductionCluster.RECOVERY;
 import static production.rpc.ProductionRsm.Outcome.OK;
 import static production.rpc.ProductionRsm.Outcome.REFUSED;
 
@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import labkit.cluster.LabTest;
 import labkit.events.Assumption;
-import labkit.labs.production.StoreCluster;
+import labkit.labs.production.ProductionCluster;
 import org.junit.jupiter.api.Test;
 
 /** Lab 6B: PreVote, CheckQuorum and leadership transfer. */
@@ -30,7 +30,7 @@ class LeadershipTest {
   // Does the leader survive a follower that cannot hear it, but can reach the other follower?
   @Test
   void TestPartialPartition6B() throws Exception {
-    StoreCluster c = open("one broken link", 3);
+    ProductionCluster c = open("one broken link", 3);
     int leader = c.awaitLeader(c.voters);
     int term = c.term(leader);
     int deaf = c.except(leader).getFirst();
@@ -49,7 +49,7 @@ class LeadershipTest {
   // Does a leader that reaches only one follower step down, so that this follower can vote?
   @Test
   void TestLeaderWithoutQuorum6B() throws Exception {
-    StoreCluster c = open("a leader without a quorum", 5);
+    ProductionCluster c = open("a leader without a quorum", 5);
     int old = c.awaitLeader(c.voters);
     List<Integer> rest = c.except(old);
     c.servers.crash(rest.get(3));
@@ -66,7 +66,7 @@ class LeadershipTest {
   // Can two servers elect a leader if one has the better log and the other has the higher term?
   @Test
   void TestDifferentTerms6B() throws Exception {
-    StoreCluster c = open("the best log has an old term", 3);
+    ProductionCluster c = open("the best log has an old term", 3);
     int old = c.awaitLeader(c.voters);
     List<Integer> rest = c.except(old);
     c.servers.disconnect(old);
@@ -92,7 +92,7 @@ class LeadershipTest {
   // Does the target take over, even if it first has to catch up?
   @Test
   void TestTransfer6B() throws Exception {
-    StoreCluster c = open("leadership transfer", 3);
+    ProductionCluster c = open("leadership transfer", 3);
     for (int round = 0; round < 6; round++) { // an ordinary election could pick the target once
       int old = c.settle("round " + round);
       int target = (old + 1) % 3;
@@ -110,7 +110,7 @@ class LeadershipTest {
   // Does the leader go back to work when the target never takes over?
   @Test
   void TestFailedTransfer6B() throws Exception {
-    StoreCluster c = open("a transfer fails", 3);
+    ProductionCluster c = open("a transfer fails", 3);
     int old = c.awaitLeader(c.voters);
     int leader = (old + 1) % 3;
     c.operator.expectOutcome(
@@ -129,7 +129,7 @@ class LeadershipTest {
   // Is the history linearizable when transfers meet lost messages, partitions and crashes?
   @Test
   void TestRandomTransfers6B() throws Exception {
-    StoreCluster c = open("transfers under random faults", 5);
+    ProductionCluster c = open("transfers under random faults", 5);
     int old = c.awaitLeader(c.voters);
     transfer(c, old, (old + 1) % 5);
     c.runRandomFaults(List.of(TRANSFER));
@@ -137,8 +137,8 @@ class LeadershipTest {
   }
 
   /** These scenarios are hard only for a Raft with PreVote, so each test first checks for it. */
-  private static StoreCluster open(String title, int size) throws InterruptedException {
-    StoreCluster c = new StoreCluster("Test (6B): " + title, size, size, 0);
+  private static ProductionCluster open(String title, int size) throws InterruptedException {
+    ProductionCluster c = new ProductionCluster("Test (6B): " + title, size, size, 0);
     int leader = c.settle("first");
     int term = c.term(leader);
     int isolated = c.except(leader).getFirst();
@@ -152,7 +152,7 @@ class LeadershipTest {
     return c;
   }
 
-  private static void expectSameLeader(StoreCluster c, String key, int leader, int term)
+  private static void expectSameLeader(ProductionCluster c, String key, int leader, int term)
       throws InterruptedException {
     int termNow = c.term(c.settle(key));
     expect(
@@ -163,7 +163,8 @@ class LeadershipTest {
         termNow);
   }
 
-  private static void transfer(StoreCluster c, int old, int target) throws InterruptedException {
+  private static void transfer(ProductionCluster c, int old, int target)
+      throws InterruptedException {
     int term = c.term(old);
     c.operator.expectOutcome(
         old, TRANSFER, target, OK, "it is the leader and the target is a voter");

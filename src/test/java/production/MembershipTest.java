@@ -5,9 +5,9 @@ import static labkit.labs.production.Operator.Action.ADD_LEARNER;
 import static labkit.labs.production.Operator.Action.PROMOTE;
 import static labkit.labs.production.Operator.Action.REMOVE;
 import static labkit.labs.production.Operator.Action.TRANSFER;
-import static labkit.labs.production.StoreCluster.ELECTIONS;
-import static labkit.labs.production.StoreCluster.LOG_FULL;
-import static labkit.labs.production.StoreCluster.RECOVERY;
+import static labkit.labs.production.ProductionCluster.ELECTIONS;
+import static labkit.labs.production.ProductionCluster.LOG_FULL;
+import static labkit.labs.production.ProductionCluster.RECOVERY;
 import static production.rpc.ProductionRsm.Outcome.OK;
 import static production.rpc.ProductionRsm.Outcome.REFUSED;
 import static production.rpc.ProductionRsm.Outcome.WRONG_LEADER;
@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.concurrent.Future;
 import labkit.cluster.LabTest;
 import labkit.events.Assumption;
-import labkit.labs.production.StoreCluster;
+import labkit.labs.production.ProductionCluster;
 import org.junit.jupiter.api.Test;
 import production.rpc.ProductionRsm.Membership;
 
@@ -27,7 +27,7 @@ class MembershipTest {
   // Does each method return what the contract says?
   @Test
   void TestOutcomes6C() throws Exception {
-    StoreCluster c = new StoreCluster("Test (6C): the results of changes", 1, 2, 0);
+    ProductionCluster c = new ProductionCluster("Test (6C): the results of changes", 1, 2, 0);
     c.clients.put("backlog", 150, c.voters);
     c.operator.expectOutcome(0, REMOVE, 0, REFUSED, "S0 is the last voter");
     c.operator.expectOutcome(0, PROMOTE, 1, REFUSED, "S1 is not a member");
@@ -57,7 +57,7 @@ class MembershipTest {
   // Do the data and the configuration survive when every machine is replaced?
   @Test
   void TestReplaceAll6C() throws Exception {
-    StoreCluster c = new StoreCluster("Test (6C): replace every server", 3, 6, 6);
+    ProductionCluster c = new ProductionCluster("Test (6C): replace every server", 3, 6, 6);
     List<Integer> all = c.servers.all();
     c.clients.put("first", LOG_FULL, c.voters);
     for (int old : c.voters) {
@@ -81,7 +81,8 @@ class MembershipTest {
   // Does a server learn of a change that reaches it only inside a snapshot?
   @Test
   void TestJoinBySnapshot6C() throws Exception {
-    StoreCluster c = new StoreCluster("Test (6C): a learner starts from a snapshot", 3, 4, 4);
+    ProductionCluster c =
+        new ProductionCluster("Test (6C): a learner starts from a snapshot", 3, 4, 4);
     c.operator.commit(ADD_LEARNER, 3, c.voters);
     c.clients.put("first", LOG_FULL, c.voters);
     c.servers.start(3);
@@ -92,17 +93,11 @@ class MembershipTest {
     c.end();
   }
 
-  // Can a voter and two learners confirm a read, commit, or win an election?
+  // Can a voter and two learners commit, win an election, or confirm a read?
   @Test
   void TestLearnersDoNotCount6C() throws Exception {
-    StoreCluster c = openWithLearners("learners do not count", 3, List.of(3, 4));
-    int old = c.awaitLeader(c.voters);
-    c.clients.explainStaleReads(
-        "S%d serves a read that only learners could have confirmed".formatted(old));
-    c.readFromDeposedLeader(old, List.of(old, 3, 4));
-
-    c.servers.connectAll();
-    int leader = c.settle("healed");
+    ProductionCluster c = openWithLearners("learners do not count", 3, List.of(3, 4));
+    int leader = c.awaitLeader(c.voters);
     c.servers.partition(List.of(leader, 3, 4), c.except(leader));
     Future<?> put = c.clients.startPut("minority", List.of(leader));
     expect(
@@ -115,13 +110,19 @@ class MembershipTest {
         !c.cluster.tryAwait(ELECTIONS, () -> c.isLeader(leader)),
         "S%d was elected while it could reach only learners",
         leader);
+
+    c.servers.connectAll();
+    int old = c.settle("healed");
+    c.clients.explainStaleReads(
+        "S%d serves a read that only learners could have confirmed".formatted(old));
+    c.readFromDeposedLeader(old, List.of(old, 3, 4));
     c.end();
   }
 
   // Does a learner stay a follower, even when no other server can reach a majority?
   @Test
   void TestLearnerNeverLeads6C() throws Exception {
-    StoreCluster c = openWithLearners("a learner never leads", 3, List.of(3));
+    ProductionCluster c = openWithLearners("a learner never leads", 3, List.of(3));
     c.operator.expectOutcome(c.awaitLeader(c.voters), TRANSFER, 3, REFUSED, "S3 is a learner");
     int term = c.term(3);
     c.servers.star(3, c.voters);
@@ -136,7 +137,7 @@ class MembershipTest {
   // Does a learner vote when it has been promoted, but has not heard about it?
   @Test
   void TestPromotedLearnerVotes6C() throws Exception {
-    StoreCluster c = openWithLearners("a learner misses its promotion", 2, List.of(2));
+    ProductionCluster c = openWithLearners("a learner misses its promotion", 2, List.of(2));
     int old = c.awaitLeader(c.voters);
     c.servers.disconnect(2);
     c.operator.commit(PROMOTE, 2, List.of(old));
@@ -155,7 +156,7 @@ class MembershipTest {
   // Is the history linearizable under random changes, transfers, partitions and crashes?
   @Test
   void TestRandomChanges6C() throws Exception {
-    StoreCluster c = new StoreCluster("Test (6C): changes under random faults", 3, 5, 5);
+    ProductionCluster c = new ProductionCluster("Test (6C): changes under random faults", 3, 5, 5);
     List.of(3, 4).forEach(c.servers::start);
     c.operator.commit(ADD_LEARNER, 3, c.voters);
     c.operator.commit(PROMOTE, 3, c.voters);
@@ -166,9 +167,10 @@ class MembershipTest {
   }
 
   /** Returns once the learners have the whole log. */
-  private static StoreCluster openWithLearners(String title, int voters, List<Integer> learners)
-      throws InterruptedException {
-    StoreCluster c = new StoreCluster("Test (6C): " + title, voters, voters + learners.size(), 0);
+  private static ProductionCluster openWithLearners(
+      String title, int voters, List<Integer> learners) throws InterruptedException {
+    ProductionCluster c =
+        new ProductionCluster("Test (6C): " + title, voters, voters + learners.size(), 0);
     for (int learner : learners) {
       c.servers.start(learner);
       c.operator.commit(ADD_LEARNER, learner, c.voters);

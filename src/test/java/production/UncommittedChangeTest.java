@@ -3,10 +3,10 @@ package production;
 import static labkit.cluster.Expect.expect;
 import static labkit.labs.production.Operator.Action.ADD_LEARNER;
 import static labkit.labs.production.Operator.Action.REMOVE;
-import static labkit.labs.production.StoreCluster.ELECTIONS;
-import static labkit.labs.production.StoreCluster.HEARTBEAT;
-import static labkit.labs.production.StoreCluster.LOG_FULL;
-import static labkit.labs.production.StoreCluster.RECOVERY;
+import static labkit.labs.production.ProductionCluster.ELECTIONS;
+import static labkit.labs.production.ProductionCluster.HEARTBEAT;
+import static labkit.labs.production.ProductionCluster.LOG_FULL;
+import static labkit.labs.production.ProductionCluster.RECOVERY;
 import static production.rpc.ProductionRsm.Outcome.OK;
 import static production.rpc.ProductionRsm.Outcome.REFUSED;
 
@@ -16,7 +16,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import labkit.cluster.LabTest;
 import labkit.events.Assumption;
-import labkit.labs.production.StoreCluster;
+import labkit.labs.production.ProductionCluster;
 import org.junit.jupiter.api.Test;
 import production.rpc.ProductionRsm.Membership;
 import production.rpc.ProductionRsm.Outcome;
@@ -30,19 +30,20 @@ class UncommittedChangeTest {
   // Can a leader in a minority shrink the cluster until its own side is a majority?
   @Test
   void TestOneChangeAtATime6C() throws Exception {
-    StoreCluster c = open("one change at a time", 5, 0);
+    ProductionCluster c = open("one change at a time", 5, 0);
     int old = c.awaitLeader(c.voters);
     int ally = c.except(old).getFirst();
     List<Integer> rest = c.except(old, ally);
     c.servers.partition(List.of(old, ally), rest);
     CompletableFuture<Outcome> first = startRemoval(c, old, rest.get(0));
     CompletableFuture<Outcome> second = c.operator.start(old, REMOVE, rest.get(1));
-    c.clients.put("majority", rest);
+    c.cluster.tryAwait(SECOND, second::isDone);
     expect(
         second.getNow(REFUSED) != OK,
         "S%d committed a second change while its first one had no majority",
         old);
     expect(first.getNow(REFUSED) != OK, "S%d committed a change with only two of four voters", old);
+    c.clients.put("majority", rest);
     c.servers.connectAll();
     c.cluster.await(
         RECOVERY,
@@ -65,7 +66,8 @@ class UncommittedChangeTest {
     undoChange(open("a snapshot overwrites a change", 3, 3), "a snapshot");
   }
 
-  private static void undoChange(StoreCluster c, String replacement) throws InterruptedException {
+  private static void undoChange(ProductionCluster c, String replacement)
+      throws InterruptedException {
     int old = c.awaitLeader(c.voters);
     c.servers.disconnect(old);
     startRemoval(c, old, c.except(old).getFirst());
@@ -89,7 +91,7 @@ class UncommittedChangeTest {
   }
 
   /** S0 gets a long committed log and an uncommitted change together. Then the change is undone. */
-  private static void snapshotDuringChange(StoreCluster c, String verb)
+  private static void snapshotDuringChange(ProductionCluster c, String verb)
       throws InterruptedException {
     c.servers.disconnect(0);
     c.clients.put("missed", LOG_FULL, c.except(0));
@@ -118,7 +120,7 @@ class UncommittedChangeTest {
   // Does a server still use an uncommitted configuration after a restart?
   @Test
   void TestRestartDuringChange6C() throws Exception {
-    StoreCluster c = open("a restart during a change", 5, 0);
+    ProductionCluster c = open("a restart during a change", 5, 0);
     int old = c.awaitLeader(c.voters);
     int follower = c.except(old).getFirst();
     int removed = c.except(old).getLast();
@@ -142,7 +144,7 @@ class UncommittedChangeTest {
   // Can two leaders' changes, each of one server, create disjoint majorities?
   @Test
   void TestChangesInTwoTerms6C() throws Exception {
-    StoreCluster c = open("changes in two terms", 4, 0);
+    ProductionCluster c = open("changes in two terms", 4, 0);
     int old = c.awaitLeader(c.voters);
     int term = c.term(old);
     List<Integer> rest = c.except(old);
@@ -177,7 +179,7 @@ class UncommittedChangeTest {
   // Can a leader whose own removal is uncommitted be reelected, and does it then step down?
   @Test
   void TestLeaderRemovesItself6C() throws Exception {
-    StoreCluster c = open("the leader removes itself", 2, 0);
+    ProductionCluster c = open("the leader removes itself", 2, 0);
     int old = c.awaitLeader(c.voters);
     int other = 1 - old;
     c.servers.disconnect(old);
@@ -205,9 +207,10 @@ class UncommittedChangeTest {
   }
 
   /** Refusing every change would be safe, so each test first adds and removes a spare machine. */
-  private static StoreCluster open(String title, int voters, int compacting)
+  private static ProductionCluster open(String title, int voters, int compacting)
       throws InterruptedException {
-    StoreCluster c = new StoreCluster("Test (6C): " + title, voters, voters + 1, compacting);
+    ProductionCluster c =
+        new ProductionCluster("Test (6C): " + title, voters, voters + 1, compacting);
     c.operator.commit(ADD_LEARNER, voters, c.voters);
     c.operator.commit(REMOVE, voters, c.voters);
     c.settle("first");
@@ -215,8 +218,8 @@ class UncommittedChangeTest {
   }
 
   /** Returns once the change is in the leader's log. */
-  private static CompletableFuture<Outcome> startRemoval(StoreCluster c, int leader, int server)
-      throws InterruptedException {
+  private static CompletableFuture<Outcome> startRemoval(
+      ProductionCluster c, int leader, int server) throws InterruptedException {
     CompletableFuture<Outcome> result = c.operator.start(leader, REMOVE, server);
     c.operator.expectMembership(
         leader,
@@ -225,7 +228,7 @@ class UncommittedChangeTest {
     return result;
   }
 
-  private static Membership without(StoreCluster c, Integer... removed) {
+  private static Membership without(ProductionCluster c, Integer... removed) {
     return new Membership(c.except(removed), List.of());
   }
 }

@@ -1,6 +1,6 @@
 package labkit.labs.production;
 
-import static labkit.labs.production.StoreCluster.RECOVERY;
+import static labkit.labs.production.ProductionCluster.RECOVERY;
 
 import java.util.List;
 import java.util.Map;

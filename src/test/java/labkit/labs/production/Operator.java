@@ -1,7 +1,7 @@
 package labkit.labs.production;
 
 import static labkit.cluster.Expect.expect;
-import static labkit.labs.production.StoreCluster.RECOVERY;
+import static labkit.labs.production.ProductionCluster.RECOVERY;
 
 import java.time.Duration;
 import java.util.List;

@@ -1,12 +1,13 @@
 package labkit.solution;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 
 import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,7 +15,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
 import labkit.Lab;
 import labkit.SourceText;
 
@@ -74,10 +74,6 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         roots, packages, file -> SourceText.of(sourceRoot.resolve(file)), Long.MAX_VALUE);
   }
 
-  private static boolean mentions(String text, String packageName) {
-    return Pattern.compile("\\b" + Pattern.quote(packageName) + "\\.").matcher(text).find();
-  }
-
   /** The package of a source or class file, given its relative path. */
   static String packageOf(Path file) {
     Path folder = file.getParent();
@@ -89,14 +85,31 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * The files outside these packages. One of the {@link Lab#PACKAGES_ADDED_LATER} is kept anyway if
-   * the remaining files use it, since an older solution may have its own package of that name.
+   * The files outside these packages. One of the {@link Lab#PACKAGES_ADDED_LATER} is kept anyway,
+   * with whatever it needs, if the remaining files use it: an older solution may have its own
+   * package of that name, and a Raft that has been extended for Lab 6 may use classes from that
+   * lab.
    */
   Collection<Path> filesWithout(Collection<String> packages) {
-    String text = outside(packages).stream().map(SolutionSources::text).collect(joining("\n"));
+    Map<String, List<Path>> all =
+        files.keySet().stream().collect(groupingBy(file -> file.getName(0).toString()));
+    Set<String> wanted = new HashSet<>(all.keySet());
+    wanted.removeAll(packages);
+    Map<String, List<Path>> eligible = new HashMap<>(all);
+    eligible
+        .keySet()
+        .removeIf(name -> !wanted.contains(name) && !Lab.PACKAGES_ADDED_LATER.contains(name));
+    Set<String> alsoUsed = reachable(wanted, eligible);
+    alsoUsed.removeAll(wanted);
+    all.keySet().removeAll(wanted);
     Set<String> omitted = new HashSet<>(packages);
-    omitted.removeIf(name -> Lab.PACKAGES_ADDED_LATER.contains(name) && mentions(text, name));
+    omitted.removeAll(reachable(alsoUsed, all));
     return outside(omitted);
+  }
+
+  private Set<String> reachable(Set<String> roots, Map<String, List<Path>> packages) {
+    return UsedPackages.reachableFrom(
+        roots, packages, file -> SourceText.of(requireNonNull(files.get(file))), Long.MAX_VALUE);
   }
 
   private Collection<Path> outside(Collection<String> packages) {

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -84,6 +86,32 @@ class SolutionSourcesTest {
           .hasSize(text.equals("package mine;") ? 1 : 0)
           .allMatch(note -> note.startsWith("note: ") && note.contains(folder + "/" + file));
     }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"production.rpc.ProductionRsm.Outcome, 1", "production.Config, 3"})
+  void aRaftMayUseTypesFromLab6(String imported, int expectedFiles, @TempDir Path root)
+      throws IOException {
+    Map<Path, Path> files = new TreeMap<>();
+    for (Map.Entry<String, String> source :
+        Map.of(
+                "raft/Raft.java",
+                "import " + imported + ";",
+                "production/Node.java",
+                "import rsm.Rsm;",
+                "rsm/Rsm.java",
+                "",
+                "kvraft/Clerk.java",
+                "")
+            .entrySet()) {
+      Path file = Path.of(source.getKey());
+      files.put(
+          file, Files.writeString(FileTree.withParents(root.resolve(file)), source.getValue()));
+    }
+    assertThat(
+            new SolutionSources(files, List.of())
+                .filesWithout(List.of("rsm", "kvraft", "production")))
+        .hasSize(expectedFiles);
   }
 
   @Test

@@ -11,10 +11,11 @@ import java.util.stream.IntStream;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerGroup;
+import production.rpc.ProductionRsm.Membership;
 import raft.RaftState;
 
 /** The machines of a Lab 6 test. The first few start as voters; a test may start the rest later. */
-public final class StoreCluster {
+public final class ProductionCluster {
 
   /** The deadline for anything that may need an election. */
   public static final Duration RECOVERY = Duration.ofSeconds(10);
@@ -45,7 +46,8 @@ public final class StoreCluster {
    *
    * @param compacting the number of machines, counting from machine 0, that take snapshots
    */
-  public StoreCluster(String title, int voterCount, int machines, int compacting) {
+  public ProductionCluster(String title, int voterCount, int machines, int compacting)
+      throws InterruptedException {
     cluster =
         new Cluster(
             machines,
@@ -61,6 +63,12 @@ public final class StoreCluster {
     voters = first(voterCount);
     voters.forEach(servers::start);
     cluster.begin(title);
+    if (machines > voterCount) {
+      operator.expectMembership(
+          0,
+          new Membership(voters, List.of()),
+          "does not start with firstVoters as its configuration");
+    }
   }
 
   private static List<Integer> first(int count) {
@@ -99,12 +107,6 @@ public final class StoreCluster {
     clients.put(key, voters);
     Thread.sleep(HEARTBEAT);
     return awaitLeader(voters);
-  }
-
-  /** Adds a line to the report of any later failure, to say what the servers were up against. */
-  public void describeScenario(String format, Object... args) {
-    String scenario = format.formatted(args);
-    cluster.run().explainFailures(message -> message + "\nscenario: " + scenario);
   }
 
   /**
