@@ -1,5 +1,7 @@
 package labkit;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -10,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HexFormat;
+import org.apiguardian.api.API;
 
 /**
  * A source file's text, decoded from whichever encoding an editor used: UTF-8 with or without a
@@ -19,6 +22,7 @@ import java.util.HexFormat;
  * @param hasKnownEncoding whether it is UTF-8 or UTF-16; if not, non-ASCII characters are a guess
  * @param isUtf8WithoutBom if so, javac can read the file directly
  */
+@API(status = MAINTAINED)
 public record SourceText(String text, boolean hasKnownEncoding, boolean isUtf8WithoutBom) {
 
   private static final Charset WINDOWS = Charset.forName("windows-1252");

@@ -38,6 +38,7 @@ class CodeOriginTest {
           "labkit.cluster",
           "labkit.cluster.attacks",
           "labkit.cluster.environment",
+          "labkit.cluster.internal",
           "labkit.cluster.network",
           "labkit.cluster.raft",
           "labkit.processes.remote",
@@ -133,6 +134,7 @@ class CodeOriginTest {
   static Stream<Path> libraries() {
     return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> entry.endsWith(".jar"))
+        .filter(entry -> !entry.matches(".*(japicmp|javassist)-.*")) // never loaded during a run
         .map(Path::of)
         .filter(jar -> !SourceRoots.isModule(jar));
   }

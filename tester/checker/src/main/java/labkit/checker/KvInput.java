@@ -1,14 +1,25 @@
 package labkit.checker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Optional;
 import labkit.events.OperationText;
+import org.apiguardian.api.API;
 
 /** A client's request to the key/value service. */
+@API(status = STABLE)
 public sealed interface KvInput {
 
+  /** The key that the request reads or writes. */
   String key();
 
-  /** Describes the request and its answer, which is empty while the operation is pending. */
+  /**
+   * Describes the request and its answer, which is empty while the operation is pending.
+   *
+   * @hidden
+   */
+  @API(status = INTERNAL)
   default String describe(Optional<KvOutput> answer) {
     String request =
         switch (this) {

@@ -1,11 +1,21 @@
 package labkit.checker;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import labkit.events.OperationText;
+import org.apiguardian.api.API;
 
 /** The result that a clerk returns for an operation. */
+@API(status = STABLE)
 public sealed interface KvOutput {
 
-  /** Describes the result for a failure report. */
+  /**
+   * Describes the result for a failure report.
+   *
+   * @hidden
+   */
+  @API(status = INTERNAL)
   default String describe() {
     return switch (this) {
       case Found(String value, long version) -> OperationText.value(value, version);

@@ -1,10 +1,15 @@
 package labkit.events;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
+import org.apiguardian.api.API;
+
 /**
  * Something that the kit takes for granted when it looks for the cause of a failure. A lab whose
  * assignment breaks an assumption leaves it out of {@code @LabTest(assumes = ...)}, so that reports
  * do not blame correct behavior. Assumptions affect only explanations, not the checks in a test.
  */
+@API(status = STABLE)
 public enum Assumption {
 
   /**

@@ -1,8 +1,12 @@
 package labkit.events;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.Optional;
+import org.apiguardian.api.API;
 
 /** The sender of a request. For a server, {@code number} is its {@link ServerId}. */
+@API(status = MAINTAINED)
 public record Caller(Kind kind, int number) {
 
   /** Stands for the test itself in place of a client or server number. */

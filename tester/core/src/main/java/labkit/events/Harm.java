@@ -1,6 +1,11 @@
 package labkit.events;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
+import org.apiguardian.api.API;
+
 /** The kind of damage that a violation can cause, or that a failure demonstrates. */
+@API(status = MAINTAINED)
 public enum Harm {
   /** Servers disagree, or a client gets a wrong answer. Progress may stop as well. */
   DATA,

@@ -1,13 +1,17 @@
 package labkit.script;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.List;
+import org.apiguardian.api.API;
 
 /**
  * What one script line does. The {@code Of...} interfaces group the actions, and each lab supports
  * some of these groups. An {@code Expect...} action checks the condition that its comment states.
  * Servers are identified by their {@link labkit.events.ServerId}.
  */
+@API(status = MAINTAINED)
 public sealed interface Action {
 
   /** Configures the cluster. Settings must come before all other lines. */

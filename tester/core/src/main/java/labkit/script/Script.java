@@ -1,5 +1,7 @@
 package labkit.script;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -9,6 +11,7 @@ import labkit.script.Action.Servers;
 import labkit.script.Action.Setting;
 import labkit.script.Action.Wait;
 import org.apache.commons.lang3.StringUtils;
+import org.apiguardian.api.API;
 
 /**
  * A parsed scenario script, without its comments and blank lines.
@@ -16,6 +19,7 @@ import org.apache.commons.lang3.StringUtils;
  * @param name the script's name in error messages
  * @param servers how many servers to start, not counting those in shard groups
  */
+@API(status = MAINTAINED)
 public record Script(String name, int servers, List<Line> lines) {
 
   /** The newest supported format. A script without a {@code format} line has format 1. */

@@ -1,13 +1,20 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labrpc.ClientEnd;
+import org.apiguardian.api.API;
 
-/** The RPC endpoints of a clerk (client), one per server, which a test can disconnect. */
+/**
+ * The RPC endpoints of a clerk (client), one per server, which a test can disconnect. Get them from
+ * {@link Cluster#makeClerkEnds(int)}.
+ */
+@API(status = STABLE)
 public final class ClerkConnections {
 
   private final ClientConnections connections;
@@ -22,6 +29,7 @@ public final class ClerkConnections {
     endpoints = serverNames.stream().map(connections::named).toList();
   }
 
+  /** The endpoints, indexed by server. They keep working when a server restarts. */
   public List<ClientEnd> ends() {
     return endpoints;
   }
@@ -31,6 +39,7 @@ public final class ClerkConnections {
     setReachable(reachable.stream().sorted().toList(), false);
   }
 
+  /** Lets the clerk reach every server again. */
   public void connectAll() {
     setReachable(IntStream.range(0, serverNames.size()).boxed().toList(), true);
   }

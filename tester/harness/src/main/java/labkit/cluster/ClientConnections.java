@@ -1,5 +1,7 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
@@ -13,6 +15,7 @@ import labkit.events.Event;
 import labrpc.ClientEnd;
 import labrpc.Network;
 import labrpc.Servers;
+import org.apiguardian.api.API;
 
 /**
  * One client's connections to the servers of all groups. Disconnecting the client cuts it off from
@@ -20,6 +23,7 @@ import labrpc.Servers;
  *
  * <p>Threading: thread-safe.
  */
+@API(status = MAINTAINED)
 public final class ClientConnections implements Servers {
 
   /** A reply that the network holds back survives its server's crash, however short the delay. */

@@ -1,5 +1,8 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,13 +22,18 @@ import labkit.checker.RunCondition;
 import labkit.events.Assumption;
 import labkit.events.Harm;
 import labkit.events.TraceLevel;
+import org.apiguardian.api.API;
 
 /**
  * The history of a key/value service's client operations and their results. The history must be
  * linearizable: some order of the operations, consistent with real time, must explain every result.
  *
+ * <p>This class checks Lab 4's versioned Get and Put. For any other service, use {@link
+ * ModelHistory}.
+ *
  * <p>Threading: thread-safe.
  */
+@API(status = STABLE)
 public final class ClientHistory {
 
   private static final String NOT_LINEARIZABLE = "history is not linearizable";
@@ -34,7 +42,12 @@ public final class ClientHistory {
   private volatile Headline headline;
   private final KvHistoryRecorder recorder;
 
-  /** What a failed check reports first if the history is also not linearizable. */
+  /**
+   * What a failed check reports first if the history is also not linearizable.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public enum Headline {
     /** The violation in the history, because the check saw only a consequence of it. */
     HISTORY,
@@ -47,19 +60,33 @@ public final class ClientHistory {
     this(cluster, Headline.HISTORY);
   }
 
+  /**
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public ClientHistory(Cluster cluster, Headline headline) {
     this.cluster = cluster;
     this.headline = headline;
     recorder = new KvHistoryRecorder(cluster.run());
-    cluster.run().verdict.addDiagnosis(this::explain);
+    cluster.run().parts().verdict().addDiagnosis(this::explain);
   }
 
-  /** Switches to {@link Headline#CHECK}, because the test expects specific results from now on. */
+  /**
+   * Switches to {@link Headline#CHECK}, because the test expects specific results from now on.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public void asksForAnswers() {
     headline = Headline.CHECK;
   }
 
-  /** The recorder for clients that retry until they have a result. Others use {@link #call}. */
+  /**
+   * The recorder for clients that retry until they have a result. Others use {@link #call}.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public KvHistoryRecorder recorder() {
     return recorder;
   }
@@ -69,7 +96,10 @@ public final class ClientHistory {
    * stops here, because it cannot know whether the operation was or will be executed.
    *
    * @param client the client's number; a client runs one operation at a time
+   * @param operation the request, as the checker sees it
    * @param call calls the service, and returns the reply, or empty if there is none
+   * @param toOutput converts the reply to the result that the checker sees
+   * @return the reply
    * @throws NoAnswerException if there is no reply; {@link Cluster#startClients} handles this
    */
   public <R> R call(

@@ -1,5 +1,8 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
@@ -22,6 +25,7 @@ import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
 import labkit.cluster.environment.OperationRecorder;
+import labkit.cluster.internal.ExtraFaults;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
@@ -32,21 +36,35 @@ import labkit.simulator.ChoiceKind;
 import labkit.simulator.Simulation;
 import labrpc.FaultInjector;
 import labrpc.Network;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network with one or more groups of servers. It also prints the test's title and result lines. A
- * cluster belongs to the {@link TestRun} of the thread that creates it, and is closed when that run
- * ends.
+ * A network with one or more groups of servers, and the starting point of every lab test.
  *
- * <p>When a test is rerun to inject faults where an invariant broke, the injector takes over the
- * cluster ({@link TestRun#takeOver}). Methods that check for this then throw, to stop the test's
- * own threads.
+ * <pre>{@code
+ * Cluster cluster = new Cluster(3, Net.UNRELIABLE, MyTest::startServer);
+ * cluster.servers().startAll();
+ * cluster.begin("Test: a server crashes");
+ * Future<?> clients = cluster.startClients(3, client -> runClient(cluster, client));
+ * Thread.sleep(500);
+ * cluster.servers().crash(0);
+ * clients.get();
+ * cluster.end();
+ * }</pre>
+ *
+ * <p>Create a cluster inside a test method of a {@link LabTest} class. Its servers and its network
+ * are stopped when the test ends. Threading: thread-safe, except that one thread should call {@link
+ * #begin} and {@link #end}.
  */
+@API(status = STABLE)
 public final class Cluster {
 
+  /** How the network behaves at first. Change it later through {@link Cluster#network}. */
   public enum Net {
+    /** Delivers every message to a reachable server without delay. */
     RELIABLE,
+    /** Delays requests by up to 26 ms, and loses 10% of requests and 10% of replies. */
     UNRELIABLE
   }
 
@@ -57,7 +75,8 @@ public final class Cluster {
 
   private final TestRun run = TestRun.current();
   private final NetworkRecorder recorder =
-      new NetworkRecorder(run.events(), run.driver.inFlightRpcs, run.crashPoints(), this::onFlood);
+      new NetworkRecorder(
+          run.events(), run.parts().driver().inFlightRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
   private final OperationRecorder operationRecorder =
       new OperationRecorder(run.events(), /* firstId= */ 0);
@@ -77,7 +96,14 @@ public final class Cluster {
   private int rpcsAtBegin;
   private long operationsAtBegin;
 
-  /** Creates a cluster with only group 0. Start it with {@link ServerGroup#startAll}. */
+  /**
+   * Creates a cluster with only group 0. No server runs until you call {@link ServerGroup#startAll}
+   * or {@link ServerGroup#start(int)}.
+   *
+   * @param size the number of servers, including any spares that start later
+   * @param net whether the network loses and delays messages
+   * @param factory starts a server's code
+   */
   public Cluster(int size, Net net, ServerFactory factory) {
     network.reliable(net == Net.RELIABLE);
     servers = add(0, size, factory);
@@ -93,16 +119,28 @@ public final class Cluster {
         : FaultInjector.of(run.random());
   }
 
+  /** The test run that this cluster belongs to. */
   public TestRun run() {
     return run;
   }
 
+  /**
+   * The network, for changing its faults and counting its traffic. A test may rely on {@link
+   * Network#reliable}, {@link Network#isReliable}, {@link Network#longReordering}, {@link
+   * Network#longDelays}, {@link Network#duplicating}, {@link Network#rpcCount}, {@link
+   * Network#totalRpcs} and {@link Network#totalBytes}; its other methods are for the kit.
+   */
   public Network network() {
     run.checkNotTakenOver();
     return network;
   }
 
-  /** Shows each future request to the watcher before it is sent, so it can inject a fault. */
+  /**
+   * Shows each future request to the watcher before it is sent, so it can inject a fault.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public void watchRequests(Consumer<NetworkRecorder.Request> watcher) {
     recorder.watchRequests(watcher);
   }
@@ -151,7 +189,11 @@ public final class Cluster {
     return group;
   }
 
-  /** Throws IllegalStateException if there is no such group. */
+  /**
+   * Returns a group by its number.
+   *
+   * @throws IllegalStateException if there is no such group
+   */
   public synchronized ServerGroup group(int group) {
     run.checkNotTakenOver();
     ServerGroup found = groupsByNumber.get(group);
@@ -187,7 +229,12 @@ public final class Cluster {
 
   // ---- Clients
 
-  /** Creates the numbered client's connections, which can reach any group's servers by name. */
+  /**
+   * Creates the numbered client's connections, which can reach any group's servers by name.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public synchronized ClientConnections makeConnections(int client) {
     ClientConnections created = new ClientConnections(network, recorder, run, client);
     connections.add(created);
@@ -196,12 +243,22 @@ public final class Cluster {
     return created;
   }
 
-  /** Creates connections that the test itself uses. */
+  /**
+   * Creates connections that the test itself uses.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public ClientConnections makeConnections() {
     return makeConnections(Caller.TESTER);
   }
 
-  /** Creates an RPC endpoint to each server in group 0 for a client's clerk (client library). */
+  /**
+   * Creates an RPC endpoint to each server in group 0 for a client's clerk (client library).
+   *
+   * @param client the client's number, as given by {@link #startClients}; reports and the timeline
+   *     attribute the RPCs to it
+   */
   public ClerkConnections makeClerkEnds(int client) {
     List<String> names = servers.all().stream().map(servers::serverName).toList();
     return new ClerkConnections(makeConnections(client), run.events(), names);
@@ -232,6 +289,7 @@ public final class Cluster {
     }
   }
 
+  /** The code that {@link Cluster#startClients} runs for each client. */
   @FunctionalInterface
   public interface Client {
 
@@ -262,7 +320,12 @@ public final class Cluster {
     return null;
   }
 
-  /** Records operations for the timeline, a run's HTML visualization. */
+  /**
+   * Records operations for the timeline, a run's HTML visualization.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public OperationRecorder operations() {
     return operationRecorder;
   }
@@ -329,7 +392,7 @@ public final class Cluster {
     TestOutput.print(now + " " + text);
   }
 
-  /** Whether the run is simulated. If so, each request costs much more wall-clock time. */
+  /** Whether the run is simulated. Only then can a test pause a server or change its clock. */
   public boolean isSimulated() {
     return Simulation.isRunning();
   }
@@ -339,12 +402,20 @@ public final class Cluster {
     return ExtraFaults.areRequested();
   }
 
-  /** Whether added faults or an unfair schedule may stall a server and make it fall behind. */
+  /**
+   * Whether added faults or an unfair schedule may stall a server and make it fall behind.
+   *
+   * @hidden
+   */
+  @API(status = MAINTAINED)
   public boolean holdsServersUp() {
     return hasExtraFaults() || (Simulation.isRunning() && Simulation.isScheduleUnfair());
   }
 
-  /** Adds one to the #Ops figure that {@link #end} prints. */
+  /**
+   * Adds one to the #Ops figure that {@link #end} prints. A history does this for each call that it
+   * records.
+   */
   public void countOperation() {
     operationCount.incrementAndGet();
     run.events().add(WorkDone.ONE_OPERATION);

@@ -1,6 +1,11 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
+import org.apiguardian.api.API;
+
 /** The earlier name of {@link labkit.cluster.raft.DiskSizes}, which custom labs may use. */
+@API(status = MAINTAINED)
 @Deprecated
 public final class DiskSizes {
 

@@ -1,5 +1,8 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.List;
 import labkit.checker.CheckResult;
 import labkit.checker.History;
@@ -9,11 +12,13 @@ import labkit.checker.Operation;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.OperationText;
+import org.apiguardian.api.API;
 
 /**
  * Records the client operations of a key/value test for both the linearizability checker and the
  * timeline, using the same operation numbers and times for each. Thread-safe.
  */
+@API(status = MAINTAINED)
 public final class KvHistoryRecorder {
 
   private final EventLog events;
@@ -36,6 +41,7 @@ public final class KvHistoryRecorder {
     return history.operations();
   }
 
+  @API(status = INTERNAL)
   public void recordViolation(CheckResult.Illegal illegal) {
     events.add(
         new Event.NotLinearizable(illegal.form(), illegal.explanation(), illegal.operations()));
@@ -58,6 +64,7 @@ public final class KvHistoryRecorder {
   }
 
   /** What a result says about whether its operation was executed. */
+  @API(status = INTERNAL)
   public static Event.Answer outcomeOf(KvOutput output) {
     return switch (output) {
       case KvOutput.Found _, KvOutput.Stored _ -> Event.Answer.DONE;

@@ -1,5 +1,8 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
@@ -8,6 +11,7 @@ import java.lang.reflect.Method;
 import java.util.Optional;
 import labkit.events.Assumption;
 import org.apache.commons.lang3.ArrayUtils;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
@@ -17,6 +21,7 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
  * Marks a lab's test class. Each of its test methods runs as a {@link TestRun}. A subclass or a
  * nested class without this annotation gets the same settings.
  */
+@API(status = STABLE)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(LabTest.Extension.class)
@@ -44,6 +49,10 @@ public @interface LabTest {
     TORTURE
   }
 
+  /**
+   * @hidden
+   */
+  @API(status = INTERNAL)
   final class Extension implements InvocationInterceptor {
 
     /** The annotation on the class, or else on its nearest superclass or enclosing class. */

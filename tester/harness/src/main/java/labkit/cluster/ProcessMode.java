@@ -1,6 +1,9 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
+import org.apiguardian.api.API;
 
 /**
  * Specifies what runs in separate processes.
@@ -8,6 +11,7 @@ import java.time.Duration;
  * @param debugPort the port on which a debugger can attach to one server, or 0 for none
  * @param debugged the server to debug; ignored if there is no port
  */
+@API(status = MAINTAINED)
 public record ProcessMode(Which which, int debugPort, int debugged) {
 
   public static final ProcessMode NONE = new ProcessMode(Which.NONE, 0, -1);

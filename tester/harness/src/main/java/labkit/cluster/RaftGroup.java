@@ -1,9 +1,13 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.Optional;
+import org.apiguardian.api.API;
 import raft.RaftState;
 
 /** A group of servers that replicate one log using Raft. */
+@API(status = MAINTAINED)
 public interface RaftGroup {
 
   ServerGroup servers();

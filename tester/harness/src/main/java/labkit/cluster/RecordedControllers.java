@@ -1,11 +1,15 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import labkit.cluster.environment.OperationRecorder;
 import labkit.events.OperationText;
+import org.apiguardian.api.API;
 import shardkv.ShardConfig;
 import shardkv.ShardController;
 
 /** Records the calls of shard controllers, so reports can show which is blocked. Thread-safe. */
+@API(status = MAINTAINED)
 public final class RecordedControllers {
 
   /** Avoids the IDs of the clerks' operations, which start at 0. */

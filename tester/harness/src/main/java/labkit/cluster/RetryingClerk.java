@@ -1,10 +1,13 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import labrpc.ClientEnd;
+import org.apiguardian.api.API;
 
 /**
  * A test's client for a service with a leader. It tries its servers in turn until one answers, and
@@ -25,6 +28,7 @@ import labrpc.ClientEnd;
  *
  * <p>Threading: one call at a time, so give each client its own clerk.
  */
+@API(status = STABLE)
 public final class RetryingClerk {
 
   /**

@@ -1,6 +1,7 @@
 package labkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import labkit.cluster.environment.FilesOnDisk;
 import labkit.events.Event;
 import labkit.simulator.Simulation;
 import mr.SharedFolder;
+import org.apiguardian.api.API;
 
 /**
  * A folder that a test's servers share, which starts out empty. It is in memory in a simulation,
@@ -26,6 +28,7 @@ import mr.SharedFolder;
  *
  * <p>Threading: any server or test thread.
  */
+@API(status = MAINTAINED)
 public final class ServersFolder implements SharedFolder {
 
   private static final int PIECES = 3;

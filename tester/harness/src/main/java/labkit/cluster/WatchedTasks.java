@@ -1,5 +1,7 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.INTERNAL;
+
 import java.lang.Thread.UncaughtExceptionHandler;
 import java.util.Collection;
 import java.util.concurrent.Callable;
@@ -8,14 +10,20 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import labkit.cluster.HiddenExceptions.Task;
+import labkit.cluster.internal.HiddenExceptions.Task;
+import labkit.cluster.internal.Ownership;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Wraps the tasks that a solution submits to the JDK's executors and futures, to observe their
  * exceptions. {@link labkit.solution.TaskInstrumenter} inserts calls to these methods, by name,
  * into a solution's bytecode.
+ *
+ * <p>This class cannot move or be renamed: the compiled submissions that the grader has stored call
+ * it by name.
  */
+@API(status = INTERNAL)
 @SuppressWarnings("overloads") // only generated calls use these, with exact types
 public final class WatchedTasks {
 
@@ -116,7 +124,7 @@ public final class WatchedTasks {
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
     static Origin ofCaller(Task kind) {
-      return new Origin(ThreadOwner.currentOwnerOrLatestTest(), kind);
+      return new Origin(Ownership.currentOwnerOrLatestTest(), kind);
     }
 
     <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {
@@ -137,7 +145,7 @@ public final class WatchedTasks {
 
     void report(Throwable thrown) {
       if (owner != null) {
-        owner.testRun().hiddenExceptions.onTaskFailed(thrown, kind, owner);
+        owner.testRun().parts().hiddenExceptions().onTaskFailed(thrown, kind, owner);
       }
     }
   }

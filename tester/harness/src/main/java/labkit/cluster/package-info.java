@@ -1,14 +1,14 @@
 /**
- * Runs one test on a cluster: it crashes and disconnects servers, connects clerks, enforces time
- * limits and decides the verdict.
+ * Runs a lab's test on a cluster: starts, crashes and disconnects servers, runs clients, and checks
+ * what they observe.
  *
- * <p>Start with {@link labkit.cluster.TestRun}, a test from start to verdict; {@link
- * labkit.cluster.Cluster}, which a test creates; {@link labkit.cluster.ServerGroup}, the servers of
- * one service; {@link labkit.cluster.ServerInstance}, a real-time or simulated server from its
- * start to its crash; and {@link labkit.cluster.CheckFailedError}, a failed check.
+ * <p>Start with {@link labkit.cluster.LabTest}, which marks a test class; {@link
+ * labkit.cluster.Cluster}, which a test creates; and {@link labkit.cluster.ServerGroup}, which
+ * injects faults. {@link labkit.cluster.ModelHistory} and {@link labkit.cluster.ClientHistory}
+ * check linearizability.
  *
- * <p>The lab tests call this package. It knows a student's code only through the labs' interfaces.
- * {@link labkit.cluster.ServerProcesses} runs servers in separate processes.
+ * <p>Each type's {@code @API} annotation says whether a lab may rely on it. The implementation is
+ * in {@code labkit.cluster.internal}.
  */
 @NullMarked
 package labkit.cluster;

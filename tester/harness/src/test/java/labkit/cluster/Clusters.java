@@ -11,7 +11,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 
 /** Helpers for the cluster tests. */
-final class Clusters {
+public final class Clusters {
 
   /** How long to wait for something that must happen, even on a busy machine. */
   static final Duration TIMEOUT = Duration.ofSeconds(20);
@@ -22,14 +22,14 @@ final class Clusters {
   private Clusters() {}
 
   /** Starts servers on a reliable network. */
-  static Cluster start(int size, ServerFactory factory) {
+  public static Cluster start(int size, ServerFactory factory) {
     Cluster cluster = new Cluster(size, Cluster.Net.RELIABLE, factory);
     cluster.servers().startAll();
     return cluster;
   }
 
   /** Starts one server that has no services and runs this code in its constructor. */
-  static Cluster startOne(Runnable constructor) {
+  public static Cluster startOne(Runnable constructor) {
     return start(1, factoryRunning(constructor));
   }
 

@@ -1,6 +1,8 @@
 package labkit.cluster;
 
 import java.util.List;
+import labkit.cluster.internal.RealTimeInstance;
+import labkit.cluster.internal.ServerInstance;
 import raft.Persister;
 
 /** Server instances that run no code, for tests that need a {@link ThreadOwner}. */

@@ -33,7 +33,7 @@ public record Outcome(Optional<Throwable> failure, String output) {
   }
 
   /** Checks that a test passes, and returns what it has printed. */
-  static String passes(TestRun.Body body) {
+  public static String passes(TestRun.Body body) {
     Outcome outcome = of(body);
     assertThat(outcome.failure()).isEmpty();
     return outcome.output;

@@ -12,7 +12,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.cluster.RunSettings;
-import labkit.cluster.SimulatedTest;
+import labkit.cluster.internal.SimulatedTest;
 import labkit.events.TraceLevel;
 import labkit.simulator.Simulation.Outcome;
 import org.junit.jupiter.api.Tag;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Set;
 import labkit.cluster.RunSettings;
-import labkit.cluster.SimulatedTest;
+import labkit.cluster.internal.SimulatedTest;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
 import labkit.events.TraceLevel;

@@ -1,10 +1,13 @@
 package labkit.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.lang.annotation.Documented;
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
+import org.apiguardian.api.API;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -16,6 +19,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * <p>Each seed gets fresh static state and a new test instance, and runs all lifecycle methods and
  * extensions. To simulate a {@code @ParameterizedTest}, add this annotation to it.
  */
+@API(status = STABLE)
 @Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
 @Retention(RetentionPolicy.RUNTIME)
 @Documented

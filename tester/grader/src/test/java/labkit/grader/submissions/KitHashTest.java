@@ -25,7 +25,7 @@ class KitHashTest {
   @ParameterizedTest
   @CsvSource({
     "scripts/raft/figure-8.play, true",
-    "META-INF/services/labkit.cluster.ServerProcesses, true",
+    "META-INF/services/labkit.cluster.internal.ServerProcesses, true",
     "labkit/cluster/Cluster.class, true",
     "labkit/grader/RunResultConverter.class, true",
     "labkit/grader/SubmissionRunner$RunRequest.class, true",

@@ -1,11 +1,15 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.CalmPeriod;
+import org.apiguardian.api.API;
 
 /** Waits for a condition that a test needs, when the time it takes depends on the solution. */
+@API(status = MAINTAINED)
 public final class Await {
 
   private static final Duration POLL_INTERVAL = Duration.ofMillis(2);

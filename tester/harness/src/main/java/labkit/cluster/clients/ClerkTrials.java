@@ -3,6 +3,7 @@ package labkit.cluster.clients;
 import static labkit.cluster.Expect.expect;
 import static labkit.cluster.clients.PlannedLosses.Loss.REPLY;
 import static labkit.cluster.clients.PlannedLosses.Loss.REQUEST;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.EnumSet;
 import java.util.List;
@@ -16,12 +17,14 @@ import kvraft.rpc.GetReply;
 import labkit.checker.KvInput;
 import labkit.cluster.clients.PlannedLosses.Loss;
 import labkit.events.Plurals;
+import org.apiguardian.api.API;
 
 /**
  * Checks what a clerk (a client stub) returns when messages are lost. A second client finds out
  * whether each Put was really executed, so the checks work whatever messages the clerk and the
  * servers exchange.
  */
+@API(status = MAINTAINED)
 public final class ClerkTrials {
 
   private static final String CLERK_VALUE = "mine";

@@ -1,5 +1,7 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -8,8 +10,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import labkit.cluster.TestRun;
+import org.apiguardian.api.API;
 
 /** The loop that a client runs with its clerk (the service's client stub) until told to stop. */
+@API(status = MAINTAINED)
 @FunctionalInterface
 public interface ClientLoop<C extends RecordedStore> {
 

@@ -1,6 +1,9 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import kvraft.rpc.Err;
+import org.apiguardian.api.API;
 
 /**
  * Counts the outcomes of clients' Puts.
@@ -8,6 +11,7 @@ import kvraft.rpc.Err;
  * @param oks the Puts that were definitely executed, exactly once
  * @param maybes the Puts that were executed either once or not at all
  */
+@API(status = MAINTAINED)
 public record PutCounts(long oks, long maybes) {
 
   public static final PutCounts NONE = new PutCounts(0, 0);

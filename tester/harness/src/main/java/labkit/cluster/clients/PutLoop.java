@@ -1,6 +1,7 @@
 package labkit.cluster.clients;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import codec.Codec;
 import java.util.HashMap;
@@ -14,11 +15,13 @@ import kvraft.rpc.GetReply;
 import labkit.checker.KvInput;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.ClientPace;
+import org.apiguardian.api.API;
 
 /**
  * The client loop of the course's tests. The client writes a value that identifies the writer and
  * the version, using the last version that it saw, and then reads the key to check the outcome.
  */
+@API(status = MAINTAINED)
 public final class PutLoop implements ClientLoop<RecordedStore> {
 
   /** The value that a client puts, as JSON: the client's number and the version it overwrites. */

@@ -1,5 +1,7 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,6 +14,7 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import org.apiguardian.api.API;
 
 /**
  * Records calls to Lab 2's distributed locks. The test fails if two clients hold the same lock, if
@@ -19,6 +22,7 @@ import labkit.events.OperationText;
  *
  * <p>Threading: thread-safe.
  */
+@API(status = MAINTAINED)
 public final class RecordedLocks {
 
   /** Avoids the IDs of the clerks' operations, which start at 0. */

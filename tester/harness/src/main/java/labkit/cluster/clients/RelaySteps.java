@@ -1,9 +1,12 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import labkit.cluster.TestRun;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread.
  */
+@API(status = MAINTAINED)
 public final class RelaySteps {
 
   private final TestRun run = TestRun.current();

@@ -1,14 +1,18 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import labrpc.ClientEnd;
 import labrpc.Servers;
 import labrpc.Transport;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Sits between a client and its servers, so that a test can decide when each request is forwarded,
  * and how often. It never reads the messages, so clients and servers may use any format.
  */
+@API(status = MAINTAINED)
 @FunctionalInterface
 public interface RequestRelay {
 

@@ -1,16 +1,20 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.Iterator;
 import java.util.NoSuchElementException;
 import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
+import org.apiguardian.api.API;
 
 /**
  * Repeats a scenario as often as the default time limit allows. The labs bound the time of each
  * operation but not the total, so a slow but correct solution gets fewer rounds instead of timing
  * out.
  */
+@API(status = MAINTAINED)
 public final class Rounds {
 
   /** The other half of the time limit is for the round in progress and the final checks. */

@@ -1,12 +1,16 @@
 package labkit.cluster.clients;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.function.Function;
 import kvsrv.VersionedStore;
 import labrpc.Servers;
+import org.apiguardian.api.API;
 import shardkv.ShardClerks;
 import shardkv.ShardController;
 
 /** Creates Lab 5's clients: controllers, which move shards, and clerks, which access keys. */
+@API(status = MAINTAINED)
 public interface ShardClients {
 
   ShardController controller(Servers connections);

@@ -1,6 +1,9 @@
 package labkit.cluster.environment;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import labkit.simulator.Simulation;
+import org.apiguardian.api.API;
 
 /**
  * A period during which the simulator injects no pauses, slow writes or one-way partitions.
@@ -10,6 +13,7 @@ import labkit.simulator.Simulation;
  * only during a calm period. Clock skew and duplicate requests continue, because they do not
  * prevent progress. Real-time runs have no injected faults, so there this class does nothing.
  */
+@API(status = MAINTAINED)
 public final class CalmPeriod implements AutoCloseable {
 
   private final Runnable resumeFaults;

@@ -1,7 +1,10 @@
 package labkit.cluster.environment;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.concurrent.TimeUnit;
 import labkit.simulator.Simulation;
+import org.apiguardian.api.API;
 
 /**
  * Limits a client's Puts per simulated second, because simulating each one costs wall-clock time. A
@@ -10,6 +13,7 @@ import labkit.simulator.Simulation;
  *
  * <p>In real time there is no limit, as in MIT's original tests.
  */
+@API(status = MAINTAINED)
 public final class ClientPace {
 
   /** The combined rate of all clients. */

@@ -1,8 +1,12 @@
 package labkit.cluster.environment;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.List;
+import org.apiguardian.api.API;
 
 /** A flat folder of text files. A missing file causes an {@link java.io.UncheckedIOException}. */
+@API(status = MAINTAINED)
 public interface FileStore {
 
   /** A file that is open for writing. It stays the same file even if renamed or replaced. */

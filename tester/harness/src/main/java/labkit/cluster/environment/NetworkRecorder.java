@@ -1,5 +1,7 @@
 package labkit.cluster.environment;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -13,6 +15,7 @@ import labkit.events.MessageJson;
 import labkit.events.WorkDone;
 import labkit.simulator.Simulation;
 import labrpc.NetworkObserver;
+import org.apiguardian.api.API;
 
 /** Records network activity as events, translating endpoint and server names to IDs. */
 public final class NetworkRecorder implements NetworkObserver {
@@ -33,6 +36,7 @@ public final class NetworkRecorder implements NetworkObserver {
    * @param endName the name of the sender's endpoint
    * @param server the receiver's network name
    */
+  @API(status = MAINTAINED)
   public record Request(
       long rpc, Caller from, int to, String method, byte[] bytes, String endName, String server) {}
 

@@ -1,6 +1,7 @@
 package labkit.cluster.environment;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -9,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.TreeSet;
+import org.apiguardian.api.API;
 
 /**
  * The most recent requests to a test's servers, which the test redelivers at a bad moment, as a
@@ -18,6 +20,7 @@ import java.util.TreeSet;
  * the original would run second and the caller would get that reply, which no clerk (client) can
  * handle.
  */
+@API(status = MAINTAINED)
 public final class OldRequests {
 
   /** Limits each list. Old requests are evicted, as servers reject their terms anyway. */

@@ -1,8 +1,12 @@
 package labkit.cluster.environment;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import labkit.ObjectSize;
+import org.apiguardian.api.API;
 
 /** Measures the memory that a server's data occupies. */
+@API(status = MAINTAINED)
 public interface ServerMemory {
 
   /** The bytes in use in the server's whole process. Only differences are meaningful. */

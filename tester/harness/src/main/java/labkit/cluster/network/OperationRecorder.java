@@ -1,6 +1,11 @@
 package labkit.cluster.network;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
+import org.apiguardian.api.API;
+
 /** The earlier name of {@code environment.OperationRecorder}, which custom labs may use. */
+@API(status = MAINTAINED)
 @Deprecated
 public interface OperationRecorder {
 

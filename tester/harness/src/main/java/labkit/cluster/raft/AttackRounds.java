@@ -1,16 +1,20 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.CrashPoints.Moment;
+import org.apiguardian.api.API;
 
 /**
  * Fault-injection scenarios in which safety depends on one server keeping a promise: its vote, its
  * acknowledgment of entries, or stepping down as leader. If it breaks the promise, a term gets two
  * leaders or the servers disagree.
  */
+@API(status = MAINTAINED)
 public class AttackRounds extends ClusterActions {
 
   static final Duration ELECTION_TIME = Duration.ofMillis(1500);

@@ -1,14 +1,18 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import labkit.cluster.Cluster;
 import labkit.cluster.RaftGroup;
 import labkit.cluster.ServerGroup;
+import org.apiguardian.api.API;
 
 /**
  * What targeted fault injection ({@link Attacker}) needs from a cluster besides its servers. Each
  * lab implements it differently.
  */
+@API(status = MAINTAINED)
 public interface AttackTarget extends RaftGroup {
 
   Cluster cluster();

@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,12 +18,14 @@ import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectWaiting;
 import labkit.script.Action.Get;
 import labkit.script.Action.Put;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes a scenario script's client actions. Each client has its own thread and runs its
  * operations in order while the script continues.
  */
+@API(status = MAINTAINED)
 public final class ClientActions<S extends RecordedStore> {
 
   private static final Optional<String> NO_ERROR = Optional.empty();

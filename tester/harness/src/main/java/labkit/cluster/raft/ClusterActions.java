@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.CalmPeriod;
+import org.apiguardian.api.API;
 import raft.RaftState;
 
 /**
@@ -19,6 +22,7 @@ import raft.RaftState;
  * cluster. Every method that looks for a leader also checks Election Safety: a term never has more
  * than one leader (§5.2).
  */
+@API(status = MAINTAINED)
 public class ClusterActions {
 
   private static final Duration POLL = Duration.ofMillis(4);

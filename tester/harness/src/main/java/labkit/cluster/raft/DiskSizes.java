@@ -1,15 +1,19 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.Locale;
 import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
+import org.apiguardian.api.API;
 
 /**
  * Lists the servers whose disks hold too much. Each line starts with a newline, to be appended to a
  * failure message from MIT's tests, which gives only the largest size.
  */
+@API(status = MAINTAINED)
 public final class DiskSizes {
 
   private DiskSizes() {}

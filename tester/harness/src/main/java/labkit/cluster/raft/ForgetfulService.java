@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -8,6 +10,7 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
 import labrpc.ClientEnd;
 import labrpc.Service;
+import org.apiguardian.api.API;
 import raft.ApplyChannel;
 import raft.ApplyMsg;
 import raft.ApplyMsg.Command;
@@ -18,6 +21,7 @@ import raft.RaftPeer;
  * A service that has no state and keeps none of its commands. If a command is still in memory, Raft
  * must be holding on to it.
  */
+@API(status = MAINTAINED)
 public final class ForgetfulService {
 
   public static final int SERVERS = 3;

@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -32,12 +34,14 @@ import labkit.script.Action.Wait;
 import labkit.simulator.Simulation;
 import labkit.timeline.RaftMessage;
 import labrpc.RpcFault;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Executes a scenario script's timing and network actions. It decides the fate of individual
  * requests, and detects which servers request votes. Thread-safe.
  */
+@API(status = MAINTAINED)
 public final class NetworkActions {
 
   final MessageKinds messageKinds = new MessageKinds();

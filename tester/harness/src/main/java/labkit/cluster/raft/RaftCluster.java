@@ -1,5 +1,7 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,6 +15,7 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.cluster.raft.RaftService.SnapshotPlan;
+import org.apiguardian.api.API;
 import raft.RaftPeer;
 import raft.RaftState;
 
@@ -23,6 +26,7 @@ import raft.RaftState;
  * <p>Threading: any thread may run checks and start commands, but only one thread at a time may
  * crash or disconnect servers.
  */
+@API(status = MAINTAINED)
 public final class RaftCluster extends RaftServers implements AttackTarget {
 
   /** A generous bound on the time that an election takes. The tests sleep for multiples of it. */

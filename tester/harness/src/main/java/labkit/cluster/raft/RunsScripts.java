@@ -1,12 +1,16 @@
 package labkit.cluster.raft;
 
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
 import java.lang.annotation.ElementType;
 import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import labkit.script.Action;
+import org.apiguardian.api.API;
 
 /** Marks a test class that can run a scenario script supplied by the user. */
+@API(status = MAINTAINED)
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RunsScripts {

@@ -1,6 +1,7 @@
 package labkit.cluster.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -27,9 +28,11 @@ import labkit.script.Action.Pause;
 import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
 import labrpc.json.Json;
+import org.apiguardian.api.API;
 import raft.RaftState;
 
 /** Executes a scenario script's actions on Raft servers. Each {@code id} is a {@link ServerId}. */
+@API(status = MAINTAINED)
 public final class ServerActions {
 
   private static final Optional<String> NO_ERROR = Optional.empty();

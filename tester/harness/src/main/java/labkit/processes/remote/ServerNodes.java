@@ -7,7 +7,7 @@ import java.io.ObjectOutputStream;
 import java.lang.constant.Constable;
 import java.lang.invoke.SerializedLambda;
 import labkit.cluster.ServerFactory;
-import labkit.cluster.ServerProcesses;
+import labkit.cluster.internal.ServerProcesses;
 
 /**
  * Runs the servers of an instructor's custom lab in separate processes (nodes), by serializing

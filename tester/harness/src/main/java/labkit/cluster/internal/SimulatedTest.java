@@ -1,10 +1,13 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import labkit.Lab;
+import labkit.cluster.LabTest;
+import labkit.cluster.RunSettings;
+import labkit.cluster.TestRun;
 import org.junit.jupiter.api.Test;
 
 /** Runs a test inside a simulation, without JUnit's engine, which is not simulated. */

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.ArrayList;
 import java.util.List;
@@ -6,6 +6,8 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.TestRun;
 import labkit.cluster.TestRun.Body;
 import labkit.cluster.environment.CommonPoolWatch;
 import labkit.cluster.environment.DataRaces;
@@ -13,37 +15,46 @@ import labkit.cluster.environment.InFlightRpcs;
 import labkit.cluster.environment.StallWatch;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.RecordedRun;
 import labkit.events.TestOutput;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
+import labrpc.json.PerServer;
 import org.jspecify.annotations.Nullable;
+import trace.Probe;
 
 /**
  * Drives a test in real or virtual time: runs it, awaits the verdict, cleans up and reports.
  *
  * <p>Threading: any thread, but {@link #run} is called once.
  */
-final class TestDriver {
+public final class TestDriver {
 
   private final TestRun test;
   private final boolean isSimulated = Simulation.isRunning();
   private final long startNanos = isSimulated ? 0 : System.nanoTime();
 
   /** The RPCs in flight. Empty in a simulation, which tracks them itself. */
-  final Optional<InFlightRpcs> inFlightRpcs =
+  public final Optional<InFlightRpcs> inFlightRpcs =
       isSimulated ? Optional.empty() : Optional.of(new InFlightRpcs());
 
-  TestDriver(TestRun test) {
+  private volatile Optional<String> scriptLine = Optional.empty();
+
+  public TestDriver(TestRun test) {
     this.test = test;
   }
 
+  public void setScriptLine(String line) {
+    scriptLine = Optional.of(line);
+  }
+
   /** Nanoseconds since the test began, unaffected by any simulated server's clock skew. */
-  long nanosSinceStart() {
+  public long nanosSinceStart() {
     return isSimulated ? Simulation.nanosSinceStart() : System.nanoTime() - startNanos;
   }
 
   /** In a simulation, ignores {@code seed} and draws from the run's own seed. */
-  Random random(long seed) {
+  public Random random(long seed) {
     return isSimulated ? Simulation.perThreadRandom() : new Random(seed);
   }
 
@@ -51,12 +62,12 @@ final class TestDriver {
    * Each get() on the result pauses the calling thread's server, and returns an action that resumes
    * it. In real time, both do nothing.
    */
-  Supplier<Runnable> serverPauser() {
+  public Supplier<Runnable> serverPauser() {
     return isSimulated ? SimulatedHost::suspendCurrentHost : () -> () -> {};
   }
 
   /** Shields the code, and any threads that it starts, from a crash of the calling server. */
-  <T extends @Nullable Object> T callShieldedFromCrash(Supplier<T> code) {
+  public <T extends @Nullable Object> T callShieldedFromCrash(Supplier<T> code) {
     return isSimulated ? SimulatedHost.runOffHost(code) : code.get();
   }
 
@@ -88,7 +99,8 @@ final class TestDriver {
   }
 
   /** Runs the test's body, cleans up, and throws the first failure, if any. */
-  void run(Body body) throws Throwable {
+  public void run(Body body) throws Throwable {
+    begin();
     if (isSimulated) {
       runSimulated(body);
     } else {
@@ -96,12 +108,24 @@ final class TestDriver {
     }
   }
 
+  /** Routes the servers' log messages, and the failures of unowned threads, to this test. */
+  private void begin() {
+    Ownership.latestTest = test;
+    TestOutput.begin();
+    UncaughtExceptions.install();
+    // Gives each server instance its own set of registered codec types.
+    PerServer.keepIn(() ->
+        Ownership.currentOwner() instanceof ServerInstance instance ? instance.codecTypes : null);
+    Probe.install(new ServerProbe(test.events(), test.settings().topics()));
+    new RecordedRun(test.name(), test.seed(), test.events()).begin();
+  }
+
   private void runInRealTime(Body body) throws Throwable {
     try (StallWatch stalls = new StallWatch();
         CommonPoolWatch commonPool = new CommonPoolWatch();
         DeadlockWatch _ = new DeadlockWatch(test)) {
       // Use a platform thread, so that spinning virtual threads cannot starve it.
-      Thread bodyThread = test.startBody(Thread.ofPlatform().daemon(), body);
+      Thread bodyThread = test.parts().threads().startBody(Thread.ofPlatform().daemon(), body);
       Throwable failure = awaitVerdict(bodyThread);
       if (failure != null) {
         DeadlockWatch.findAfterFailure(test).stream()
@@ -109,7 +133,7 @@ final class TestDriver {
             .forEach(TestOutput::print);
         test.otherProcesses().notes().forEach(TestOutput::print);
       }
-      test.stop(bodyThread);
+      test.parts().threads().stop(bodyThread);
       ServerThreads.warnOfLeakedThreads(test);
       printSwallowedExceptions(failure);
       if (failure != null) {
@@ -123,7 +147,7 @@ final class TestDriver {
   /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Body body) throws Throwable {
     test.step("schedule: " + Simulation.describeSchedule());
-    Thread bodyThread = test.startBody(Thread.ofVirtual(), body);
+    Thread bodyThread = test.parts().threads().startBody(Thread.ofVirtual(), body);
     Throwable failure = awaitVerdict(bodyThread);
     if (failure != null) {
       beginFailureOutput();
@@ -134,7 +158,7 @@ final class TestDriver {
     } else if (!(failure instanceof DataRaces)) {
       DataRaces.found().ifPresent(failure::addSuppressed);
     }
-    test.markOver();
+    test.parts().threads().markOver();
     printSwallowedExceptions(failure);
     if (failure != null) {
       Simulation.blockers()
@@ -147,7 +171,7 @@ final class TestDriver {
   private @Nullable Throwable stopSimulated(Thread bodyThread) throws InterruptedException {
     Simulation.markEndOfTest(); // cleanup does not count toward the test's duration
     boolean wasDeadlocked = !deadlockWarnings().isEmpty();
-    test.stop(bodyThread);
+    test.parts().threads().stop(bodyThread);
     if (!wasDeadlocked) {
       warnOf("after kill(): ", deadlockWarnings());
       ServerThreads.warnOfLeakedThreads(test);
@@ -157,7 +181,7 @@ final class TestDriver {
 
   /** Waits for the test to pass or fail. Returns null if it passed. */
   private @Nullable Throwable awaitVerdict(Thread bodyThread) {
-    return test.verdict.await(test.settings().limit(), () -> timeoutFailure(bodyThread));
+    return test.parts().verdict().await(test.settings().limit(), () -> timeoutFailure(bodyThread));
   }
 
   /** A failure that says what the test was waiting for, and where all its threads are. */
@@ -172,7 +196,7 @@ final class TestDriver {
     String locations = test.testThreadLocations();
     String why =
         blockedOn
-            .or(() -> test.scriptLine.map("the limit stopped the script at %s"::formatted))
+            .or(() -> scriptLine.map("the limit stopped the script at %s"::formatted))
             .orElse(locations.isEmpty() ? "" : "its threads are" + locations);
     List<String> lines = new ArrayList<>();
     lines.add(
@@ -190,7 +214,7 @@ final class TestDriver {
    * multi-seed runs count.
    */
   private void printSwallowedExceptions(@Nullable Throwable failure) {
-    for (String note : test.hiddenExceptions.notes(failure)) {
+    for (String note : test.parts().hiddenExceptions().notes(failure)) {
       test.events().warn(note);
       TestOutput.print(note);
     }

@@ -1,4 +1,6 @@
-package labkit.cluster;
+package labkit.cluster.internal;
+
+import labkit.cluster.CheckFailedError;
 
 /** Thrown when a real-time test is stopped because server threads are deadlocked. */
 public final class DeadlockError extends CheckFailedError {

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.Objects;
@@ -13,6 +13,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import labkit.RemoteThrowable;
+import labkit.cluster.CheckFailedError;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
@@ -24,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread may decide it, and one thread waits for it.
  */
-final class TestVerdict {
+public final class TestVerdict {
 
   private final EventLog events;
   private final TestDriver driver;
@@ -35,12 +36,12 @@ final class TestVerdict {
   private volatile @Nullable Throwable firstFailure;
   private volatile String messagePrefix = "";
 
-  TestVerdict(EventLog events, TestDriver driver) {
+  public TestVerdict(EventLog events, TestDriver driver) {
     this.events = events;
     this.driver = driver;
   }
 
-  boolean isDecided() {
+  public boolean isDecided() {
     return decided.get();
   }
 
@@ -48,27 +49,27 @@ final class TestVerdict {
    * Adds one of the kit's own analyses, which must see a check's original message. Only the first
    * one that changes the message counts.
    */
-  void addDiagnosis(UnaryOperator<String> diagnosis) {
+  public void addDiagnosis(UnaryOperator<String> diagnosis) {
     diagnoses.add(diagnosis);
   }
 
   /** Adds a test's rewriter. All of them apply, in order, after the diagnosis. */
-  void addExplanation(UnaryOperator<String> explanation) {
+  public void addExplanation(UnaryOperator<String> explanation) {
     explanations.add(explanation);
   }
 
-  void prefixWith(String prefix) {
+  public void prefixWith(String prefix) {
     messagePrefix = prefix;
   }
 
-  void pass() {
+  public void pass() {
     if (decided.compareAndSet(false, true)) {
       events.turnOff();
       outcome.complete(null);
     }
   }
 
-  void fail(Throwable failure) {
+  public void fail(Throwable failure) {
     decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
   }
 

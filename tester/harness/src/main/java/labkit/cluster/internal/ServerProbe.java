@@ -1,7 +1,8 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.Arrays;
 import java.util.Set;
+import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.events.Caller;
 import labkit.events.CodePosition;
@@ -48,7 +49,7 @@ final class ServerProbe extends Probe {
 
   @Override
   public Probe ofThisServer() {
-    return ThreadOwner.OWNER.get() instanceof ServerInstance instance
+    return Ownership.currentOwner() instanceof ServerInstance instance
         ? new ServerProbe(events, topics, instance)
         : this;
   }
@@ -68,9 +69,9 @@ final class ServerProbe extends Probe {
 
   @Override
   public void notSent(String method, Exception why) {
-    ThreadOwner owner = ThreadOwner.currentOwnerOrLatestTest();
+    ThreadOwner owner = Ownership.currentOwnerOrLatestTest();
     if (owner != null && !owner.isGone()) {
-      owner.testRun().hiddenExceptions.onRpcNotSent(method, why);
+      owner.testRun().parts().hiddenExceptions().onRpcNotSent(method, why);
     }
   }
 
@@ -177,6 +178,6 @@ final class ServerProbe extends Probe {
   }
 
   private @Nullable ThreadOwner owner() {
-    return instance != null ? instance : ThreadOwner.OWNER.get();
+    return instance != null ? instance : Ownership.currentOwner();
   }
 }

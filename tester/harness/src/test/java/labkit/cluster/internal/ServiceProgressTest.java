@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

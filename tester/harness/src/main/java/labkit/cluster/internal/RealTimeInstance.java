@@ -1,8 +1,11 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.ServerGroup;
+import labkit.cluster.TestRun;
 import labkit.cluster.environment.ProcessControl;
 import labrpc.ClientEnd;
 import org.jspecify.annotations.Nullable;
@@ -12,7 +15,7 @@ import raft.Persister;
  * One lifetime of a server, from start to stop, in a real-time test. It runs either on threads of
  * this process, which can only be asked to stop, or in its own process, which is killed.
  */
-final class RealTimeInstance extends ServerInstance {
+public final class RealTimeInstance extends ServerInstance {
 
   private volatile boolean isCrashed;
 
@@ -22,7 +25,8 @@ final class RealTimeInstance extends ServerInstance {
   /** Set if {@link #detach} called the solution's kill() method, and it hung or threw. */
   private Optional<CheckFailedError> killFailure = Optional.empty();
 
-  RealTimeInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
+  public RealTimeInstance(
+      String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     super(name, server, run, disk, peers);
   }
 
@@ -35,19 +39,19 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  @Nullable ProcessControl ownProcess() {
+  public @Nullable ProcessControl ownProcess() {
     return process;
   }
 
   @Override
-  <T> Optional<T> ask(Supplier<T> call) {
+  public <T> Optional<T> ask(Supplier<T> call) {
     // askTheDead() also works on a live server: it returns empty only if the process has exited.
-    Optional<T> result = ServerGroup.askTheDead(() -> callOwningNewThreads(call));
+    Optional<T> result = ServerGroup.askTheDead(() -> Ownership.callAs(this, call));
     return isCrashed ? Optional.empty() : result;
   }
 
   @Override
-  Persister detach(StopMode mode) {
+  public Persister detach(StopMode mode) {
     ProcessControl control = process;
     // Unless it is a crash, call the solution's kill() now, while its process still exists.
     if (control != null) {
@@ -59,7 +63,7 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  Optional<CheckFailedError> stop(StopMode mode) {
+  public Optional<CheckFailedError> stop(StopMode mode) {
     return stopThreads(() -> killFailure.or(this::callKill));
   }
 }

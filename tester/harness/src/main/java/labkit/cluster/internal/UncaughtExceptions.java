@@ -1,6 +1,8 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import labkit.RemoteThrowable;
+import labkit.cluster.TestRun;
+import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
 import labkit.events.CodePosition;
 import labkit.events.Event;
@@ -29,7 +31,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
 
   @Override
   public void uncaughtException(Thread thread, Throwable error) {
-    ThreadOwner owner = ThreadOwner.currentOwnerOrLatestTest();
+    ThreadOwner owner = Ownership.currentOwnerOrLatestTest();
     if (owner == null) { // no test has run yet
       if (previous != null) {
         previous.uncaughtException(thread, error);
@@ -37,7 +39,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
       if (!run.isDecided()) { // it has neither passed nor failed yet
-        run.driver.beginFailureOutput();
+        run.parts().driver().beginFailureOutput();
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {

@@ -1,7 +1,9 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.ServiceLoader;
 import labkit.cluster.ProcessMode.Which;
+import labkit.cluster.ServerFactory;
+import labkit.cluster.TestRun;
 
 /** Runs servers in separate processes. Found by ServiceLoader, to avoid a dependency cycle. */
 @FunctionalInterface

@@ -1,11 +1,12 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A call into the student's code on one of its server's threads, and the call's result. */
-record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) implements Runnable {
+public record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result)
+    implements Runnable {
 
   ServerCall(Supplier<T> code) {
     this(code, new CompletableFuture<>());
@@ -36,7 +37,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
   }
 
   /** Returns the call's own exception, with the student's frames. Throws it if it is an Error. */
-  static RuntimeException unwrap(Exception wrapper) {
+  public static RuntimeException unwrap(Exception wrapper) {
     return switch (wrapper.getCause()) {
       case RuntimeException e -> e;
       case Error e -> throw e;

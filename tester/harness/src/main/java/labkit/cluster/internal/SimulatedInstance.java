@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.List;
@@ -7,35 +7,33 @@ import java.util.Queue;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.function.Supplier;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.TestRun;
 import labkit.simulator.SimulatedHost;
 import labkit.simulator.Simulation;
 import labrpc.ClientEnd;
 import raft.Persister;
 
 /** One lifetime of a server, on a simulated machine where a crash can stop its code anywhere. */
-final class SimulatedInstance extends ServerInstance {
+public final class SimulatedInstance extends ServerInstance {
 
   private static final Duration WAIT_AFTER_KILL = Duration.ofMillis(150);
   private static final Duration WAIT_AFTER_INTERRUPT = Duration.ofMillis(50);
 
-  final SimulatedHost host; // the machine
+  public final SimulatedHost host; // the machine
 
   private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isPaused;
   private volatile boolean hasCrashed;
 
-  SimulatedInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
+  public SimulatedInstance(
+      String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     super(name, server, run, disk, peers);
     host = Simulation.newHost(name, server);
   }
 
-  @Override
-  void onThreadStart() {
-    host.adoptCurrentThread();
-  }
-
-  void setPaused(boolean shouldPause) {
+  public void setPaused(boolean shouldPause) {
     if (shouldPause != isPaused) {
       isPaused = shouldPause;
       if (shouldPause) {
@@ -51,7 +49,7 @@ final class SimulatedInstance extends ServerInstance {
    * empty if the server is paused or crashes.
    */
   @Override
-  <T> Optional<T> ask(Supplier<T> code) {
+  public <T> Optional<T> ask(Supplier<T> code) {
     if (isPaused) {
       return Optional.empty();
     }
@@ -61,7 +59,7 @@ final class SimulatedInstance extends ServerInstance {
       call.cancel();
     }
     try {
-      Thread.ofVirtual().name("test's call to " + this).start(withOwnership(call));
+      Thread.ofVirtual().name("test's call to " + this).start(Ownership.ownedBy(this, call));
       return call.result().join();
     } catch (CompletionException e) {
       throw ServerCall.unwrap(e);
@@ -71,7 +69,7 @@ final class SimulatedInstance extends ServerInstance {
   }
 
   @Override
-  Optional<CheckFailedError> stop(StopMode mode) {
+  public Optional<CheckFailedError> stop(StopMode mode) {
     return switch (mode) {
       case CRASH -> {
         hasCrashed = true;

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import labkit.events.Event;

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.Arrays;
 import java.util.Map;
@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 
 /** Tracks the last ApplyMsg that a service received, which its snapshots cover. Thread-safe. */
-final class ServiceProgress {
+public final class ServiceProgress {
 
   private static final Map<String, Boolean> IS_RAFT_BY_CLASS_NAME = new ConcurrentHashMap<>();
 
@@ -23,7 +23,7 @@ final class ServiceProgress {
   }
 
   /** The last message's index, or 0 before the first one. */
-  int lastIndex() {
+  public int lastIndex() {
     Received received = last;
     return received == null ? 0 : received.index;
   }

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import static labkit.cluster.Clusters.start;
 import static labkit.cluster.Clusters.startOne;
@@ -8,6 +8,9 @@ import fixtures.StandingStill;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import labkit.cluster.Cluster;
+import labkit.cluster.Outcome;
+import labkit.cluster.TestRun;
 import labkit.cluster.environment.RealTimeDeadlock;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

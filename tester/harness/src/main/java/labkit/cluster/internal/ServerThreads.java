@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -12,6 +12,8 @@ import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.cluster.TestRun;
+import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.AllThreads;
 import labkit.cluster.environment.OwnedThread;
 import labkit.events.Plurals;
@@ -23,7 +25,7 @@ import labkit.events.Plurals;
  *
  * <p>Without the JVM flags that {@link AllThreads} needs, it simply finds no threads.
  */
-final class ServerThreads {
+public final class ServerThreads {
 
   /** How long the threads of killed servers may take to end. */
   private static final Duration EXIT_GRACE_PERIOD = Duration.ofSeconds(1);
@@ -57,7 +59,7 @@ final class ServerThreads {
   static void interrupt(ServerInstance instance) {
     find(owner -> owner == instance).stream()
         .map(OwnedThread::thread)
-        .filter(thread -> !instance.testRun().isTestThread(thread))
+        .filter(thread -> !instance.testRun().parts().threads().contains(thread))
         .forEach(Thread::interrupt);
   }
 
@@ -145,9 +147,10 @@ final class ServerThreads {
   }
 
   /** See {@link TestRun#testThreadLocations}. */
-  static String testThreadLocations(TestRun run) {
+  public static String testThreadLocations(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
-        .filter(found -> run.isTestThread(found.thread())) // even inside a server's code
+        .filter(
+            found -> run.parts().threads().contains(found.thread())) // even inside a server's code
         .map(OwnedThread::locationSuffix)
         .filter(location -> !location.isEmpty())
         .distinct()
@@ -165,7 +168,7 @@ final class ServerThreads {
     return AllThreads.stream()
         .filter(thread -> thread != Thread.currentThread() && !isSharedJdkThread(thread))
         .flatMap(thread ->
-            AllThreads.inheritedBy(thread, ThreadOwner.OWNER).stream()
+            AllThreads.inheritedBy(thread, Ownership.OWNER).stream()
                 .filter(wanted)
                 .map(owner -> new OwnedThread(thread, owner)))
         .toList();

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -10,6 +10,8 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import labkit.RemoteThrowable;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
 import labkit.events.CodePosition;
 import labkit.events.Event;
@@ -26,12 +28,12 @@ import org.jspecify.annotations.Nullable;
  * also hide a call that had no effect: an invalid RPC, an RPC from an interrupted thread, or an
  * operation that the simulator does not support.
  */
-final class HiddenExceptions {
+public final class HiddenExceptions {
 
   private static final int MAX_NOTES = 3;
 
   /** Whether a task is periodic, which determines the effect of its exception. */
-  enum Task {
+  public enum Task {
     ONCE("captured by its future, and is never printed unless your code asks for the result"),
     REPEATED("captured by its future, which stopped the periodic task");
 
@@ -64,7 +66,7 @@ final class HiddenExceptions {
   /** Unsent RPCs of interrupted threads. These are often harmless, as at shutdown. */
   private final Set<String> interruptedRpcs = new LinkedHashSet<>();
 
-  void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
+  public void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.safeToPrint(thrown));
     String location = CodePosition.throwSite(cause);
     if (!owner.isGone() && !isExpected(cause) && !location.isEmpty()) {

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.List;
@@ -10,7 +10,11 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Supplier;
 import labkit.ProcessGoneException;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Program;
+import labkit.cluster.TestRun;
+import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.ProcessControl;
 import labkit.events.ServerId;
 import labrpc.ClientEnd;
@@ -22,10 +26,10 @@ import raft.Persister;
  * One incarnation of a server, from its start to its crash, like an operating system process. A
  * restart creates a new instance. The instance owns all of the server's threads.
  */
-abstract sealed class ServerInstance extends ThreadOwner
+public abstract sealed class ServerInstance extends ThreadOwner
     permits RealTimeInstance, SimulatedInstance {
 
-  enum StopMode {
+  public enum StopMode {
     /** Stops abruptly, as in a power failure, if the server is simulated or a separate process. */
     CRASH,
     /** The student's code is asked to stop. */
@@ -45,14 +49,14 @@ abstract sealed class ServerInstance extends ThreadOwner
   private final String name;
   private final int server;
   private final TestRun run;
-  final Persister disk;
+  public final Persister disk;
   private final List<ClientEnd> peers;
-  final Server rpcServer;
+  public final Server rpcServer;
 
   /** The types that this instance has registered with its codec. */
   final Set<Class<?>> codecTypes = ConcurrentHashMap.newKeySet();
 
-  final ServiceProgress progress = new ServiceProgress();
+  public final ServiceProgress progress = new ServiceProgress();
 
   private volatile boolean gone; // set by detach(): the test now ignores this instance
 
@@ -68,15 +72,16 @@ abstract sealed class ServerInstance extends ThreadOwner
     this.name = name;
     this.server = server;
     this.run = run;
-    this.disk = callOwningNewThreads(disk::copy);
+    this.disk = Ownership.callAs(this, disk::copy);
     this.peers = peers;
     rpcServer =
-        new Server(
-            task -> newThread(Thread.ofVirtual(), HANDLER_THREAD_PREFIX + " of " + name, task));
+        new Server(task ->
+            Ownership.newThread(
+                this, Thread.ofVirtual(), HANDLER_THREAD_PREFIX + " of " + name, task));
   }
 
   /** Starts the student's code, and rethrows anything that it throws. */
-  void start(ServerFactory factory) {
+  public void start(ServerFactory factory) {
     try {
       callWithLimit(
           "start " + name,
@@ -116,7 +121,7 @@ abstract sealed class ServerInstance extends ThreadOwner
   }
 
   /** Starts the server's main program, if any, and runs {@code atEnd} if that returns normally. */
-  void runProgram(Runnable atEnd) {
+  public void runProgram(Runnable atEnd) {
     if (program.isEmpty()) {
       return;
     }
@@ -130,7 +135,7 @@ abstract sealed class ServerInstance extends ThreadOwner
             // The server was stopped.
           }
         };
-    newThread(Thread.ofVirtual(), "program of " + name, body).start();
+    Ownership.newThread(this, Thread.ofVirtual(), "program of " + name, body).start();
   }
 
   /**
@@ -147,7 +152,7 @@ abstract sealed class ServerInstance extends ThreadOwner
           code.run();
           return action; // unused
         });
-    Thread thread = newThread(Thread.ofPlatform().daemon(), threadName, call);
+    Thread thread = Ownership.newThread(this, Thread.ofPlatform().daemon(), threadName, call);
     thread.start();
     long begin = System.nanoTime();
     Duration timeout = limit;
@@ -173,10 +178,10 @@ abstract sealed class ServerInstance extends ThreadOwner
    *
    * @return the result, or empty if the server is paused or crashes during the call
    */
-  abstract <T> Optional<T> ask(Supplier<T> call);
+  public abstract <T> Optional<T> ask(Supplier<T> call);
 
   /** Null if the instance runs in the test's process. */
-  @Nullable ProcessControl ownProcess() {
+  public @Nullable ProcessControl ownProcess() {
     return null;
   }
 
@@ -188,13 +193,13 @@ abstract sealed class ServerInstance extends ThreadOwner
    *
    * @return a copy of the disk for the next instance
    */
-  Persister detach(StopMode mode) {
+  public Persister detach(StopMode mode) {
     gone = true; // first, so that the test records nothing newer than the disk's copy
     return disk.copy();
   }
 
   /** Stops the student's code, and returns a failure if kill() hung or threw. */
-  abstract Optional<CheckFailedError> stop(StopMode mode);
+  public abstract Optional<CheckFailedError> stop(StopMode mode);
 
   /** Asks the threads to stop, first with {@code invokeKill} and then with interrupts. */
   final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> invokeKill) {

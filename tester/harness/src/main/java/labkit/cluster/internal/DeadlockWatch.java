@@ -1,8 +1,9 @@
-package labkit.cluster;
+package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import labkit.cluster.TestRun;
 import labkit.cluster.environment.RealTimeDeadlock;
 import labkit.cluster.environment.RealTimeDeadlock.Kind;
 
@@ -85,7 +86,8 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(ServerThreads.liveThreadsOf(run), run.driver.inFlightRpcs);
+    return RealTimeDeadlock.find(
+        ServerThreads.liveThreadsOf(run), run.parts().driver().inFlightRpcs);
   }
 
   /** Returns a deadlock that two consecutive samples show, if any. */
