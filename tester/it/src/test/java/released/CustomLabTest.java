@@ -2,9 +2,8 @@ package released;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import architecture.ApiStatus;
 import java.io.IOException;
-import java.lang.reflect.Field;
-import java.lang.reflect.Modifier;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -25,9 +24,6 @@ import ownlab.KitCopy;
 
 /** A lab that an instructor wrote by following a released docs/own-lab.md works with this kit. */
 class CustomLabTest {
-
-  private static final Path NAMES =
-      Path.of("tester/it/src/test/resources/released/custom-lab-names.txt");
 
   @TempDir private Path folder;
 
@@ -50,20 +46,7 @@ class CustomLabTest {
             .run(null, null, null, arguments.toArray(String[]::new));
 
     assertThat(status).isZero();
-  }
-
-  static List<String> releasedNames() throws IOException {
-    return Files.readAllLines(NAMES).stream().filter(line -> !line.startsWith("#")).toList();
-  }
-
-  @ParameterizedTest
-  @MethodSource("releasedNames")
-  void keepsTheNamesThatReleasedLabTestsUse(String line) throws ClassNotFoundException {
-    List<String> words = List.of(line.split(" "));
-    Class<?> type = load(words.getFirst());
-
-    assertThat(Modifier.isPublic(type.getModifiers())).as("%s is public", type).isTrue();
-    assertThat(words.stream().skip(1)).allMatch(publicMembers(type)::contains, "still exists");
+    assertThat(ApiStatus.internalsUsedBy(folder)).isEmpty();
   }
 
   @Test
@@ -76,16 +59,6 @@ class CustomLabTest {
 
   private static Class<?> load(String name) throws ClassNotFoundException {
     return Class.forName(name, false, CustomLabTest.class.getClassLoader());
-  }
-
-  private static List<String> publicMembers(Class<?> type) {
-    return Stream.of(
-            Stream.of(type.getFields()).map(Field::getName),
-            Stream.of(type.getConstructors()).map(each -> "new/" + each.getParameterCount()),
-            Stream.of(type.getMethods())
-                .map(each -> each.getName() + "/" + each.getParameterCount()))
-        .flatMap(names -> names)
-        .toList();
   }
 
   @ParameterizedTest

@@ -2,6 +2,7 @@ package released;
 
 import static labkit.ProjectLayout.CURRENT;
 
+import architecture.ApiStatus;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -25,8 +27,8 @@ import mutants.SolutionSources;
 import ownlab.PageStep;
 
 /**
- * {@code make freeze}: writes the archive for a new {@link Release}. The arguments are the commit
- * and the compiled Raft.
+ * {@code make freeze}: writes the archive for a new {@link Release}, and its {@link ApiJar}. The
+ * arguments are the commit and the compiled Raft.
  */
 final class Freeze {
 
@@ -49,9 +51,14 @@ final class Freeze {
       System.err.println(archive + " is there already; what is frozen is never changed");
       System.exit(2);
     }
+    ApiJar api = ApiJar.current();
+    refuseIfAny(
+        "These changes break the last release's API:", ApiBreaks.between(ApiJar.released(), api));
+    refuseIfAny(
+        "The labs' tests use these internals. Mark them as MAINTAINED, or stop using them:",
+        ApiStatus.internalsUsedBy(Path.of("target/modules/labkit-labs/test-classes")));
     Path scratch = Path.of("target", "freeze"); // make has already emptied it
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
-    Files.write(release.file("contracts.txt"), Signatures.promised());
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
     FileTree.copy(CURRENT.mainSources(), release.file("java"));
     Files.write(release.file("commands.txt"), commands());
@@ -64,7 +71,15 @@ final class Freeze {
     release.pack(archive);
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
+    Files.write(ApiJar.RELEASED, api.toBytes());
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
+  }
+
+  private static void refuseIfAny(String heading, Collection<String> problems) {
+    if (!problems.isEmpty()) {
+      System.err.println(heading + "\n  " + String.join("\n  ", problems));
+      System.exit(2);
+    }
   }
 
   /** Rewrites the list that {@link ReleasedContracts} reads, from the archives of all releases. */

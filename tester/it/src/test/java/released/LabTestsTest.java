@@ -3,6 +3,7 @@ package released;
 import static labkit.ProjectLayout.CURRENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import architecture.ApiStatus;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -40,6 +41,7 @@ class LabTestsTest {
   void compileAndPassWithTheirOwnHelpers(Path archive) throws Exception {
     Path sources = unpack(archive, folder.resolve("sources"));
     assertThat(errors(FileTree.files(sources))).isEmpty();
+    assertThat(ApiStatus.internalsUsedBy(folder.resolve("classes"))).isEmpty();
 
     // The first release brings its own harness, which predates the simulator.
     boolean isSimulated = !Files.exists(sources.resolve("harness"));
@@ -66,6 +68,7 @@ class LabTestsTest {
 
     assertThat(errors(tests)).isEmpty();
     assertThat(folder.resolve("classes/rsm/CounterCluster.class")).exists();
+    assertThat(ApiStatus.internalsUsedBy(folder.resolve("classes"))).isEmpty();
   }
 
   /** The tests in {@code rsm} lose their helpers and need kit.jar's; the others keep theirs. */

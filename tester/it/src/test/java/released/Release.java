@@ -16,7 +16,6 @@ import labkit.FileTree;
  * and unpacked under target/.
  *
  * <ul>
- *   <li>contracts.txt: the signatures that a solution may use, as {@link Signatures} writes them
  *   <li>java: all of src/main/java, including the reference solution
  *   <li>raft.jar: that solution's Raft, compiled as in a handout
  *   <li>commands.txt: commands from the release's documents

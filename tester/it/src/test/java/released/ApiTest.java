@@ -1,0 +1,114 @@
+package released;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import architecture.ApiStatus;
+import java.io.IOException;
+import java.lang.classfile.ClassTransform;
+import java.lang.classfile.FieldModel;
+import java.lang.classfile.MethodModel;
+import java.lang.classfile.attribute.PermittedSubclassesAttribute;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import labkit.FileTree;
+import org.junit.jupiter.api.Test;
+
+/** The API for solutions and for lab authors is compatible with the last release's. */
+class ApiTest {
+
+  private static final Pattern IMPORT =
+      Pattern.compile("(?m)^import (?:static )?(labkit[a-z.]*\\.[A-Z]\\w*)");
+
+  @Test
+  void isCompatibleWithTheLastRelease() throws IOException {
+    assertThat(ApiBreaks.between(ApiJar.released(), ApiJar.current())).isEmpty();
+  }
+
+  @Test
+  void reportsWhatWasRemoved() throws IOException {
+    ApiJar smaller = ApiJar.released();
+    remove(smaller, "labkit.cluster.Cluster", "crashAfterAnswers");
+    remove(smaller, "raft.Persister", "readSnapshot");
+    smaller.classes().remove("labkit.cluster.ServersFolder");
+
+    assertThat(ApiBreaks.between(ApiJar.released(), smaller))
+        .containsExactlyInAnyOrder(
+            "labkit.cluster.Cluster.crashAfterAnswers: METHOD_REMOVED",
+            "labkit.cluster.ServersFolder: CLASS_REMOVED",
+            "raft.Persister.readSnapshot: METHOD_REMOVED");
+  }
+
+  @Test
+  void reportsOnlyAdditionsThatRequireSomethingOfUsers() throws IOException {
+    ApiJar smaller = ApiJar.released();
+    remove(smaller, "labkit.cluster.Cluster", "crashAfterAnswers");
+    remove(smaller, "labkit.cluster.LabTest", "limitSeconds");
+    remove(smaller, "raft.RaftPeer", "persistBytes");
+    remove(smaller, "kvraft.rpc.Err", "ErrMaybe");
+    remove(smaller, "rsm.SubmitResult", "SubmitResult$Done");
+
+    assertThat(ApiBreaks.between(smaller, ApiJar.released()))
+        .containsExactlyInAnyOrder(
+            "kvraft.rpc.Err: new case ErrMaybe",
+            "raft.RaftPeer.persistBytes: METHOD_ADDED_TO_INTERFACE",
+            "rsm.SubmitResult: new case SubmitResult$Done");
+  }
+
+  /** Removes a method, a field or a permitted subtype. */
+  private static void remove(ApiJar api, String type, String name) {
+    ClassTransform removal =
+        (builder, element) -> {
+          switch (element) {
+            case MethodModel method when method.methodName().equalsString(name) -> {}
+            case FieldModel field when field.fieldName().equalsString(name) -> {}
+            case PermittedSubclassesAttribute permits ->
+                builder.with(
+                    PermittedSubclassesAttribute.of(
+                        permits.permittedSubclasses().stream()
+                            .filter(subtype -> !subtype.asSymbol().displayName().equals(name))
+                            .toList()));
+            default -> builder.with(element);
+          }
+        };
+    api.classes().put(type, ApiJar.transform(requireNonNull(api.classes().get(type)), removal));
+  }
+
+  /** {@link LabTestsTest} compiles these tests, which takes longer, and checks each member too. */
+  @Test
+  void promisesEveryTypeThatAReleasedTestImports() throws IOException {
+    Set<String> imported = new TreeSet<>();
+    for (Path archive : LabTestsTest.archives()) {
+      try (FileSystem files = FileSystems.newFileSystem(archive)) {
+        for (Path source : FileTree.files(files.getPath("/"))) {
+          IMPORT
+              .matcher(Files.readString(source))
+              .results()
+              .map(found -> found.group(1))
+              .filter(name -> !Files.exists(files.getPath(name.replace('.', '/') + ".java")))
+              .forEach(imported::add);
+        }
+      }
+    }
+
+    assertThat(imported)
+        .contains("labkit.cluster.raft.RaftCluster")
+        .allSatisfy(name ->
+            assertThat(ApiStatus.of(Class.forName(name, false, getClass().getClassLoader())))
+                .as(name)
+                .isIn(ApiStatus.PROMISED));
+  }
+
+  @Test
+  void promisesEveryCallThatAReleasedGuideLists() {
+    assertThat(
+            ApiStatus.usesBeyond(
+                ApiStatus.PROMISED, importer -> importer.importClasses(GuideCalls.class)))
+        .isEmpty();
+  }
+}
