@@ -13,13 +13,15 @@ help::
 	@echo
 	@echo '  handout           build the student folder and zip: PARTS="3 4"'
 	@echo '  grade             grade a class; see docs/grading.md'
+	@echo '  javadoc           document the API for writing your own lab'
 	@echo '  help-dev          list the targets for working on the kit itself'
 
 help-dev:
 	@cat build/usage-dev
 
 .PHONY: FORCE help-dev tools test test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke \
-  jvm-caches realtime lint format handout grade freeze pictures golden scenarios checker-soak designs quick-designs show-designs
+  jvm-caches realtime lint format handout grade freeze javadoc pictures golden scenarios checker-soak designs \
+  quick-designs show-designs
 
 AGAIN = $(MAKE) --no-print-directory
 MAVEN := sh build/kit maven -T2
@@ -108,7 +110,11 @@ lint:
 	@$(MAVEN) -Plint,bench $(WITH_SOLUTION) $(MODULE:%=-pl tester/% -am) test-compile
 	@echo 'lint: no errors'
 
-# ---- Generated files: the manual's pictures (or only PICTURE), and the golden files of the kit's tests.
+# ---- Generated files: the Javadoc, the manual's pictures (or only PICTURE), and the golden files of the kit's tests.
+
+javadoc: target/kit.jar
+	@sh build/javadoc target
+	@echo 'wrote target/javadoc/index.html'
 
 pictures: tools
 	@$(TOOL) labkit.report.ManualPictures $(PICTURE)

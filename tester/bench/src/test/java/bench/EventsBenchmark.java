@@ -15,7 +15,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.cluster.RunSettings;
-import labkit.cluster.SimulatedTest;
+import labkit.cluster.internal.SimulatedTest;
 import labkit.events.EventLog;
 import labkit.events.TraceLevel;
 import labkit.monitors.MonitorRunner;

@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import labkit.cluster.RunSettings;
-import labkit.cluster.SimulatedTest;
+import labkit.cluster.internal.SimulatedTest;
 import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;

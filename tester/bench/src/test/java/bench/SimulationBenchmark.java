@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import labkit.cluster.LabTest;
 import labkit.cluster.RunSettings;
-import labkit.cluster.SimulatedTest;
+import labkit.cluster.internal.SimulatedTest;
 import labkit.cluster.raft.PlaysScript;
 import labkit.events.TraceLevel;
 import labkit.simulator.Simulation;
