@@ -21,6 +21,8 @@ import labrpc.ClientEnd;
 import labrpc.Server;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
+import raft.RaftPeer;
+import raft.RaftState;
 
 /**
  * One incarnation of a server, from its start to its crash, like an operating system process. A
@@ -62,6 +64,7 @@ public abstract sealed class ServerInstance extends ThreadOwner
 
   private volatile Runnable kill = () -> {};
   private volatile Optional<Program> program = Optional.empty();
+  private volatile Optional<RaftPeer> raft = Optional.empty();
 
   /**
    * @param server its {@link ServerId}
@@ -103,6 +106,7 @@ public abstract sealed class ServerInstance extends ThreadOwner
     ServerFactory.Replica replica = factory.start(peers, ServerId.numberOf(server), disk);
     UncaughtExceptions.install();
     kill = replica.kill();
+    raft = replica.raft();
     program = replica.program();
     if (this instanceof SimulatedInstance simulated) {
       // Tells the race detector that construction happens before all later work.
@@ -179,6 +183,11 @@ public abstract sealed class ServerInstance extends ThreadOwner
    * @return the result, or empty if the server is paused or crashes during the call
    */
   public abstract <T> Optional<T> ask(Supplier<T> call);
+
+  /** Asks the server's Raft peer, if it has one, for its term and role. */
+  public Optional<RaftState> raftState() {
+    return raft.flatMap(peer -> ask(peer::getState));
+  }
 
   /** Null if the instance runs in the test's process. */
   public @Nullable ProcessControl ownProcess() {
