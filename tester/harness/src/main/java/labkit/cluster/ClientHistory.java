@@ -61,6 +61,8 @@ public final class ClientHistory {
   }
 
   /**
+   * Creates an empty history that chooses what a failure reports first.
+   *
    * @hidden
    */
   @API(status = MAINTAINED)

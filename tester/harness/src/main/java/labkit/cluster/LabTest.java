@@ -50,6 +50,8 @@ public @interface LabTest {
   }
 
   /**
+   * Connects the annotation to JUnit.
+   *
    * @hidden
    */
   @API(status = INTERNAL)

@@ -22,6 +22,8 @@ import org.apiguardian.api.API;
 public abstract class ThreadOwner implements OwnedThread.Owner {
 
   /**
+   * The calling thread's owner.
+   *
    * @hidden
    */
   public static ThreadOwner current() {
@@ -39,6 +41,8 @@ public abstract class ThreadOwner implements OwnedThread.Owner {
   }
 
   /**
+   * The test that this owner is part of.
+   *
    * @hidden
    */
   public abstract TestRun testRun();

@@ -1,0 +1,2 @@
+/** What failure reports may assume about a correct solution. */
+package labkit.events;

@@ -1,0 +1,2 @@
+/** Runs simulated tests in any JUnit project; see docs/simulated-test.md. */
+package labkit.junit;
