@@ -138,6 +138,7 @@ target/handout-raft.jar: target/kit.jar
 
 # Freezes this commit's interfaces in src/test/fixtures/released; see CONTRIBUTING.md.
 freeze: target/handout-raft.jar tools
+	@$(AGAIN) TEST=ApiTest MODULE=it kit-tests
 	@rm -rf target/freeze && mkdir target/freeze
 	@$(TOOL) released.Freeze "$$(git rev-parse --short=7 HEAD)" target/handout-raft.jar
 

@@ -104,6 +104,14 @@ class ApiTest {
                 .isIn(ApiStatus.PROMISED));
   }
 
+  /** Instructors will copy these tests once they are released. */
+  @Test
+  void promisesEverythingThatTheCurrentLabTestsUse() {
+    assertThat(ApiStatus.internalsUsedBy(Path.of("target/modules/labkit-labs/test-classes")))
+        .as("internals that the labs' tests use; avoid them, or mark them as MAINTAINED")
+        .isEmpty();
+  }
+
   @Test
   void promisesEveryCallThatAReleasedGuideLists() {
     assertThat(

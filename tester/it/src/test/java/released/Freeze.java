@@ -2,7 +2,6 @@ package released;
 
 import static labkit.ProjectLayout.CURRENT;
 
-import architecture.ApiStatus;
 import java.io.IOException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
@@ -10,7 +9,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -51,12 +49,6 @@ final class Freeze {
       System.err.println(archive + " is there already; what is frozen is never changed");
       System.exit(2);
     }
-    ApiJar api = ApiJar.current();
-    refuseIfAny(
-        "These changes break the last release's API:", ApiBreaks.between(ApiJar.released(), api));
-    refuseIfAny(
-        "The labs' tests use these internals. Mark them as MAINTAINED, or stop using them:",
-        ApiStatus.internalsUsedBy(Path.of("target/modules/labkit-labs/test-classes")));
     Path scratch = Path.of("target", "freeze"); // make has already emptied it
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
@@ -71,15 +63,8 @@ final class Freeze {
     release.pack(archive);
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
-    Files.write(ApiJar.RELEASED, api.toBytes());
+    Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
-  }
-
-  private static void refuseIfAny(String heading, Collection<String> problems) {
-    if (!problems.isEmpty()) {
-      System.err.println(heading + "\n  " + String.join("\n  ", problems));
-      System.exit(2);
-    }
   }
 
   /** Rewrites the list that {@link ReleasedContracts} reads, from the archives of all releases. */
