@@ -1,0 +1,35 @@
+package labkit.checker;
+
+import java.util.List;
+
+/** The result of checking a history against a {@link Model}. */
+public sealed interface ModelVerdict {
+
+  /** The history is linearizable. */
+  record Legal() implements ModelVerdict {}
+
+  /**
+   * The history is not linearizable.
+   *
+   * @param explanation a headline, followed by at most a dozen lines
+   * @param operations the ids of the operations that the explanation lists, ending with the one
+   *     whose output is impossible
+   */
+  record Illegal(List<String> explanation, List<Integer> operations) implements ModelVerdict {
+
+    /** The violation's name. It has no details, so that a sweep groups the seeds that fail. */
+    public static final String KIND = "impossible result";
+
+    public Illegal {
+      explanation = List.copyOf(explanation);
+      operations = List.copyOf(operations);
+    }
+
+    public String message() {
+      return "history is not linearizable: " + KIND + "\n" + String.join("\n", explanation);
+    }
+  }
+
+  /** The search exceeded its budget. Callers must not treat this as a pass. */
+  record Undecided(String message) implements ModelVerdict {}
+}

@@ -1,0 +1,55 @@
+package labkit.checker;
+
+/**
+ * Limits the time and memory of one search. It counts work instead of reading a clock or the heap's
+ * size, so a history gets the same verdict on every machine.
+ */
+final class SearchBudget {
+
+  private static final long MAX_BYTES = 192L << 20;
+  private static final long MAX_WORK = 400_000_000;
+
+  /** The work of calling the model on a small state, relative to that of a comparison. */
+  private static final int STEP_WORK = 20;
+
+  /** A search node, the headers of its arrays, and its entry in a hash table. */
+  private static final int NODE_BYTES = 128;
+
+  private static final int STATE_HEADER_BYTES = 32;
+  private static final int STATES_PER_SAMPLE = 64;
+
+  private long bytesLeft;
+  private long workLeft;
+  private int states;
+  private long stateLength;
+
+  /** Creates the full budget divided by {@code divisor}. */
+  SearchBudget(int divisor) {
+    bytesLeft = MAX_BYTES / divisor;
+    workLeft = MAX_WORK / divisor;
+  }
+
+  boolean isExhausted() {
+    return bytesLeft < 0 || workLeft < 0;
+  }
+
+  void chargeComparisons(int count) {
+    workLeft -= count;
+  }
+
+  void chargeStep() {
+    workLeft -= STEP_WORK + stateLength / 2;
+  }
+
+  void chargeNode(int arrayBytes) {
+    bytesLeft -= NODE_BYTES + arrayBytes;
+  }
+
+  /** A state can be any object, so the length of its text stands in for its size. */
+  void chargeState(Object state) {
+    if (states++ % STATES_PER_SAMPLE == 0) {
+      stateLength = state.toString().length();
+    }
+    bytesLeft -= STATE_HEADER_BYTES + stateLength * (state instanceof String ? 1 : 4);
+  }
+}
