@@ -1,10 +1,13 @@
 package labkit.checker;
 
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Queue;
 import labkit.checker.ModelSearch.DeadEnd;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a history for linearizability against any {@link Model}. This class is internal to the
@@ -12,14 +15,10 @@ import labkit.checker.ModelSearch.DeadEnd;
  */
 public final class ModelChecker {
 
-  /**
-   * Partitions get a fraction of the budget first, so that a hard one cannot delay an easy
-   * violation in another. Each round starts afresh, which keeps only one search in memory.
-   */
-  private static final List<Integer> BUDGET_DIVISORS = List.of(1024, 32, 1);
+  private static final int MOVES_PER_TURN = 4096;
 
-  /** How many full budgets a round may spend in vain. This bounds the time of the whole check. */
-  private static final int MAX_WASTED_BUDGETS = 3;
+  /** How many partitions may exhaust a budget of their own. This bounds the whole check's time. */
+  private static final int MAX_UNDECIDED_PARTITIONS = 3;
 
   private ModelChecker() {}
 
@@ -30,37 +29,56 @@ public final class ModelChecker {
    */
   public static <S, I, O> ModelVerdict check(Model<S, I, O> model, List<Operation<I, O>> history) {
     GuardedModel<S, I, O> guarded = new GuardedModel<>(model);
-    List<Partition<I, O>> remaining = partition(guarded, history);
-    for (int divisor : BUDGET_DIVISORS) {
-      if (remaining.size() == 1 && divisor > 1) {
-        continue;
-      }
-      List<Partition<I, O>> undecided = new ArrayList<>();
-      DeadEnd<S, I, O> earliest = null;
-      for (Partition<I, O> partition : remaining) {
-        if (undecided.size() >= MAX_WASTED_BUDGETS * divisor) {
-          undecided.add(partition);
-          continue;
+    List<Partition<I, O>> partitions = partition(guarded, history);
+    List<Partition<I, O>> undecided = new ArrayList<>();
+    DeadEnd<S, I, O> violation = search(guarded, partitions, undecided);
+    if (partitions.size() > 1) {
+      // A partition for which the shared budget was too small gets one of its own.
+      List<Partition<I, O>> hard = List.copyOf(undecided);
+      undecided.clear();
+      for (Partition<I, O> partition : hard) {
+        if (violation == null && undecided.size() < MAX_UNDECIDED_PARTITIONS) {
+          violation = search(guarded, List.of(partition), undecided);
         }
+      }
+    }
+    if (violation != null) {
+      return ModelExplainer.explain(guarded, violation);
+    }
+    return undecided.isEmpty()
+        ? new ModelVerdict.Legal()
+        : ModelExplainer.explainUndecided(undecided.getFirst());
+  }
+
+  /**
+   * Searches partitions on one budget. They take turns, so that a hard one cannot hide an easy
+   * violation in another.
+   *
+   * @param undecided receives the partitions whose search did not finish
+   * @return the earliest violation of the first round that finds any, or null
+   */
+  private static <S, I, O> @Nullable DeadEnd<S, I, O> search(
+      Model<S, I, O> model, List<Partition<I, O>> partitions, List<Partition<I, O>> undecided) {
+    SearchBudget budget = new SearchBudget();
+    Queue<ModelSearch<S, I, O>> searches = new ArrayDeque<>();
+    partitions.forEach(partition -> searches.add(new ModelSearch<>(model, partition, budget)));
+    DeadEnd<S, I, O> earliest = null;
+    while (earliest == null && !searches.isEmpty() && !budget.isExhausted()) {
+      for (int turns = searches.size(); turns > 0; turns--) {
+        ModelSearch<S, I, O> search = searches.remove();
         long horizon = earliest == null ? Operation.NEVER : earliest.stamp();
-        ModelSearch<S, I, O> search = new ModelSearch<>(guarded, partition);
-        switch (search.run(new SearchBudget(divisor), horizon)) {
-          case LEGAL -> {}
-          case UNDECIDED -> undecided.add(partition);
+        switch (search.advance(MOVES_PER_TURN, horizon)) {
+          case LEGAL -> search.releaseMemory();
+          case UNDECIDED -> searches.add(search);
           case ILLEGAL -> {
-            DeadEnd<S, I, O> found = search.findDeadEnd(new SearchBudget(1));
+            DeadEnd<S, I, O> found = search.findDeadEnd();
             earliest = found.stamp() < horizon ? found : earliest;
           }
         }
       }
-      if (earliest != null) {
-        return ModelExplainer.explain(guarded, earliest);
-      }
-      remaining = undecided;
     }
-    return remaining.isEmpty()
-        ? new ModelVerdict.Legal()
-        : ModelExplainer.explainUndecided(remaining.getFirst());
+    searches.forEach(search -> undecided.add(search.partition));
+    return earliest;
   }
 
   private static <I, O> List<Partition<I, O>> partition(

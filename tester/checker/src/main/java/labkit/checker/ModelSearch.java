@@ -1,7 +1,6 @@
 package labkit.checker;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.List;
@@ -10,8 +9,8 @@ import labkit.checker.Model.Step;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Searches depth first for a legal order of one partition's operations, and never explores the same
- * situation twice. docs/internals/checker.md explains why its shortcuts are sound.
+ * Searches depth first for a legal order of one partition's operations, and remembers the
+ * situations that it has explored. docs/internals/checker.md explains why its shortcuts are sound.
  */
 final class ModelSearch<S, I, O> {
 
@@ -34,11 +33,19 @@ final class ModelSearch<S, I, O> {
     }
   }
 
-  private final Model<S, I, O> model;
-  private final Partition<I, O> partition;
-  private final Map<Node<S>, Node<S>> visited = new HashMap<>();
+  /** A dead end with fewer nodes than this is cheap to explore again. */
+  private static final int SMALL_SUBTREE = 16;
 
-  private Node<S> best;
+  final Partition<I, O> partition;
+  private final Model<S, I, O> model;
+  private final SearchBudget budget;
+  private final Map<SearchNode<S>, SearchNode<S>> visited = new HashMap<>();
+
+  private @Nullable SearchNode<S> current; // null once every order has failed
+  private SearchNode<S> best;
+  private int nodes;
+  private int revisits;
+  private long chargedBytes;
 
   /** The last operation to return that would have changed the state, but for its wrong output. */
   private int lastRejectedWrite = Partition.NONE;
@@ -46,72 +53,79 @@ final class ModelSearch<S, I, O> {
   /** Whether an operation with a wrong output may take effect, to explain the earlier returns. */
   private boolean defersMismatches;
 
-  ModelSearch(Model<S, I, O> model, Partition<I, O> partition) {
+  ModelSearch(Model<S, I, O> model, Partition<I, O> partition, SearchBudget budget) {
     this.model = model;
     this.partition = partition;
+    this.budget = budget;
     best = root();
+    current = best;
   }
 
-  /** Searches for an order that explains every return before the stamp {@code horizon}. */
-  Outcome run(SearchBudget budget, long horizon) {
-    visited.clear();
-    Node<S> node = root();
+  /** Continues to search for an order that explains every return before the stamp {@code horizon}. */
+  Outcome advance(long maxMoves, long horizon) {
+    long moves = 0;
     while (best.explained() < partition.completed
         && partition.operations.get(best.explained()).end() < horizon) {
+      SearchNode<S> node = current;
       if (node == null) {
         return Outcome.ILLEGAL;
       }
-      if (budget.isExhausted()) {
-        return Outcome.UNDECIDED;
-      }
       if (!hasMove(node)) {
-        node = node.parent;
+        forgetIfCheap(node);
+        current = node.parent;
         continue;
       }
-      Node<S> child = tryMove(node, node.nextMove++, budget);
-      if (child != null && visit(child, budget)) {
-        if (child.state != node.state) {
-          budget.chargeState(child.state);
-        }
-        node = child;
-        best = child.explained() > best.explained() ? child : best;
+      if (moves++ == maxMoves || budget.isExhausted()) {
+        return Outcome.UNDECIDED;
+      }
+      SearchNode<S> child = tryMove(node, node.nextMove++);
+      if (child != null && visit(child)) {
+        descend(node, child);
       }
     }
     return Outcome.LEGAL;
   }
 
+  void releaseMemory() {
+    visited.clear();
+    budget.refund(chargedBytes);
+    chargedBytes = 0;
+  }
+
   /**
-   * Finds the first impossible return, after {@link #run} has proved that there is one. The search
+   * Finds the first impossible return, after {@link #advance} has proved that there is one. The search
    * may have stopped earlier, at an innocent read that saw a write whose own output is wrong.
    */
-  DeadEnd<S, I, O> findDeadEnd(SearchBudget budget) {
+  DeadEnd<S, I, O> findDeadEnd() {
+    releaseMemory();
     if (lastRejectedWrite > best.explained()) {
-      Node<S> fallback = best;
+      SearchNode<S> fallback = best;
       defersMismatches = true;
-      if (run(budget, Operation.NEVER) == Outcome.UNDECIDED) {
+      current = root();
+      if (advance(Long.MAX_VALUE, Operation.NEVER) == Outcome.UNDECIDED) {
         best = fallback;
       }
     }
     int culprit = best.explained();
-    Node<S> end = best;
+    SearchNode<S> end = best;
     while (end.firstMismatch == culprit && end.parent != null) {
       end = end.parent;
     }
     List<Integer> order = new ArrayList<>();
-    for (Node<S> node = end; node.parent != null; node = node.parent) {
+    for (SearchNode<S> node = end; node.parent != null; node = node.parent) {
       order.add(node.operation);
     }
     return new DeadEnd<>(partition, order.reversed(), end.state, culprit);
   }
 
-  private Node<S> root() {
+  private SearchNode<S> root() {
     int[] candidates = partition.firstCandidates();
-    return new Node<>(
+    return new SearchNode<>(
         null, Partition.NONE, model.initial(), candidates, new BitSet(0), partition.completed);
   }
 
   /** A node's moves are its candidates, followed by the pending operations called so far. */
-  private boolean hasMove(Node<S> node) {
+  private boolean hasMove(SearchNode<S> node) {
     if (node.firstMismatch <= best.explained()) {
       return false;
     }
@@ -121,9 +135,9 @@ final class ModelSearch<S, I, O> {
             && partition.mayPrecede(partition.completed + pending, node.candidates[0]));
   }
 
-  private @Nullable Node<S> tryMove(Node<S> node, int move, SearchBudget budget) {
+  private @Nullable SearchNode<S> tryMove(SearchNode<S> node, int move) {
     if (move >= node.candidates.length) {
-      return tryPending(node, move - node.candidates.length, budget);
+      return tryPending(node, move - node.candidates.length);
     }
     int index = node.candidates[move];
     Operation<I, O> operation = partition.operations.get(index);
@@ -141,10 +155,10 @@ final class ModelSearch<S, I, O> {
       firstMismatch = Math.min(firstMismatch, index);
     }
     int[] candidates = partition.candidatesAfter(node.candidates, move);
-    return new Node<>(node, index, step.state(), candidates, node.usedPending, firstMismatch);
+    return new SearchNode<>(node, index, step.state(), candidates, node.usedPending, firstMismatch);
   }
 
-  private @Nullable Node<S> tryPending(Node<S> node, int pending, SearchBudget budget) {
+  private @Nullable SearchNode<S> tryPending(SearchNode<S> node, int pending) {
     budget.chargeComparisons(1);
     int twin = partition.earlierTwin(pending);
     if (node.usedPending.get(pending) || (twin != Partition.NONE && !node.usedPending.get(twin))) {
@@ -158,20 +172,21 @@ final class ModelSearch<S, I, O> {
     }
     BitSet used = (BitSet) node.usedPending.clone();
     used.set(pending);
-    return new Node<>(node, index, state, node.candidates, used, node.firstMismatch);
+    return new SearchNode<>(node, index, state, node.candidates, used, node.firstMismatch);
   }
 
   /** Remembers a node, unless an equal one had all the same pending operations still available. */
-  private boolean visit(Node<S> node, SearchBudget budget) {
+  private boolean visit(SearchNode<S> node) {
     budget.chargeComparisons(node.candidates.length);
-    Node<S> first = visited.putIfAbsent(node, node);
+    SearchNode<S> first = visited.putIfAbsent(node, node);
     if (first != null) {
+      revisits++;
       if (first.usedPending.isEmpty()) {
         return false;
       }
       BitSet available = (BitSet) node.usedPending.clone();
       available.flip(0, partition.pending());
-      for (Node<S> seen = first; seen != null; seen = seen.nextEqual) {
+      for (SearchNode<S> seen = first; seen != null; seen = seen.nextEqual) {
         budget.chargeComparisons(1 + partition.pending() / Long.SIZE);
         if (!seen.usedPending.intersects(available)) {
           return false;
@@ -180,64 +195,35 @@ final class ModelSearch<S, I, O> {
       node.nextEqual = first.nextEqual;
       first.nextEqual = node;
     }
-    budget.chargeNode(
-        node.candidates.length * Integer.BYTES + node.usedPending.length() / Byte.SIZE);
     return true;
   }
 
+  @SuppressWarnings("ReferenceEquality") // only a new object takes up memory
+  private void descend(SearchNode<S> parent, SearchNode<S> child) {
+    long stateBytes = child.state == parent.state ? 0 : budget.estimateBytes(child.state);
+    int arrayBytes = child.candidates.length * Integer.BYTES + child.usedPending.size() / Byte.SIZE;
+    child.bytes = budget.chargeNode(stateBytes + arrayBytes);
+    chargedBytes += child.bytes;
+    child.number = ++nodes;
+    current = child;
+    if (child.explained() > best.explained()) {
+      best = child;
+    }
+  }
+
   /**
-   * The situation after some operations have taken effect. Equal nodes have the same future, except
-   * for the pending operations that they have used up. The parent links form the search's stack.
+   * If different orders rarely lead to the same state, as with appends, most memory would go to
+   * small dead ends that are never seen again.
    */
-  private static final class Node<S> {
-
-    final @Nullable Node<S> parent;
-    final int operation; // the one that led here from the parent
-    final S state;
-
-    /** The completed operations that can come next. They determine which ones have taken effect. */
-    final int[] candidates;
-
-    final BitSet usedPending;
-
-    /** The first to return of the operations that took effect with a wrong output, or the count. */
-    final int firstMismatch;
-
-    int nextMove;
-    @Nullable Node<S> nextEqual;
-
-    Node(
-        @Nullable Node<S> parent,
-        int operation,
-        S state,
-        int[] candidates,
-        BitSet usedPending,
-        int firstMismatch) {
-      this.parent = parent;
-      this.operation = operation;
-      this.state = state;
-      this.candidates = candidates;
-      this.usedPending = usedPending;
-      this.firstMismatch = firstMismatch;
-    }
-
-    /** How many returns, from the start of the history, this order accounts for. */
-    int explained() {
-      return candidates.length == 0 ? firstMismatch : Math.min(candidates[0], firstMismatch);
-    }
-
-    @Override
-    public boolean equals(@Nullable Object other) {
-      return other instanceof Node<?> node
-          && firstMismatch == node.firstMismatch
-          && Arrays.equals(candidates, node.candidates)
-          && state.equals(node.state);
-    }
-
-    @Override
-    public int hashCode() {
-      // A large multiplier, because both hashes are often small numbers that would cancel out.
-      return (Arrays.hashCode(candidates) * 31 + firstMismatch) * 0x9E3779B1 + state.hashCode();
+  @SuppressWarnings("ReferenceEquality") // an equal node may have used other pending operations
+  private void forgetIfCheap(SearchNode<S> node) {
+    if (nodes - node.number < SMALL_SUBTREE
+        && revisits < visited.size() / 2
+        && node.nextEqual == null
+        && visited.get(node) == node) {
+      visited.remove(node);
+      budget.refund(node.bytes);
+      chargedBytes -= node.bytes;
     }
   }
 }

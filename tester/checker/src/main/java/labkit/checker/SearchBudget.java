@@ -1,7 +1,7 @@
 package labkit.checker;
 
 /**
- * Limits the time and memory of one search. It counts work instead of reading a clock or the heap's
+ * Limits the time and memory of a search. It counts work instead of reading a clock or the heap's
  * size, so a history gets the same verdict on every machine.
  */
 final class SearchBudget {
@@ -18,16 +18,10 @@ final class SearchBudget {
   private static final int STATE_HEADER_BYTES = 32;
   private static final int STATES_PER_SAMPLE = 64;
 
-  private long bytesLeft;
-  private long workLeft;
+  private long bytesLeft = MAX_BYTES;
+  private long workLeft = MAX_WORK;
   private int states;
   private long stateLength;
-
-  /** Creates the full budget divided by {@code divisor}. */
-  SearchBudget(int divisor) {
-    bytesLeft = MAX_BYTES / divisor;
-    workLeft = MAX_WORK / divisor;
-  }
 
   boolean isExhausted() {
     return bytesLeft < 0 || workLeft < 0;
@@ -41,15 +35,21 @@ final class SearchBudget {
     workLeft -= STEP_WORK + stateLength / 2;
   }
 
-  void chargeNode(int arrayBytes) {
-    bytesLeft -= NODE_BYTES + arrayBytes;
+  /** Returns the bytes charged, for {@link #refund}. */
+  long chargeNode(long contentBytes) {
+    bytesLeft -= NODE_BYTES + contentBytes;
+    return NODE_BYTES + contentBytes;
+  }
+
+  void refund(long bytes) {
+    bytesLeft += bytes;
   }
 
   /** A state can be any object, so the length of its text stands in for its size. */
-  void chargeState(Object state) {
+  long estimateBytes(Object state) {
     if (states++ % STATES_PER_SAMPLE == 0) {
       stateLength = state.toString().length();
     }
-    bytesLeft -= STATE_HEADER_BYTES + stateLength * (state instanceof String ? 1 : 4);
+    return STATE_HEADER_BYTES + stateLength * (state instanceof String ? 1 : 4);
   }
 }

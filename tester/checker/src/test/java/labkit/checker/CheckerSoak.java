@@ -8,7 +8,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import labkit.checker.CreationTimes.Contradiction;
 
-/** Compares the checker with {@link BruteForce} on random legal and illegal histories. */
+/** Compares {@link KvChecker} and {@link ModelChecker}, which share no logic, on random histories. */
 final class CheckerSoak {
 
   private static final int MAX_LINES = 12;
@@ -25,7 +25,7 @@ final class CheckerSoak {
   final TreeSet<String> labels = new TreeSet<>();
 
   /**
-   * @param maxDelay limits how many operations overlap, because brute force is exponential in that
+   * @param maxDelay limits how many operations overlap, because the search is exponential in that
    *     number
    */
   CheckerSoak(long seed, int maxOperations, int maxDelay) {
@@ -51,7 +51,7 @@ final class CheckerSoak {
       List<Operation<KvInput, KvOutput>> history =
           RandomHistories.correct(
               random, operations, random.nextInt(maxDelay), random.nextDouble());
-      if (!BruteForce.isLinearizable(history)) {
+      if (!isLinearizable(history)) {
         throw failure("a correct service produced a non-linearizable history", history);
       }
       compare(history);
@@ -61,10 +61,11 @@ final class CheckerSoak {
 
   private void compare(List<Operation<KvInput, KvOutput>> history) {
     CheckResult result = new KvChecker().check(history);
-    boolean isLegal = BruteForce.isLinearizable(history);
+    boolean isLegal = isLinearizable(history);
     if (isLegal != result instanceof CheckResult.Legal) {
-      throw failure("brute force says " + isLegal + ", the checker " + result, history);
+      throw failure("ModelChecker says " + isLegal + ", KvChecker " + result, history);
     }
+    compareWithAmbiguousOutputs(history);
     if (result instanceof CheckResult.Illegal violation) {
       illegal++;
       labels.add(violation.form());
@@ -72,6 +73,38 @@ final class CheckerSoak {
     } else {
       legal++;
     }
+  }
+
+  /** An ambiguous output says less than ErrMaybe does: only as much as no reply. */
+  private static void compareWithAmbiguousOutputs(List<Operation<KvInput, KvOutput>> history) {
+    List<Operation<KvInput, KvOutput>> relaxed =
+        history.stream()
+            .map(it -> KvModel.isMaybe(it) ? it.with(Optional.empty()) : it)
+            .toList();
+    ModelVerdict verdict = ModelChecker.check(new KvModel(), history);
+    CheckResult result = new KvChecker().check(relaxed);
+    if (isLegal(verdict, history) != result instanceof CheckResult.Legal) {
+      throw failure("ModelChecker says " + verdict + ", KvChecker " + result, history);
+    }
+    if (verdict instanceof ModelVerdict.Illegal violation) {
+      List<KeyOperation> operations = relaxed.stream().map(KeyOperation::of).toList();
+      long stamp = new KeyExplainer("k", operations).firstIllegalStamp();
+      if (history.get(violation.operations().getLast()).end() != stamp
+          || violation.explanation().size() > 1 + MAX_LINES) {
+        throw failure("the explanation is too long or blames the wrong reply: " + verdict, history);
+      }
+    }
+  }
+
+  private static boolean isLinearizable(List<Operation<KvInput, KvOutput>> history) {
+    return isLegal(RetriedKvModel.check(history), history);
+  }
+
+  private static boolean isLegal(ModelVerdict verdict, List<Operation<KvInput, KvOutput>> history) {
+    if (verdict instanceof ModelVerdict.Undecided(String message)) {
+      throw failure(message, history);
+    }
+    return verdict instanceof ModelVerdict.Legal;
   }
 
   private static void checkExplanation(
@@ -89,8 +122,8 @@ final class CheckerSoak {
       throw failure("invalid proof: " + chain, history);
     }
     long stamp = new KeyExplainer("k", operations).firstIllegalStamp();
-    if (BruteForce.isLinearizable(upTo(stamp, history))
-        || !BruteForce.isLinearizable(upTo(stamp - 1, history))) {
+    if (isLinearizable(upTo(stamp, history))
+        || !isLinearizable(upTo(stamp - 1, history))) {
       throw failure("the first illegal stamp is not " + stamp, history);
     }
   }

@@ -6,12 +6,12 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Compares the checker with brute force on many seeded random histories. */
+/** Compares the two checkers on many seeded random histories. */
 class DifferentialTest {
 
   @ParameterizedTest
   @CsvSource({"1, 9, 12, 10000", "3, 100, 3, 300"})
-  void agreesWithBruteForce(long seed, int maxOperations, int maxDelay, int histories) {
+  void kvCheckerAgreesWithTheGeneralSearch(long seed, int maxOperations, int maxDelay, int histories) {
     CheckerSoak soak = new CheckerSoak(seed, maxOperations, maxDelay);
 
     soak.run(histories);
