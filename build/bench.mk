@@ -1,9 +1,9 @@
 # The benchmarks behind the figures in docs/performance.md. Their code is in tester/bench.
 
 BENCHMARKS := start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
-  checker-bench words-bench parallel-bench serve-bench
+  checker-bench model-bench words-bench parallel-bench serve-bench
 .PHONY: bench bench-classes $(BENCHMARKS)
-bench: $(BENCHMARKS)
+bench: $(filter-out $(if $(PORCUPINE),,model-bench),$(BENCHMARKS))
 $(BENCHMARKS): bench-classes
 
 bench-classes: target/kit.jar
@@ -73,6 +73,16 @@ parallel-bench:
 
 checker-bench:
 	@$(BENCH) -Xmx8g labkit.checker.CheckerBench 1000 10000 100000 1000000
+
+# The general checker against Porcupine. PORCUPINE is a checkout of github.com/anishathalye/porcupine, and go must be on
+# the PATH. The overlay adds a file to Porcupine's tests without changing the checkout.
+model-bench:
+	@[ -d "$(PORCUPINE)/test_data" ] || { echo 'Set PORCUPINE to a checkout of Porcupine.' >&2; exit 2; }
+	@mkdir -p target/$@
+	@echo '{"Replace": {"timing_test.go": "$(CURDIR)/tester/bench/src/test/go/timing_test.go"}}' >target/$@/overlay.json
+	@out="$(CURDIR)/target/$@" && cd "$(PORCUPINE)" && \
+	  GOCACHE="$$out/cache" go test -c -vet=off -overlay "$$out/overlay.json" -o "$$out/porcupine"
+	@$(BENCH) labkit.checker.ModelBenchmark "$(PORCUPINE)" target/$@/porcupine
 
 # Word count on MB megabytes of text: with one thread, with the solution's workers, and with sort.
 MB ?= 1000
