@@ -70,7 +70,8 @@ record PorcupineHistory(Path file, Store model, List<Operation<Request, String>>
         calls.put(client, history.call(client, new Request(verb, line.group("key"), old, value)));
       } else {
         boolean hasValue = verb.equals("read") || verb.equals("get") || value.equals(TIMED_OUT);
-        Objects.requireNonNull(calls.remove(client)).returned(hasValue ? value : line.group("type"));
+        Objects.requireNonNull(calls.remove(client))
+            .returned(hasValue ? value : line.group("type"));
       }
     }
     return new PorcupineHistory(file, new Store(isJepsen ? "nil" : ""), history.operations());

@@ -15,7 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ModelChecker {
 
-  private static final int MOVES_PER_TURN = 4096;
+  /** Turns start short, so that every partition gets one, and double up to this length. */
+  private static final int MAX_MOVES_PER_TURN = 1024;
+
+  private static final int FIRST_MOVES_PER_TURN = 64;
 
   /** How many partitions may exhaust a budget of their own. This bounds the whole check's time. */
   private static final int MAX_UNDECIDED_PARTITIONS = 3;
@@ -63,11 +66,12 @@ public final class ModelChecker {
     Queue<ModelSearch<S, I, O>> searches = new ArrayDeque<>();
     partitions.forEach(partition -> searches.add(new ModelSearch<>(model, partition, budget)));
     DeadEnd<S, I, O> earliest = null;
+    int moves = FIRST_MOVES_PER_TURN;
     while (earliest == null && !searches.isEmpty() && !budget.isExhausted()) {
       for (int turns = searches.size(); turns > 0; turns--) {
         ModelSearch<S, I, O> search = searches.remove();
         long horizon = earliest == null ? Operation.NEVER : earliest.stamp();
-        switch (search.advance(MOVES_PER_TURN, horizon)) {
+        switch (search.advance(moves, horizon)) {
           case LEGAL -> search.releaseMemory();
           case UNDECIDED -> searches.add(search);
           case ILLEGAL -> {
@@ -76,6 +80,7 @@ public final class ModelChecker {
           }
         }
       }
+      moves = Math.min(2 * moves, MAX_MOVES_PER_TURN);
     }
     searches.forEach(search -> undecided.add(search.partition));
     return earliest;

@@ -61,7 +61,9 @@ final class ModelSearch<S, I, O> {
     current = best;
   }
 
-  /** Continues to search for an order that explains every return before the stamp {@code horizon}. */
+  /**
+   * Continues to search for an order that explains every return before the stamp {@code horizon}.
+   */
   Outcome advance(long maxMoves, long horizon) {
     long moves = 0;
     while (best.explained() < partition.completed
@@ -93,8 +95,9 @@ final class ModelSearch<S, I, O> {
   }
 
   /**
-   * Finds the first impossible return, after {@link #advance} has proved that there is one. The search
-   * may have stopped earlier, at an innocent read that saw a write whose own output is wrong.
+   * Finds the first impossible return, after {@link #advance} has proved that there is one. The
+   * search may have stopped earlier, at an innocent read that saw a write whose own output is
+   * wrong.
    */
   DeadEnd<S, I, O> findDeadEnd() {
     releaseMemory();

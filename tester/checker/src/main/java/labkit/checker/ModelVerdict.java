@@ -11,7 +11,7 @@ public sealed interface ModelVerdict {
   /**
    * The history is not linearizable.
    *
-   * @param explanation a headline, followed by at most a dozen lines
+   * @param explanation a headline, followed by at most 12 lines
    * @param operations the ids of the operations that the explanation lists, ending with the one
    *     whose output is impossible
    */

@@ -8,7 +8,9 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import labkit.checker.CreationTimes.Contradiction;
 
-/** Compares {@link KvChecker} and {@link ModelChecker}, which share no logic, on random histories. */
+/**
+ * Compares {@link KvChecker} and {@link ModelChecker}, which share no logic, on random histories.
+ */
 final class CheckerSoak {
 
   private static final int MAX_LINES = 12;
@@ -78,9 +80,7 @@ final class CheckerSoak {
   /** An ambiguous output says less than ErrMaybe does: only as much as no reply. */
   private static void compareWithAmbiguousOutputs(List<Operation<KvInput, KvOutput>> history) {
     List<Operation<KvInput, KvOutput>> relaxed =
-        history.stream()
-            .map(it -> KvModel.isMaybe(it) ? it.with(Optional.empty()) : it)
-            .toList();
+        history.stream().map(it -> KvModel.isMaybe(it) ? it.with(Optional.empty()) : it).toList();
     ModelVerdict verdict = ModelChecker.check(new KvModel(), history);
     CheckResult result = new KvChecker().check(relaxed);
     if (isLegal(verdict, history) != result instanceof CheckResult.Legal) {
@@ -122,8 +122,7 @@ final class CheckerSoak {
       throw failure("invalid proof: " + chain, history);
     }
     long stamp = new KeyExplainer("k", operations).firstIllegalStamp();
-    if (isLinearizable(upTo(stamp, history))
-        || !isLinearizable(upTo(stamp - 1, history))) {
+    if (isLinearizable(upTo(stamp, history)) || !isLinearizable(upTo(stamp - 1, history))) {
       throw failure("the first illegal stamp is not " + stamp, history);
     }
   }

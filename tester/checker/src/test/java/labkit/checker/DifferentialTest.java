@@ -11,7 +11,8 @@ class DifferentialTest {
 
   @ParameterizedTest
   @CsvSource({"1, 9, 12, 10000", "3, 100, 3, 300"})
-  void kvCheckerAgreesWithTheGeneralSearch(long seed, int maxOperations, int maxDelay, int histories) {
+  void kvCheckerAgreesWithTheGeneralSearch(
+      long seed, int maxOperations, int maxDelay, int histories) {
     CheckerSoak soak = new CheckerSoak(seed, maxOperations, maxDelay);
 
     soak.run(histories);

@@ -13,7 +13,8 @@ import labkit.checker.KvOutput.Found;
  * KvChecker}. Such a Put becomes two operations: a retry during the call, and a pending first
  * attempt, which can succeed only if the retry was rejected for being early.
  */
-final class RetriedKvModel implements Model<RetriedKvModel.State, RetriedKvModel.Attempt, KvOutput> {
+final class RetriedKvModel
+    implements Model<RetriedKvModel.State, RetriedKvModel.Attempt, KvOutput> {
 
   enum Kind {
     ONLY,

@@ -133,7 +133,8 @@ public final class ModelHistory<I, O> {
   /** Puts any violation before the message of a failed check, which saw only a consequence. */
   private String explain(String checkMessage) {
     if (!hasFailed
-        && ModelChecker.check(model, history.operations()) instanceof ModelVerdict.Illegal illegal) {
+        && ModelChecker.check(model, history.operations())
+            instanceof ModelVerdict.Illegal illegal) {
       recordViolation(illegal);
       return illegal.message() + "\nthe check that failed: " + checkMessage;
     }
