@@ -1,8 +1,9 @@
 package labkit.checker;
 
+import java.math.BigDecimal;
+import java.math.RoundingMode;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.Locale;
 import java.util.Map;
 
 /**
@@ -58,6 +59,6 @@ public final class HistoryFormatter {
   }
 
   private String formatNumber(double seconds) {
-    return String.format(Locale.ROOT, "%." + decimals + "f", seconds);
+    return BigDecimal.valueOf(seconds).setScale(decimals, RoundingMode.HALF_UP).toPlainString();
   }
 }

@@ -21,7 +21,7 @@ public final class ModelChecker {
   private static final int FIRST_MOVES_PER_TURN = 64;
 
   /** How many partitions may exhaust a budget of their own. This bounds the whole check's time. */
-  private static final int MAX_UNDECIDED_PARTITIONS = 3;
+  private static final int MAX_UNDECIDED_PARTITIONS = 2;
 
   private ModelChecker() {}
 

@@ -39,7 +39,9 @@ final class ModelSearch<S, I, O> {
   final Partition<I, O> partition;
   private final Model<S, I, O> model;
   private final SearchBudget budget;
-  private final Map<SearchNode<S>, SearchNode<S>> visited = new HashMap<>();
+
+  /** The latest node with each hash. Collisions are resolved here, so that they can be charged. */
+  private final Map<Integer, SearchNode<S>> visited = new HashMap<>();
 
   private @Nullable SearchNode<S> current; // null once every order has failed
   private SearchNode<S> best;
@@ -178,26 +180,27 @@ final class ModelSearch<S, I, O> {
     return new SearchNode<>(node, index, state, node.candidates, used, node.firstMismatch);
   }
 
-  /** Remembers a node, unless an equal one had all the same pending operations still available. */
+  /** Remembers a node, unless an equivalent one had used only a subset of its pending operations. */
   private boolean visit(SearchNode<S> node) {
     budget.chargeComparisons(node.candidates.length);
-    SearchNode<S> first = visited.putIfAbsent(node, node);
-    if (first != null) {
-      revisits++;
-      if (first.usedPending.isEmpty()) {
-        return false;
-      }
-      BitSet available = (BitSet) node.usedPending.clone();
-      available.flip(0, partition.pending());
-      for (SearchNode<S> seen = first; seen != null; seen = seen.nextEqual) {
-        budget.chargeComparisons(1 + partition.pending() / Long.SIZE);
-        if (!seen.usedPending.intersects(available)) {
+    SearchNode<S> latest = visited.putIfAbsent(node.hash, node);
+    if (latest == null) {
+      return true;
+    }
+    BitSet unused = (BitSet) node.usedPending.clone();
+    unused.flip(0, partition.pending());
+    for (SearchNode<S> seen = latest; seen != null; seen = seen.nextWithSameHash) {
+      budget.chargeComparisons(1 + partition.pending() / Long.SIZE);
+      if (!seen.usedPending.intersects(unused)) {
+        if (seen.isEquivalentTo(node)) {
+          revisits++;
           return false;
         }
+        budget.chargeStep(); // comparing states costs about as much
       }
-      node.nextEqual = first.nextEqual;
-      first.nextEqual = node;
     }
+    node.nextWithSameHash = latest;
+    visited.put(node.hash, node);
     return true;
   }
 
@@ -218,13 +221,11 @@ final class ModelSearch<S, I, O> {
    * If different orders rarely lead to the same state, as with appends, most memory would go to
    * small dead ends that are never seen again.
    */
-  @SuppressWarnings("ReferenceEquality") // an equal node may have used other pending operations
   private void forgetIfCheap(SearchNode<S> node) {
     if (nodes - node.number < SMALL_SUBTREE
         && revisits < visited.size() / 2
-        && node.nextEqual == null
-        && visited.get(node) == node) {
-      visited.remove(node);
+        && node.nextWithSameHash == null
+        && visited.remove(node.hash, node)) {
       budget.refund(node.bytes);
       chargedBytes -= node.bytes;
     }

@@ -2,12 +2,12 @@ package labkit.checker;
 
 /**
  * Limits the time and memory of a search. It counts work instead of reading a clock or the heap's
- * size, so a history gets the same verdict on every machine.
+ * size, so a verdict does not depend on the machine's speed or load.
  */
 final class SearchBudget {
 
   private static final long MAX_BYTES = 192L << 20;
-  private static final long MAX_WORK = 400_000_000;
+  private static final long MAX_WORK = 120_000_000;
 
   /** The work of calling the model on a small state, relative to that of a comparison. */
   private static final int STEP_WORK = 20;
@@ -21,7 +21,7 @@ final class SearchBudget {
   private long bytesLeft = MAX_BYTES;
   private long workLeft = MAX_WORK;
   private int states;
-  private long stateLength;
+  private long stateBytes;
 
   boolean isExhausted() {
     return bytesLeft < 0 || workLeft < 0;
@@ -32,7 +32,7 @@ final class SearchBudget {
   }
 
   void chargeStep() {
-    workLeft -= STEP_WORK + stateLength / 2;
+    workLeft -= STEP_WORK + stateBytes / Long.BYTES;
   }
 
   /** Returns the bytes charged, for {@link #refund}. */
@@ -48,8 +48,8 @@ final class SearchBudget {
   /** A state can be any object, so the length of its text stands in for its size. */
   long estimateBytes(Object state) {
     if (states++ % STATES_PER_SAMPLE == 0) {
-      stateLength = state.toString().length();
+      stateBytes = state.toString().length() * (state instanceof String ? 1L : 6L);
     }
-    return STATE_HEADER_BYTES + stateLength * (state instanceof String ? 1 : 4);
+    return STATE_HEADER_BYTES + stateBytes;
   }
 }

@@ -2,12 +2,12 @@ package labkit.checker;
 
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The situation after some operations have taken effect. Equal nodes have the same future, except
- * for the pending operations that they have used up. The parent links form the search's stack.
- */
+/** The situation after some operations have taken effect. Parent links form the search's stack. */
 final class SearchNode<S> {
 
   final @Nullable SearchNode<S> parent;
@@ -22,12 +22,12 @@ final class SearchNode<S> {
   /** The first to return of the operations that took effect with a wrong output, or the count. */
   final int firstMismatch;
 
-  private final int hash;
+  final int hash;
 
   int number; // in order of discovery
   long bytes;
   int nextMove;
-  @Nullable SearchNode<S> nextEqual;
+  @Nullable SearchNode<S> nextWithSameHash;
 
   SearchNode(
       @Nullable SearchNode<S> parent,
@@ -42,8 +42,7 @@ final class SearchNode<S> {
     this.candidates = candidates;
     this.usedPending = usedPending;
     this.firstMismatch = firstMismatch;
-    // A large multiplier, because both hashes are often small numbers that would cancel out.
-    hash = (Arrays.hashCode(candidates) * 31 + firstMismatch) * 0x9E3779B1 + state.hashCode();
+    hash = mix(Arrays.hashCode(candidates) * 31 + firstMismatch) + hashOf(state);
   }
 
   /** How many returns, from the start of the history, this order accounts for. */
@@ -51,16 +50,34 @@ final class SearchNode<S> {
     return candidates.length == 0 ? firstMismatch : Math.min(candidates[0], firstMismatch);
   }
 
-  @Override
-  public boolean equals(@Nullable Object other) {
-    return other instanceof SearchNode<?> node
-        && firstMismatch == node.firstMismatch
-        && Arrays.equals(candidates, node.candidates)
-        && state.equals(node.state);
+  /** Whether both have the same future, except for the pending operations they have used up. */
+  boolean isEquivalentTo(SearchNode<S> other) {
+    return firstMismatch == other.firstMismatch
+        && Arrays.equals(candidates, other.candidates)
+        && state.equals(other.state);
   }
 
-  @Override
-  public int hashCode() {
+  /** The JDK just adds up the hashes in a map or set, so small values would constantly collide. */
+  private static int hashOf(Object state) {
+    int hash = 0;
+    switch (state) {
+      case Map<?, ?> map -> {
+        for (Map.Entry<?, ?> entry : map.entrySet()) {
+          hash += mix(mix(Objects.hashCode(entry.getKey())) + Objects.hashCode(entry.getValue()));
+        }
+      }
+      case Set<?> set -> {
+        for (Object element : set) {
+          hash += mix(Objects.hashCode(element));
+        }
+      }
+      default -> hash = state.hashCode();
+    }
     return hash;
+  }
+
+  private static int mix(int hash) {
+    int spread = (hash + 1) * 0x9E3779B1;
+    return (spread ^ (spread >>> 15)) * 0x9E3779B1;
   }
 }

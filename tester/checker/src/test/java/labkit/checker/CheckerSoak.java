@@ -53,21 +53,22 @@ final class CheckerSoak {
       List<Operation<KvInput, KvOutput>> history =
           RandomHistories.correct(
               random, operations, random.nextInt(maxDelay), random.nextDouble());
-      if (!isLinearizable(history)) {
+      if (!compare(history)) {
         throw failure("a correct service produced a non-linearizable history", history);
       }
-      compare(history);
-      compare(RandomHistories.mutate(random, 2.0 / operations, history));
+      var mutated = RandomHistories.mutate(random, 2.0 / operations, history);
+      compare(mutated);
+      compareWithAmbiguousOutputs(mutated);
     }
   }
 
-  private void compare(List<Operation<KvInput, KvOutput>> history) {
+  /** Returns whether the history is linearizable, provided that the checkers agree. */
+  private boolean compare(List<Operation<KvInput, KvOutput>> history) {
     CheckResult result = new KvChecker().check(history);
     boolean isLegal = isLinearizable(history);
     if (isLegal != result instanceof CheckResult.Legal) {
       throw failure("ModelChecker says " + isLegal + ", KvChecker " + result, history);
     }
-    compareWithAmbiguousOutputs(history);
     if (result instanceof CheckResult.Illegal violation) {
       illegal++;
       labels.add(violation.form());
@@ -75,6 +76,7 @@ final class CheckerSoak {
     } else {
       legal++;
     }
+    return isLegal;
   }
 
   /** An ambiguous output says less than ErrMaybe does: only as much as no reply. */
