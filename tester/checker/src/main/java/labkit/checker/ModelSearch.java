@@ -180,7 +180,9 @@ final class ModelSearch<S, I, O> {
     return new SearchNode<>(node, index, state, node.candidates, used, node.firstMismatch);
   }
 
-  /** Remembers a node, unless an equivalent one had used only a subset of its pending operations. */
+  /**
+   * Remembers a node, unless an equivalent one had used only a subset of its pending operations.
+   */
   private boolean visit(SearchNode<S> node) {
     budget.chargeComparisons(node.candidates.length);
     SearchNode<S> latest = visited.putIfAbsent(node.hash, node);

@@ -192,7 +192,10 @@ class ModelCheckerTest {
   @Test
   void hashCollisionsNeitherMergeStatesNorEscapeTheBudget() {
     // "Aa" and "BB" have the same hash, and so do all their concatenations of one length.
-    var model = new TextModel<>(() -> "", (log, it) -> it.equals("get") ? new Step<>(log, log) : new Step<>(log + it, "ok"));
+    var model =
+        new TextModel<>(
+            () -> "",
+            (log, it) -> it.equals("get") ? new Step<>(log, log) : new Step<>(log + it, "ok"));
     assertThat(check(model, "0-1 Aa ok; 0-1 BB ok; 2-3 get BBAa")).isInstanceOf(Legal.class);
     String pairs = repeat(30, i -> "%d-%<d Aa ok; %<d-%<d BB ok".formatted(i));
     assertThat(check(model, pairs + "; 40-41 get wrong")).isInstanceOf(Undecided.class);

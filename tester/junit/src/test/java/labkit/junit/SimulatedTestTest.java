@@ -57,6 +57,8 @@ class SimulatedTestTest {
     "Failing#tooSlow, exceeded timeout of 1000 ms by 1000 ms",
     "Failing#opensSocket, not supported in simulation: Socket",
     "Failing#exits, not supported in simulation: System.exit",
+    "Models#lostUpdate, 'expected 2, but found 1'",
+    "Models#dataRace, data race: Models.unguarded",
     "Failing$Cleanup, cleanup failed"
   })
   void reportsEachKindOfFailure(String sample, String expected) {
@@ -64,6 +66,18 @@ class SimulatedTestTest {
         .isInstanceOf(AssertionError.class)
         .hasMessageStartingWith("seed ")
         .hasMessageContainingAll(expected, "replay: ");
+  }
+
+  @Test
+  void recordingAHistoryCausesNoRace() {
+    Launch launch = Launch.of("Models#checksWithoutJoining");
+    assertThat(launch.results()).hasSize(1);
+    assertThat(launch.thrown()).isEmpty();
+  }
+
+  @Test
+  void aHistoryNeedsTheSimulator() {
+    assertThat(failureOf(Launch.of("Models#notSimulated"))).hasMessageContaining("@SimulatedTest");
   }
 
   @Test
