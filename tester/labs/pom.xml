@@ -50,6 +50,14 @@
                 <exec executable="sh" dir="${root}" outputproperty="contracts" failonerror="true">
                   <arg line="build/kit contracts" />
                 </exec>
+                <sync todir="${project.build.directory}/skeletons">
+                  <fileset dir="${root}/src/skeleton/java">
+                    <present targetdir="${solution}" present="srconly" />
+                    <present targetdir="${root}/src/solutions">
+                      <mapper type="regexp" from="^([^/]+)/.*" to="\1" />
+                    </present>
+                  </fileset>
+                </sync>
               </target>
             </configuration>
           </execution>
@@ -107,6 +115,41 @@
                   <excludes combine.self="override">${contracts},**/.*</excludes>
                   <!-- Lint only warns about a solution. -->
                   <failOnWarning>false</failOnWarning>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <!-- If a lab's solution is in src/solutions, its tests compile against its skeleton. -->
+                  <compileSourceRoots>
+                    <root>${project.build.testSourceDirectory}</root>
+                    <root>${project.build.directory}/skeletons</root>
+                  </compileSourceRoots>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <id>lint</id>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- It has its own raft and rsm packages, so it cannot be compiled with the rest. -->
+                <id>lab-6-solution</id>
+                <goals>
+                  <goal>testCompile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${root}/src/solutions/production</root>
+                  </compileSourceRoots>
+                  <outputDirectory>${project.build.directory}/lab-6-classes</outputDirectory>
                 </configuration>
               </execution>
             </executions>
