@@ -11,7 +11,8 @@
   <description>@SimulatedTest: deterministic simulation of concurrent code, for any JUnit project.</description>
 
   <!--
-    Only JUnit's API reaches a user's class path. The simulator is embedded below, and runs in a JVM of its own.
+    Only JUnit's API and the checker, for its Model, reach a user's class path. The simulator is embedded below, and runs
+    in a JVM of its own.
 
     JUnit's jars must all have one version, and Maven picks the nearest of each. So the API comes through the
     aggregate, where the project's own choice is always nearer, and Surefire adds the engine that matches it.
@@ -25,6 +26,17 @@
         <exclusion>
           <groupId>org.junit.jupiter</groupId>
           <artifactId>junit-jupiter-engine</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-checker</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
         </exclusion>
       </exclusions>
     </dependency>
@@ -87,6 +99,7 @@
         <configuration>
           <!-- The tests see what a user's project sees. -->
           <classpathDependencyExcludes>raftlab:*</classpathDependencyExcludes>
+          <additionalClasspathElements>${output}/labkit-checker/classes</additionalClasspathElements>
         </configuration>
       </plugin>
     </plugins>

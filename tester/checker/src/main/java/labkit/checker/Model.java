@@ -1,6 +1,9 @@
 package labkit.checker;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Objects;
+import org.apiguardian.api.API;
 
 /**
  * The sequential specification of a service: how it behaves when operations run one at a time. A
@@ -43,6 +46,7 @@ import java.util.Objects;
  * @param <I> an operation and its arguments; usually a sealed interface with a record per operation
  * @param <O> an operation's result
  */
+@API(status = STABLE)
 public interface Model<S, I, O> {
 
   /**

@@ -1,5 +1,7 @@
 package labkit.cluster;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +19,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.OneLine;
+import org.apiguardian.api.API;
 
 /**
  * Records the operations of a cluster's clients, draws them on the timeline, and checks that they
@@ -39,6 +42,7 @@ import labkit.events.OneLine;
  * @param <I> the model's input: an operation and its arguments
  * @param <O> the model's output: an operation's result
  */
+@API(status = STABLE)
 public final class ModelHistory<I, O> {
 
   private final Cluster cluster;
@@ -64,7 +68,7 @@ public final class ModelHistory<I, O> {
     this.model = Objects.requireNonNull(model, "model");
     events = cluster.run().events();
     history = new History<>(events::nowNanos, /* startNanos= */ 0);
-    cluster.run().verdict.addDiagnosis(this::explain);
+    cluster.run().parts().verdict().addDiagnosis(this::explain);
   }
 
   /**

@@ -1,5 +1,7 @@
 package labkit.junit;
 
+import static org.apiguardian.api.API.Status.STABLE;
+
 import java.util.Objects;
 import java.util.function.Supplier;
 import labkit.checker.History;
@@ -8,6 +10,7 @@ import labkit.checker.ModelChecker;
 import labkit.checker.ModelVerdict;
 import labkit.simulator.Simulation;
 import labkit.simulator.hooks.HappensBeforeHooks;
+import org.apiguardian.api.API;
 
 /**
  * Records the concurrent operations of a {@link SimulatedTest}, and checks that they are
@@ -29,6 +32,7 @@ import labkit.simulator.hooks.HappensBeforeHooks;
  * @param <I> the model's input: an operation and its arguments
  * @param <O> the model's output: an operation's result
  */
+@API(status = STABLE)
 public final class SimulatedHistory<I, O> {
 
   private final Model<?, I, O> model;
