@@ -65,7 +65,7 @@ public final class ServersFolder implements SharedFolder {
     checkName(name);
     ThreadOwner reader = liveCaller();
     ThreadOwner writer = partialWriters.get(name);
-    if (writer != null && reader != run && reader != writer) { // the test itself may read it
+    if (writer != null && reader != run && !reader.equals(writer)) { // the test itself may read it
       recordViolation(
           "S%d reads the file %s, which S%d has only partially written", reader, name, writer);
     }
@@ -86,7 +86,7 @@ public final class ServersFolder implements SharedFolder {
     // An empty file, such as a marker, can never be seen half written.
     ThreadOwner other =
         contents.isEmpty() ? partialWriters.get(name) : partialWriters.put(name, writer);
-    if (other != null && other != writer && !other.isGone()) {
+    if (other != null && !other.equals(writer) && !other.isGone()) {
       recordViolation(
           "S%d writes %s while S%d is also writing it" + processIdHint(name), writer, name, other);
     }

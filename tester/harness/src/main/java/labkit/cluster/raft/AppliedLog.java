@@ -31,7 +31,8 @@ final class AppliedLog {
 
     /** Describes the first apply, for a message about a conflicting one by this server. */
     String describeFirstApply(ThreadOwner owner, int server) {
-      boolean hasRestarted = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
+      boolean hasRestarted =
+          firstOwner.isGone() || (server == firstServer && !owner.equals(firstOwner));
       return (hasRestarted ? "server %d had applied %s before a restart" : "server %d applied %s")
           .formatted(firstServer, describe(command));
     }
