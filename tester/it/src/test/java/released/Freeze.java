@@ -25,8 +25,8 @@ import mutants.SolutionSources;
 import ownlab.PageStep;
 
 /**
- * {@code make freeze}: writes the archive for a new {@link Release}. The arguments are the commit
- * and the compiled Raft.
+ * {@code make freeze}: writes the archive for a new {@link Release}, and its {@link ApiJar}. The
+ * arguments are the commit and the compiled Raft.
  */
 final class Freeze {
 
@@ -51,7 +51,6 @@ final class Freeze {
     }
     Path scratch = Path.of("target", "freeze"); // make has already emptied it
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
-    Files.write(release.file("contracts.txt"), Signatures.promised());
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
     FileTree.copy(CURRENT.mainSources(), release.file("java"));
     Files.write(release.file("commands.txt"), commands());
@@ -64,6 +63,7 @@ final class Freeze {
     release.pack(archive);
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
+    Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
   }
 

@@ -1,9 +1,0 @@
-package labkit.cluster;
-
-/** Thrown when a real-time test is stopped because server threads are deadlocked. */
-public final class DeadlockError extends CheckFailedError {
-
-  DeadlockError(String message) {
-    super(message, new StackTraceElement[0]);
-  }
-}
