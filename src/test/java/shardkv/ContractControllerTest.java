@@ -305,26 +305,13 @@ class ContractControllerTest extends AbstractShardTest {
         withKeys(Net.RELIABLE, "Contract test (5C): a controller that was superseded");
     ShardCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
-    cluster.cluster().group(SECOND).crashAll();
-    StepLog log = new StepLog();
-    ShardCluster.TestController slow = loggedController(cluster, log);
-    ShardConfig before = steps.query();
-    CompletableFuture<Boolean> change =
-        cluster
-            .cluster()
-            .run()
-            .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
-    Thread.sleep(TIME_TO_STORE);
-    Await.until(
-        Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(SECOND));
-    slow.connections().disconnect();
-    cluster.cluster().group(SECOND).startAll();
+    CutOffChange change = cutOffDuringChange(steps, SECOND);
     steps.controller().initController();
     check(steps.query().isMember(SECOND), "group 2 did not join after it restarted");
     check(steps.leave(SECOND), "group 2 did not leave");
-    slow.connections().connect();
+    change.connections().connect();
     check(
-        isDoneWithin(change, PATIENCE_SECONDS),
+        isDoneWithin(change.result(), PATIENCE_SECONDS),
         "a controller kept sending to group 2 for %d s, although that group has left"
             + " permanently",
         PATIENCE_SECONDS);
@@ -349,7 +336,33 @@ class ContractControllerTest extends AbstractShardTest {
     check(ShardSteps.joinStarted(steps.controller(), SECOND), "group 2 did not rejoin");
 
     // Group 2 starts to leave again, but its frozen shards have nowhere to go.
-    cluster.cluster().group(FIRST_GROUP).crashAll();
+    CutOffChange change = cutOffDuringChange(steps, FIRST_GROUP);
+    firstLeave.sendAgain(cluster.cluster().makeConnections());
+
+    steps.controller().initController();
+    check(!steps.query().isMember(SECOND), "initController() did not finish removing group 2");
+    cluster.cluster().removeGroup(SECOND);
+    steps.checkShards();
+    change.connections().connect();
+    check(
+        isDoneWithin(change.result(), PATIENCE_SECONDS),
+        "changeConfigTo() has been blocked for %d s, although another controller has"
+            + " finished its change and group 2 has left permanently",
+        PATIENCE_SECONDS);
+    end(steps);
+  }
+
+  /** A changeConfigTo() call whose controller has been disconnected. */
+  private record CutOffChange(ClientConnections connections, CompletableFuture<Boolean> result) {}
+
+  /**
+   * Starts adding or removing group 2 while the group that receives the shards is down. Once the
+   * controller is stuck there, disconnects it and restarts that group.
+   */
+  private static CutOffChange cutOffDuringChange(ShardSteps steps, int receiver)
+      throws InterruptedException {
+    ShardCluster cluster = steps.cluster();
+    cluster.cluster().group(receiver).crashAll();
     StepLog log = new StepLog();
     ShardCluster.TestController slow = loggedController(cluster, log);
     ShardConfig before = steps.query();
@@ -360,22 +373,10 @@ class ContractControllerTest extends AbstractShardTest {
             .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
     Thread.sleep(TIME_TO_STORE);
     Await.until(
-        Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(FIRST_GROUP));
+        Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(receiver));
     slow.connections().disconnect();
-    cluster.cluster().group(FIRST_GROUP).startAll();
-    firstLeave.sendAgain(cluster.cluster().makeConnections());
-
-    steps.controller().initController();
-    check(!steps.query().isMember(SECOND), "initController() did not finish removing group 2");
-    cluster.cluster().removeGroup(SECOND);
-    steps.checkShards();
-    slow.connections().connect();
-    check(
-        isDoneWithin(change, PATIENCE_SECONDS),
-        "changeConfigTo() has been blocked for %d s, although another controller has"
-            + " finished its change and group 2 has left permanently",
-        PATIENCE_SECONDS);
-    end(steps);
+    cluster.cluster().group(receiver).startAll();
+    return new CutOffChange(slow.connections(), change);
   }
 
   private static ShardCluster.TestController loggedController(ShardCluster cluster, StepLog log) {
