@@ -93,9 +93,9 @@ final class ReproScriptWriter {
       script.add("groups " + names.groupCount());
     } else if (isReplicated) {
       script.add("servers " + serverCount(timeline));
-      if (usesServiceSnapshots()) {
-        script.add("maxraftstate " + MAX_RAFT_STATE);
-      }
+    }
+    if (isReplicated && usesServiceSnapshots()) {
+      script.add("maxraftstate " + MAX_RAFT_STATE);
     }
     script.addAll(lines.linesUntil(entries.isEmpty() ? 0 : entries.getLast().nanos()));
     if (isReplicated) {
