@@ -5,11 +5,12 @@ import static labkit.cluster.Expect.expect;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.Await;
 import labkit.cluster.raft.ForgetfulService;
 import labkit.cluster.raft.RaftCluster;
-import labkit.cluster.raft.RaftCluster.Leading;
+import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
 /** Contract tests like those in {@link ContractRaftTest}, but for snapshots (3D). */
@@ -71,41 +72,51 @@ class ContractSnapshotsTest {
   }
 
   // Contract (ApplyMsg.Snapshot): its term is the term of the last entry that the snapshot covers,
-  // not the leader's current term.
+  // and the log continues from there. Here that term differs from the sender's current term, from
+  // the term of the sender's last entry, and from every term in the receiver's log.
   @Test
   void TestContractSnapshotTerm3D() throws InterruptedException {
-    RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), INTERVAL);
+    int interval = RaftCluster.SNAPSHOT_INTERVAL;
+    RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), interval);
     cluster.begin("Contract test (3D): a snapshot's term");
-    Leading leading = cluster.awaitOneLeader();
-    int late = cluster.after(leading.server(), 1);
+    int late = cluster.checkOneLeader();
     cluster.disconnect(late);
+    cluster.startSome(late, interval + 2);
     int index = 0;
-    while (index < 2 * INTERVAL || (index + 1) % INTERVAL != 0) {
+    while ((index + 2) % interval != 0) {
       index = cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1);
     }
-    boolean isSameTerm = cluster.awaitOneLeader().term() == leading.term();
 
-    // The others elect a leader in a later term, which sends the snapshot from the earlier term.
-    int other = cluster.after(leading.server(), 2);
-    cluster.crash(leading.server(), other);
-    cluster.restart(leading.server(), other);
-    cluster.checkOneLeader();
+    // The next entry triggers a snapshot, but commits only along with an entry from a later term.
+    int leader = cluster.checkOneLeader();
+    int[] majority = {cluster.after(late, 1), cluster.after(late, 2)};
+    cluster.disconnect(leader);
+    Optional<Started> last = cluster.start(leader, "last");
+    Thread.sleep(300); // a leader may persist an entry only when it sends it
+    cluster.crash(majority);
+    cluster.restart(majority);
+    int end = cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1);
+
     cluster.connect(late);
-    cluster.awaitCommit(index, SERVERS);
+    Object covered = cluster.awaitCommit(index + 1, SERVERS);
     int term = cluster.termOfSnapshot(late);
-    expect(
-        !isSameTerm || term == 0 || term == leading.term(),
-        "server %d's Raft delivered a snapshot up to index %d with term %d,"
-            + " but that entry has term %d",
-        late,
-        index,
-        term,
-        leading.term());
-    if (!isSameTerm) {
-      cluster.run().events().markNotApplicable("the leader changed before the snapshot was taken");
+    if (last.isEmpty() || !covered.equals("last") || end > index + interval) {
+      cluster.run().events().markNotApplicable("the snapshot ends in another leader's entry");
     } else if (term == 0) {
       cluster.run().events().markNotApplicable("the follower caught up without a snapshot");
+    } else {
+      expect(
+          term == last.get().term(),
+          "server %d's Raft delivered a snapshot up to index %d with term %d,"
+              + " but that entry has term %d",
+          late,
+          index + 1,
+          term,
+          last.get().term());
     }
+    // The next snapshot is too far off to rescue a follower that rejects the entries after this
+    // one.
+    cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
     cluster.end();
   }
 
