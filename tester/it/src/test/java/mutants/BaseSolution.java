@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.FileTree;
+import labkit.Lab;
 
 /**
  * A solution that patches apply to. All but the skeleton are correct, each with its own style of
@@ -16,6 +17,9 @@ enum BaseSolution {
   MONITORS(Path.of("src", "test", "fixtures", "monitors")),
   /** Event loops: executors, futures, no locks. */
   EXECUTORS(Path.of("src", "test", "fixtures", "executors")),
+  /** Lab 6: a pure state machine, driven by one event loop. */
+  PRODUCTION(Path.of("src", "solutions", "production")),
+
   /** The starter code. */
   SKELETON(Path.of("src", "skeleton", "java"));
 
@@ -29,11 +33,16 @@ enum BaseSolution {
     return root;
   }
 
+  /** Whether this solution has code for a lab. Lab 6 has a solution of its own. */
+  boolean solves(Lab lab) {
+    return this == SKELETON || (this == PRODUCTION) == lab.isSolvedSeparately();
+  }
+
   /** The files that a student would have written, relative to the root. */
   List<Path> files() throws IOException {
     return switch (this) {
       case REFERENCE -> SolutionSources.studentFiles();
-      case MONITORS, EXECUTORS, SKELETON ->
+      case MONITORS, EXECUTORS, PRODUCTION, SKELETON ->
           FileTree.files(root).stream().map(root::relativize).toList();
     };
   }

@@ -14,8 +14,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import labkit.cluster.clients.Await;
+import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
@@ -265,6 +268,23 @@ public final class Cluster {
     return operationRecorder;
   }
 
+  /**
+   * Waits for a condition, and fails the test if it does not hold by the deadline. If faults that
+   * the simulator adds (FAULTS=) use up the time, the wait starts over without them.
+   *
+   * @param failure what went wrong, such as "no leader was elected"; the limit is appended to it
+   */
+  public void await(Duration limit, BooleanSupplier condition, String failure)
+      throws InterruptedException {
+    Expect.expect(
+        Await.byDeadline(this, limit, condition), "%s within %d ms", failure, limit.toMillis());
+  }
+
+  /** Waits for a condition that need not come true, and returns whether it did. */
+  public boolean tryAwait(Duration limit, BooleanSupplier condition) throws InterruptedException {
+    return Await.until(limit, condition);
+  }
+
   /** Starts a part of the test, and prints its title. */
   public void begin(String title) {
     TestOutput.print(
@@ -318,6 +338,16 @@ public final class Cluster {
   /** Whether the simulator adds faults to the test's own, as chosen by FAULTS= or by the seed. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areRequested();
+  }
+
+  /**
+   * Stops the pauses, slow writes and one-way partitions that FAULTS= adds, for a scenario that
+   * needs a stable leader. Any that are in progress end within a second.
+   *
+   * @return an action that resumes them
+   */
+  public Runnable suspendExtraFaults() {
+    return CalmPeriod.begin()::close;
   }
 
   /** Whether added faults or an unfair schedule may stall a server and make it fall behind. */

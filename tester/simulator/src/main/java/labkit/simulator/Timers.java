@@ -7,6 +7,7 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -80,9 +81,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
   public ScheduledFuture<?> schedule(Runnable command, long delay, TimeUnit unit) {
     SimulatedThread sleeper = scheduler.runningOrNull();
     long nanos = unit.toNanos(delay); // by the clock of the sleeper's machine, which may be skewed
-    return sleeper == null || sleeper.host == null
-        ? runAfter(nanos, command)
-        : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.clockHost());
+    if (sleeper == null || sleeper.host == null) {
+      return runAfter(nanos, command);
+    }
+    return sleeper.clockHost() == null
+        ? runAfter(sleeper.host.networkDelayToVirtualNanos(nanos), command)
+        : runAfter(sleeper.host.toVirtualNanos(nanos), command, sleeper.host);
   }
 
   ScheduledFuture<?> runAfter(long nanos, Runnable command) {
@@ -98,11 +102,12 @@ final class Timers extends ScheduledThreadPoolExecutor {
     return timer;
   }
 
-  /** Makes the timers of a host (a simulated machine) fire earlier when its clock jumps ahead. */
-  void expedite(SimulatedHost host, long nanos) {
+  /** Changes the time left on the timers of a host (a simulated machine) whose clock changed. */
+  void reschedule(SimulatedHost host, LongUnaryOperator newRemaining) {
     List<Timer> affected = pending.stream().filter(timer -> host.equals(timer.host)).toList();
     pending.removeAll(affected);
-    affected.forEach(timer -> timer.atNanos -= nanos);
+    affected.forEach(
+        timer -> timer.atNanos = nowNanos + newRemaining.applyAsLong(timer.atNanos - nowNanos));
     pending.addAll(affected);
   }
 
