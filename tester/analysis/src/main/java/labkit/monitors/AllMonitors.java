@@ -37,7 +37,7 @@ final class AllMonitors {
   static List<Monitor> create(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers requestIds = new RequestNumbers(); // the clerks' deduplication IDs
-    List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules()));
+    List<Monitor> all = new ArrayList<>(List.of(operations, new OwnRules(), new ModelResults()));
     all.addAll(assuming(RAFT, VoteRules.createMonitors()));
     all.addAll(assuming(RAFT, LogRules.createMonitors()));
     all.addAll(assuming(RAFT, PersistenceRules.createMonitors()));

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.Timeline;
@@ -72,6 +73,9 @@ final class GuiltyOperation {
 
   /** The operation that got a reply or returned at the moment of a violation that is about one. */
   private Optional<Integer> namedBy(Violation violation) {
+    if (violation.kind() == ViolationKind.IMPOSSIBLE_RESULT) {
+      return timeline.nonLinearizableCalls().reversed().stream().findFirst().map(calls::indexOf);
+    }
     if (!MENTIONS_OPERATION.matcher(violation.text()).find()) {
       return Optional.empty();
     }

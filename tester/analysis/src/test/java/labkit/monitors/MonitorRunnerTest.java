@@ -2,6 +2,7 @@ package labkit.monitors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
 import labkit.events.Event;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -21,6 +22,18 @@ class MonitorRunnerTest {
     SyntheticRunParser run = new SyntheticRunParser();
     run.step("group 2 begins; S200 asks S201 t1 0: granted; S202 asks S201 t1 0: granted");
     assertThat(firstViolationIn(run.run()).servers()).containsExactly(201);
+  }
+
+  @Test
+  void reportsAResultThatAModelRejects() {
+    SyntheticRun script = new SyntheticRun().start(1);
+    script
+        .add(new Event.Called(0, 7, "", "Add"))
+        .add(new Event.Returned(7, Event.Answer.DONE, "2"))
+        .add(new Event.NotLinearizable("impossible result", List.of("Add returned 2"), List.of(7)));
+    Violation violation = firstViolationIn(script);
+    assertThat(violation.kind()).isEqualTo(ViolationKind.IMPOSSIBLE_RESULT);
+    assertThat(violation.evidence()).contains("Add returned 2");
   }
 
   @Test

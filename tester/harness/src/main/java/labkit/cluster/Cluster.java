@@ -21,7 +21,6 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import labkit.cluster.clients.Await;
-import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.environment.NetworkRecorder;
@@ -404,13 +403,13 @@ public final class Cluster {
   }
 
   /**
-   * Stops the pauses, slow writes and one-way partitions that FAULTS= adds, for a scenario that
-   * needs a stable leader. Any that are in progress end within a second.
+   * Stops the pauses, slow writes, one-way partitions and duplicate requests that FAULTS= adds, for
+   * a scenario that needs a stable leader. Any that are in progress end within a second.
    *
    * @return an action that resumes them
    */
   public Runnable suspendExtraFaults() {
-    return CalmPeriod.begin()::close;
+    return ExtraFaults.suspend(network);
   }
 
   /**

@@ -9,8 +9,10 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.EventLog;
 import labkit.events.OperationText;
 import labkit.events.RecordedEvent;
 import labkit.timeline.Timeline.ClientCall;
@@ -30,6 +32,7 @@ final class Diagnosis {
   private final List<ClientCall> calls;
   private final List<Restore> restores;
   private final ScriptedNames names;
+  private final boolean areReadsLogged;
 
   /** The number of the first event at which the replayed log no longer covers what was applied. */
   private final long knownUntil;
@@ -49,7 +52,9 @@ final class Diagnosis {
       List<LoggedRequest> log,
       long knownUntil,
       List<Restore> restores,
-      ScriptedNames names) {
+      ScriptedNames names,
+      EventLog events) {
+    areReadsLogged = events.assumes(Assumption.LOGGED_READS);
     this.calls = calls;
     this.knownUntil = knownUntil;
     this.restores = restores;
@@ -281,7 +286,8 @@ final class Diagnosis {
                 .isPresent())
         .map(write -> {
           Text text = new Text(attempt);
-          text.add("%s, without putting the request in the log.", describeReply(attempt, result));
+          String blame = areReadsLogged ? ", without putting the request in the log" : "";
+          text.add("%s%s.", describeReply(attempt, result), blame);
           explainMissedWrite(text, write);
           return text.toFinding();
         });

@@ -149,7 +149,8 @@ public record ServiceHistory(
       List<Finding> findings =
           knownThrough == 0 && knownUntil != Long.MAX_VALUE
               ? List.of()
-              : new Diagnosis(calls, log, knownUntil, restores, names).findings(attempts);
+              : new Diagnosis(calls, log, knownUntil, restores, names, timeline.recording().log())
+                  .findings(attempts);
       return new ServiceHistory(log, knownThrough, attempts, restores, findings, names);
     }
   }
