@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class DefaultPlanTest {
 
   private static final double FAILURE_MULTIPLIER = 0.9;
-  private static final List<String> LABS = List.of("1", "2", "3", "4", "5");
+  private static final List<String> LABS = List.of("1", "2", "3", "4", "5", "6");
 
   @Test
   void hasEnoughSeedsForEveryMeasuredMutant() throws IOException {

@@ -66,8 +66,7 @@ public final class MonitorRunner implements EventListener {
 
   @Override
   public void waive(Assumption assumption) {
-    facts.waive(assumption);
-    monitors.removeIf(monitor -> monitor.reliesOn(assumption));
+    updater.waive(assumption);
   }
 
   @Override

@@ -28,12 +28,12 @@ class LabTextsTest {
   void theRulesNameThePackagesOfAllLabs() throws IOException {
     String rules = Files.readString(Path.of("docs", "submission-rules.md"));
     List<Lab> courseLabs =
-        Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[1-5]")).toList();
+        Lab.all(ProjectLayout.CURRENT).stream().filter(lab -> lab.part().matches("[1-6]")).toList();
     assertThat(LabTexts.replacePackageTable(rules, courseLabs)).isEqualTo(rules);
 
     List<Lab> all = new ArrayList<>(courseLabs);
     all.add(CUSTOM_LAB);
     assertThat(LabTexts.replacePackageTable(rules, all))
-        .isEqualTo(rules.replace("`shardkv` |\n", "`shardkv` |\n| backup | `backup` |\n"));
+        .isEqualTo(rules.replace("`production` |\n", "`production` |\n| backup | `backup` |\n"));
   }
 }

@@ -270,10 +270,11 @@ public final class Cluster {
   }
 
   /**
-   * Crashes a server in group 0 right after it has sent the given number of further replies. This
-   * exposes a server that acknowledges something too early, which a crash at a random moment rarely
-   * does. In a simulation, the last reply still arrives and the server does nothing after sending
-   * it. In real time, the server may run slightly longer and the reply may be lost.
+   * Crashes a server in group 0 right after it has sent the given number of further replies, to
+   * clients or peers. This exposes a server that acknowledges something too early, which a crash at
+   * a random moment rarely does. In a simulation, the last reply still arrives and the server does
+   * nothing after sending it. In real time, the server may run slightly longer and the reply may be
+   * lost.
    *
    * <p>If the server has not sent that many replies within 2 s, it is crashed anyway.
    */
@@ -298,8 +299,8 @@ public final class Cluster {
   }
 
   /**
-   * Starts clients, numbered from 0. Numbers are never reused, even across calls to this method. A
-   * client also stops when {@link ClientHistory#call} gets no reply.
+   * Starts clients, numbered from 0. A later call continues the numbering. A client also stops when
+   * {@link ClientHistory#call} gets no reply.
    *
    * @return a future that completes when these clients have stopped
    */

@@ -42,6 +42,7 @@ class AllMonitorsTest {
         .extracting(RuleId::name)
         .containsExactlyInAnyOrder(
             "OwnRules", // see GuardedMonitorsTest
+            "ModelResults", // see MonitorRunnerTest
             "AppliedOperations"); // reports nothing itself
   }
 

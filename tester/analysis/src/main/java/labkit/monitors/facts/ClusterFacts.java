@@ -47,11 +47,7 @@ public final class ClusterFacts {
   boolean mayHaveDuplicates;
   private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
 
-  private final List<Assumption> waived = new ArrayList<>();
-
-  public void waive(Assumption assumption) {
-    waived.add(assumption);
-  }
+  final List<Assumption> waived = new ArrayList<>();
 
   public boolean assumes(Assumption assumption) {
     return !waived.contains(assumption);

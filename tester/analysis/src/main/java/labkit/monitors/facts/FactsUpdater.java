@@ -2,6 +2,7 @@ package labkit.monitors.facts;
 
 import java.util.HashMap;
 import java.util.Map;
+import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
@@ -28,6 +29,12 @@ public final class FactsUpdater {
     this.facts = facts;
     this.monitors = monitors;
     messageFacts = new FactsFromMessages(facts);
+  }
+
+  /** Drops the monitors that rely on an assumption, and stops inferring facts from it. */
+  public void waive(Assumption assumption) {
+    facts.waived.add(assumption);
+    monitors.removeIf(monitor -> monitor.reliesOn(assumption));
   }
 
   public void update(RecordedEvent recorded) {

@@ -40,7 +40,7 @@ public abstract class Monitor {
     return this;
   }
 
-  public final boolean reliesOn(Assumption assumption) {
+  final boolean reliesOn(Assumption assumption) {
     return assumptions.contains(assumption);
   }
 

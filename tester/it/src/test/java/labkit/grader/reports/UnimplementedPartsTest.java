@@ -25,7 +25,8 @@ class UnimplementedPartsTest {
   @Test
   void findsEveryPartInTheSkeleton() throws IOException {
     assertThat(new UnimplementedParts(SKELETON).unchangedIn(SKELETON))
-        .containsExactly("2A", "2B", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B");
+        .containsExactly(
+            "2A", "2B", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B", "6A", "6B", "6C");
   }
 
   @Test
@@ -57,7 +58,7 @@ class UnimplementedPartsTest {
   void reportsAMissingPackageAsNotSubmitted() throws IOException {
     assertThat(new UnimplementedParts(SKELETON).notSubmitted(SKELETON)).isEmpty();
     assertThat(new UnimplementedParts(SKELETON).notSubmitted(sources.resolve("none"))).isEmpty();
-    for (String name : new String[] {"kvsrv", "raft", "shardkv"}) {
+    for (String name : new String[] {"kvsrv", "raft", "shardkv", "production"}) {
       Files.createDirectory(sources.resolve(name));
     }
     assertThat(new UnimplementedParts(SKELETON).notSubmitted(sources))
