@@ -1,6 +1,7 @@
 package labkit.cluster;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.List;
 import java.util.Map;
@@ -15,6 +16,7 @@ import labkit.cluster.environment.FilesOnDisk;
 import labkit.events.Event;
 import labkit.simulator.Simulation;
 import mr.SharedFolder;
+import org.apiguardian.api.API;
 
 /**
  * A folder that a test's servers share, which starts out empty. It is in memory in a simulation,
@@ -26,6 +28,7 @@ import mr.SharedFolder;
  *
  * <p>Threading: any server or test thread.
  */
+@API(status = MAINTAINED)
 public final class ServersFolder implements SharedFolder {
 
   private static final int PIECES = 3;
@@ -62,7 +65,7 @@ public final class ServersFolder implements SharedFolder {
     checkName(name);
     ThreadOwner reader = liveCaller();
     ThreadOwner writer = partialWriters.get(name);
-    if (writer != null && reader != run && reader != writer) { // the test itself may read it
+    if (writer != null && reader != run && !reader.equals(writer)) { // the test itself may read it
       recordViolation(
           "S%d reads the file %s, which S%d has only partially written", reader, name, writer);
     }
@@ -83,7 +86,7 @@ public final class ServersFolder implements SharedFolder {
     // An empty file, such as a marker, can never be seen half written.
     ThreadOwner other =
         contents.isEmpty() ? partialWriters.get(name) : partialWriters.put(name, writer);
-    if (other != null && other != writer && !other.isGone()) {
+    if (other != null && !other.equals(writer) && !other.isGone()) {
       recordViolation(
           "S%d writes %s while S%d is also writing it" + processIdHint(name), writer, name, other);
     }

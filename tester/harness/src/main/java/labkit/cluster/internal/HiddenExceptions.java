@@ -1,0 +1,138 @@
+package labkit.cluster.internal;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
+import labkit.RemoteThrowable;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.ThreadOwner;
+import labkit.cluster.environment.OwnedThread;
+import labkit.events.CodePosition;
+import labkit.events.Event;
+import labkit.simulator.NotSimulatedException;
+import labkit.simulator.Simulation;
+import labrpc.NetworkClosedException;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Collects exceptions that the code under test may have swallowed. They help to explain a failure,
+ * but never cause one. Thread-safe.
+ *
+ * <p>A future holds its task's exception until someone asks for it. A future or catch block can
+ * also hide a call that had no effect: an invalid RPC, an RPC from an interrupted thread, or an
+ * operation that the simulator does not support.
+ */
+public final class HiddenExceptions {
+
+  private static final int MAX_NOTES = 3;
+
+  /** Whether a task is periodic, which determines the effect of its exception. */
+  public enum Task {
+    ONCE("captured by its future, and is never printed unless your code asks for the result"),
+    REPEATED("captured by its future, which stopped the periodic task");
+
+    private final String fate;
+
+    Task(String fate) {
+      this.fate = fate;
+    }
+  }
+
+  private record GroupingKey(Class<?> exceptionClass, String throwSite) {}
+
+  private record Note(String firstText, int count) {
+
+    String line() {
+      return "note: "
+          + firstText
+          + switch (count) {
+            case 1 -> "";
+            case 2 -> " (and one more time)";
+            default -> " (and %d more times)".formatted(count - 1);
+          };
+    }
+  }
+
+  // Guarded by this.
+  private final Map<GroupingKey, Note> taskFailures = new LinkedHashMap<>();
+  private final Set<String> invalidRpcs = new LinkedHashSet<>();
+
+  /** Unsent RPCs of interrupted threads. These are often harmless, as at shutdown. */
+  private final Set<String> interruptedRpcs = new LinkedHashSet<>();
+
+  public void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
+    Throwable cause = unwrapped(RemoteThrowable.safeToPrint(thrown));
+    String location = CodePosition.throwSite(cause);
+    if (!owner.isGone() && !isExpected(cause) && !location.isEmpty()) {
+      String thread = new OwnedThread(Thread.currentThread(), owner).fullName();
+      String what = cause.toString().lines().findFirst().orElse("");
+      String text = "%s at %s in %s was %s".formatted(what, location, thread, task.fate);
+      add(new GroupingKey(cause.getClass(), location), text);
+      if (task == Task.REPEATED && owner instanceof ServerInstance instance) {
+        String exception = cause.getClass().getSimpleName() + " at " + location;
+        instance.testRun().events().add(new Event.PeriodicTaskFailed(instance.server(), exception));
+      }
+    }
+  }
+
+  private synchronized void add(GroupingKey key, String text) {
+    taskFailures.merge(key, new Note(text, 1), (old, _) -> new Note(old.firstText, old.count + 1));
+  }
+
+  synchronized void onRpcNotSent(String method, Exception why) {
+    Set<String> unsent = why instanceof InterruptedException ? interruptedRpcs : invalidRpcs;
+    if (unsent.size() < MAX_NOTES) {
+      String location = CodePosition.throwSite(why);
+      unsent.add(
+          "the RPC %s%s was not executed: %s"
+              .formatted(method, location.isEmpty() ? "" : " at " + location, why.getMessage()));
+    }
+  }
+
+  /**
+   * Returns a few notes about failed tasks, and about calls that the failure does not mention. If
+   * the test passed ({@code failure} is null), notes only invalid and unsupported calls.
+   */
+  synchronized List<String> notes(@Nullable Throwable failure) {
+    List<String> notes = new ArrayList<>();
+    List<String> calls = new ArrayList<>(invalidRpcs);
+    if (failure != null) {
+      taskFailures.values().stream().limit(MAX_NOTES).map(Note::line).forEach(notes::add);
+      calls.addAll(interruptedRpcs);
+    }
+    if (Simulation.isRunning()) {
+      calls.addAll(Simulation.unsupportedCalls());
+    }
+    // Skip a call if its reason (the text after the last colon) has already been reported.
+    String reported = failure + " " + notes;
+    calls.stream()
+        .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
+        .limit(MAX_NOTES)
+        .forEach(call -> notes.add("note: " + call));
+    return notes;
+  }
+
+  private static Throwable unwrapped(Throwable thrown) {
+    Throwable cause = thrown;
+    while ((cause instanceof CompletionException || cause instanceof ExecutionException)
+        && cause.getCause() != null) {
+      cause = cause.getCause();
+    }
+    return cause;
+  }
+
+  /** Whether the exception is normal at shutdown, or is already reported in another way. */
+  private static boolean isExpected(@Nullable Throwable thrown) {
+    return thrown instanceof InterruptedException
+        || thrown instanceof CancellationException
+        || thrown instanceof NetworkClosedException
+        || thrown instanceof CheckFailedError
+        || thrown instanceof NotSimulatedException;
+  }
+}

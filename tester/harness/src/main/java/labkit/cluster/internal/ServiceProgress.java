@@ -1,0 +1,78 @@
+package labkit.cluster.internal;
+
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
+import labkit.events.Event;
+import labkit.simulator.Simulation;
+import org.jspecify.annotations.Nullable;
+import raft.RaftPeer;
+
+/** Tracks the last ApplyMsg that a service received, which its snapshots cover. Thread-safe. */
+public final class ServiceProgress {
+
+  private static final Map<String, Boolean> IS_RAFT_BY_CLASS_NAME = new ConcurrentHashMap<>();
+
+  private record Received(Thread thread, int index) {}
+
+  private volatile @Nullable Received last;
+
+  void onReceived(int index) {
+    last = new Received(Thread.currentThread(), index);
+  }
+
+  /** The last message's index, or 0 before the first one. */
+  public int lastIndex() {
+    Received received = last;
+    return received == null ? 0 : received.index;
+  }
+
+  /** The thread that received the last message, if that thread has exited. */
+  Optional<Thread> exitedReceiver() {
+    return Optional.ofNullable(last).map(Received::thread).filter(thread -> !thread.isAlive());
+  }
+
+  /**
+   * If the thread that received the last message is in Raft's snapshot(), the snapshot reflects
+   * exactly that message, so this returns its index. Returns {@link Event.Saved#NO_SNAPSHOT_INDEX}
+   * otherwise, or if that thread cannot be inspected.
+   */
+  int snapshotIndexInProgress() {
+    Received received = last;
+    return received != null && canInspect(received.thread) && isInSnapshot(received.thread)
+        ? received.index
+        : Event.Saved.NO_SNAPSHOT_INDEX;
+  }
+
+  /** In a simulation, taking another thread's stack trace would wake that thread. */
+  private static boolean canInspect(Thread thread) {
+    return thread == Thread.currentThread() || !Simulation.isRunning();
+  }
+
+  private static boolean isInSnapshot(Thread thread) {
+    // Another thread's stack trace offers only names, not Class or Method objects.
+    return Arrays.stream(thread.getStackTrace())
+        .anyMatch(
+            frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));
+  }
+
+  // Avoids computeIfAbsent, which may take a lock even if the class is already cached.
+  private static boolean isRaft(String className) {
+    Boolean known = IS_RAFT_BY_CLASS_NAME.get(className);
+    if (known == null) {
+      known = isSubclassOfRaftPeer(className);
+      IS_RAFT_BY_CLASS_NAME.put(className, known);
+    }
+    return known;
+  }
+
+  private static boolean isSubclassOfRaftPeer(String className) {
+    try {
+      ClassLoader loader = ServiceProgress.class.getClassLoader();
+      return RaftPeer.class.isAssignableFrom(Class.forName(className, false, loader));
+    } catch (ClassNotFoundException | LinkageError _) { // defined by another class loader
+      return false;
+    }
+  }
+}

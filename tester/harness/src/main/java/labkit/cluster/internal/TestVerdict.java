@@ -1,0 +1,176 @@
+package labkit.cluster.internal;
+
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import labkit.RemoteThrowable;
+import labkit.cluster.CheckFailedError;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.Harm;
+import org.apache.commons.lang3.StringUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A test's verdict: a pass or the first failure. Later failures are dropped as consequences.
+ *
+ * <p>Threading: any thread may decide it, and one thread waits for it.
+ */
+public final class TestVerdict {
+
+  private final EventLog events;
+  private final TestDriver driver;
+  private final CompletableFuture<@Nullable Void> outcome = new CompletableFuture<>();
+  private final AtomicBoolean decided = new AtomicBoolean();
+  private final Queue<UnaryOperator<String>> diagnoses = new ConcurrentLinkedQueue<>();
+  private final Queue<UnaryOperator<String>> explanations = new ConcurrentLinkedQueue<>();
+  private volatile @Nullable Throwable firstFailure;
+  private volatile String messagePrefix = "";
+
+  public TestVerdict(EventLog events, TestDriver driver) {
+    this.events = events;
+    this.driver = driver;
+  }
+
+  public boolean isDecided() {
+    return decided.get();
+  }
+
+  /**
+   * Adds one of the kit's own analyses, which must see a check's original message. Only the first
+   * one that changes the message counts.
+   */
+  public void addDiagnosis(UnaryOperator<String> diagnosis) {
+    diagnoses.add(diagnosis);
+  }
+
+  /** Adds a test's rewriter. All of them apply, in order, after the diagnosis. */
+  public void addExplanation(UnaryOperator<String> explanation) {
+    explanations.add(explanation);
+  }
+
+  public void prefixWith(String prefix) {
+    messagePrefix = prefix;
+  }
+
+  public void pass() {
+    if (decided.compareAndSet(false, true)) {
+      events.turnOff();
+      outcome.complete(null);
+    }
+  }
+
+  public void fail(Throwable failure) {
+    decideAsFailed(failure).ifPresent(outcome::completeExceptionally);
+  }
+
+  /** Waits for the verdict, and returns the failure, or null for a pass. */
+  @Nullable Throwable await(Duration limit, Supplier<Throwable> timeoutFailure) {
+    try {
+      outcome.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      return null;
+    } catch (ExecutionException e) {
+      Optional<String> deadlock = driver.blameDeadlockIfAny();
+      return e.getCause() instanceof CheckFailedError check && deadlock.isPresent()
+          ? check.withMessage(check.getMessage() + "; " + deadlock.get())
+          : e.getCause();
+    } catch (InterruptedException e) {
+      CheckFailedError failure = CheckFailedError.interrupted(e);
+      return decideAsFailed(failure).orElse(failure);
+    } catch (TimeoutException _) {
+      // If the test has failed already, it is an explanation that hangs.
+      Throwable failure = Objects.requireNonNullElseGet(firstFailure, timeoutFailure);
+      Throwable explained = decideAsFailed(failure).orElse(failure);
+      events.turnOff(); // another thread may have decided, but not yet stopped recording
+      return explained;
+    }
+  }
+
+  /**
+   * Makes a failure the verdict. Recording stops here, before other threads can see the verdict and
+   * stop the servers.
+   *
+   * @return the failure with its explanation, or empty if the verdict was already decided
+   */
+  private Optional<Throwable> decideAsFailed(Throwable failure) {
+    if (!decided.compareAndSet(false, true)) {
+      return Optional.empty();
+    }
+    Throwable printable = RemoteThrowable.safeToPrint(failure);
+    firstFailure = printable;
+    Throwable explained = withExplanation(printable);
+    recordFinalEvents(explained);
+    return Optional.of(explained);
+  }
+
+  /** Rewrites and prefixes an AssertionError's message. Other exceptions are unchanged. */
+  private Throwable withExplanation(Throwable failure) {
+    if (!(failure instanceof AssertionError)) {
+      return failure;
+    }
+    String message = String.valueOf(failure.getMessage());
+    String explainedMessage = messagePrefix + explain(message);
+    if (explainedMessage.equals(message)) {
+      return failure;
+    }
+    if (failure instanceof CheckFailedError check) {
+      return check.withMessage(explainedMessage);
+    }
+    AssertionError explained = new AssertionError(explainedMessage, failure.getCause());
+    explained.setStackTrace(failure.getStackTrace());
+    return explained;
+  }
+
+  private String explain(String original) {
+    String message = original;
+    for (UnaryOperator<String> diagnosis : diagnoses) {
+      if (message.equals(original)) {
+        message = rewriteSafely(diagnosis, message);
+      }
+    }
+    for (UnaryOperator<String> explanation : explanations) {
+      message = rewriteSafely(explanation, message);
+    }
+    return message;
+  }
+
+  /** A broken rewriter must not lose the message, or keep the test from ending. */
+  private static String rewriteSafely(UnaryOperator<String> rewriter, String message) {
+    String problem;
+    try {
+      String rewritten = rewriter.apply(message);
+      if (!StringUtils.isBlank(rewritten)) {
+        return rewritten;
+      }
+      problem = "returned no message";
+    } catch (Throwable e) {
+      problem = "threw " + RemoteThrowable.safeToPrint(e);
+    }
+    return message + "\nthe function that explains this failure " + problem;
+  }
+
+  /** Tells the event log what kind of failure this is, and records it as the last event. */
+  private void recordFinalEvents(Throwable failure) {
+    if (failure instanceof CheckFailedError check && check.isSafetyViolation()) {
+      events.setFailureHarm(Harm.DATA);
+    }
+    if (failure instanceof DeadlockError) {
+      events.markBlockedThreadsKnown();
+    }
+    driver.warnings().forEach(events::add);
+    String why =
+        failure instanceof AssertionError
+            ? String.valueOf(failure.getMessage())
+            : failure.toString();
+    events.end(new Event.Failed(why.lines().findFirst().orElse("")));
+  }
+}

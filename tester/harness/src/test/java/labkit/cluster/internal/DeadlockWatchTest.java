@@ -1,0 +1,112 @@
+package labkit.cluster.internal;
+
+import static labkit.cluster.Clusters.start;
+import static labkit.cluster.Clusters.startOne;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fixtures.StandingStill;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import labkit.cluster.Cluster;
+import labkit.cluster.Outcome;
+import labkit.cluster.TestRun;
+import labkit.cluster.environment.RealTimeDeadlock;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** In real time, deadlocked threads are named and end the test. */
+class DeadlockWatchTest {
+
+  private static final Duration SETTLE_TIME = Duration.ofMillis(300);
+
+  @Test
+  void detectsALockCycleOfVirtualThreads() {
+    RealTimeDeadlock found =
+        find(() -> StandingStill.deadlockOnLocks(Thread.ofVirtual())).orElseThrow();
+    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CYCLE);
+    assertThat(found.summary()).startsWith("deadlock: ").contains(" at StandingStill.java:");
+    assertThat(found.details())
+        .hasSize(2)
+        .anyMatch(line ->
+            line.startsWith("one of server-0-0 at StandingStill.java:")
+                && line.matches(".*lock.*other of server-0-0.*"));
+  }
+
+  @Test
+  void detectsAMonitorCycleOfPlatformThreads() {
+    RealTimeDeadlock found =
+        find(() -> StandingStill.deadlockOnMonitors(Thread.ofPlatform().daemon())).orElseThrow();
+    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CYCLE);
+    assertThat(found.details()).allMatch(line -> line.contains("monitor"));
+  }
+
+  @Tag("long")
+  @Test
+  void admitsThatVirtualThreadMonitorHoldersAreUnknown() {
+    RealTimeDeadlock found =
+        find(() -> StandingStill.deadlockOnMonitors(Thread.ofVirtual())).orElseThrow();
+    assertThat(found.summary()).contains("monitor");
+    assertThat(found.details())
+        .singleElement()
+        .asString()
+        .contains("JVM")
+        .contains("one of server-0-0 at StandingStill.java:")
+        .contains("other of server-0-0 at StandingStill.java:");
+  }
+
+  @Test
+  void namesAHolderThatWaitsWithoutATimeout() {
+    RealTimeDeadlock found = find(StandingStill::blockBehindWaitingHolder).orElseThrow();
+    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CHAIN);
+    assertThat(found.summary())
+        .startsWith("holder of server-0-0 at StandingStill.java:")
+        .containsSubsequence("signal", " 1 ", ": waiter of server-0-0");
+  }
+
+  @Test
+  void ignoresThreadsThatCanStillProceed() {
+    assertThat(find(StandingStill::blockBehindSleepingHolder)).isEmpty();
+    assertThat(find(StandingStill::waitWithoutLocks)).isEmpty();
+  }
+
+  @Tag("long")
+  @Test
+  void aDeadlockEndsTheTestLongBeforeItsLimit() {
+    long start = System.nanoTime();
+    Outcome outcome =
+        Outcome.of(() -> {
+          Cluster cluster = startOne(() -> StandingStill.deadlockOnLocks(Thread.ofVirtual()));
+          while (true) { // a deadlocked server can still produce events
+            cluster.operations().call("Get").done("");
+            Thread.sleep(100);
+          }
+        });
+    assertThat(outcome.message()).startsWith("deadlock: ");
+    assertThat(outcome.failure()).containsInstanceOf(DeadlockError.class);
+    assertThat(outcome.output())
+        .contains("warning: deadlock: ")
+        .contains("one of server-0-0 at StandingStill.java:")
+        .containsPattern("lock.*other of server-0-0");
+    assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(Duration.ofSeconds(60));
+  }
+
+  @Tag("long")
+  @Test
+  void aTestThatOnlyWaitsIsNotEnded() {
+    Outcome.passes(() -> {
+      startOne(StandingStill::waitWithoutLocks);
+      Thread.sleep(Duration.ofSeconds(14));
+    });
+  }
+
+  private static Optional<RealTimeDeadlock> find(Runnable server) {
+    AtomicReference<Optional<RealTimeDeadlock>> found = new AtomicReference<>(Optional.empty());
+    Outcome.of(() -> {
+      startOne(server);
+      Thread.sleep(SETTLE_TIME);
+      found.set(DeadlockWatch.find(TestRun.current()).stream().findFirst());
+    });
+    return found.get();
+  }
+}
