@@ -121,12 +121,12 @@ public final class Operator {
   /** Makes a server's state machine take 100 ms for each Put. */
   public void slowDown(int server) {
     cluster.run().step("S%d's state machine becomes slow".formatted(server));
-    ends.get(server).call("Store.slowDown", new Nothing(), Nothing.class).orElseThrow();
+    Nothing _ = ends.get(server).call("Store.slowDown", new Nothing(), Nothing.class).orElseThrow();
   }
 
   /** Calls kill() but leaves the server on the network, so that its pending calls can return. */
   public void kill(int server) {
     cluster.run().step("kill() is called on S" + server);
-    ends.get(server).call("Store.kill", new Nothing(), Nothing.class).orElseThrow();
+    Nothing _ = ends.get(server).call("Store.kill", new Nothing(), Nothing.class).orElseThrow();
   }
 }
