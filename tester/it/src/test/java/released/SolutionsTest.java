@@ -118,6 +118,13 @@ class SolutionsTest {
     assertThat(output.status()).isZero();
   }
 
+  @Test
+  @Tag("long")
+  @Tag("soak")
+  void targetAllSkipsLab6WithAnotherRaft() throws Exception {
+    assertPasses("make RAFT=src/test/fixtures/monitors SEEDS=1-1 all");
+  }
+
   // Lab 2 was added later, so an older solution may have its own package named kvsrv.
   @Test
   @Tag("long")

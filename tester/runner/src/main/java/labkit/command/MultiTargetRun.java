@@ -74,8 +74,14 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     return Integer.compareUnsigned(first, second) > 0 ? first : second;
   }
 
-  /** False only if the solution lacks the lab's package, and early kits did not have that lab. */
+  /** Skips labs that early kits did not have, if the chosen solution or Raft cannot run them. */
   private boolean shouldRun(Lab lab) {
+    boolean extendsRaft = lab.isSolvedSeparately() && lab.packages().contains("raft");
+    if (extendsRaft && variables.get("RAFT").filter(raft -> !raft.isBlank()).isPresent()) {
+      System.err.printf(
+          "note: skipping %s because it needs its own Raft, and RAFT is set%n", lab.name());
+      return false;
+    }
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(lab.defaultSolution());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
     if (isMissing && Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage())) {
