@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * Compares {@link ModelChecker} with Porcupine on Porcupine's test data: {@code ModelBenchmark
  * <checkout> <compiled timing_test.go>}. The two take turns, and any difference in their verdicts
- * is an error. CPU time is that of the whole process, so it includes garbage collection.
+ * is an error. CPU time covers the whole process, so it includes garbage collection.
  */
 final class ModelBenchmark {
 

@@ -9,7 +9,7 @@ final class SearchBudget {
   private static final long MAX_BYTES = 192L << 20;
   private static final long MAX_WORK = 120_000_000;
 
-  /** The work of calling the model on a small state, relative to that of a comparison. */
+  /** The work of calling the model on a small state, measured in comparisons. */
   private static final int STEP_WORK = 20;
 
   /** A search node, the headers of its arrays, and its entry in a hash table. */

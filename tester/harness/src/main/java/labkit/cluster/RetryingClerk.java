@@ -54,8 +54,8 @@ public final class RetryingClerk {
   }
 
   /**
-   * Sends a request until it gets an answer. The first three parameters are those of {@link
-   * ClientEnd#call}, and as there, an attempt lasts for as long as the handler blocks.
+   * Sends a request until it gets an answer. The first three parameters are the same as in {@link
+   * ClientEnd#call}, and likewise an attempt lasts for as long as the handler blocks.
    *
    * @param isAnswer false for a reply such as "wrong leader", which sends the clerk elsewhere
    * @return empty only if the thread is interrupted, which happens when the test ends
