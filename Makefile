@@ -43,8 +43,8 @@ include build/bench.mk
 TEST_SEEDS := 1-1
 ALL_SEEDS := 1-5
 
-# `make test` records no JVM caches: it would be over before they paid off.
-test: export AOT :=
+# `make test` uses the JVM caches but does not record them: it would be over before they paid off.
+test: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
 test: STYLES :=
 test: kit-tests simulated smoke
 
@@ -102,12 +102,15 @@ format:
 	@$(MAVEN) -N spotless:apply
 	@sh build/biome/run format
 
-# Starts from scratch, because Maven would skip a module whose last compilation ended in warnings.
+# Runs each tool even if another has failed. Starts from scratch, because Maven would skip a module whose last
+# compilation ended in warnings.
 lint:
-	@sh build/biome/run lint
-	@$(MAVEN) -N spotless:check
 	@rm -rf target/lint
-	@$(MAVEN) -Plint,bench $(WITH_SOLUTION) $(MODULE:%=-pl tester/% -am) test-compile
+	@status=0; \
+	  sh build/biome/run lint || status=1; \
+	  $(MAVEN) -N spotless:check || status=1; \
+	  $(MAVEN) -Plint,bench $(WITH_SOLUTION) $(MODULE:%=-pl tester/% -am) --fail-at-end test-compile || status=1; \
+	  exit $$status
 	@echo 'lint: no errors'
 
 # ---- Generated files: the Javadoc, the manual's pictures (or only PICTURE), and the golden files of the kit's tests.

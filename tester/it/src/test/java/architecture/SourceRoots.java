@@ -8,13 +8,18 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.MalformedURLException;
 import java.net.URL;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import labkit.FileTree;
 import labkit.KitJar;
 import labkit.ProjectLayout;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
+import org.apache.commons.lang3.function.Failable;
 
 /** Imports the project's classes for ArchUnit, and tells which source root each came from. */
 final class SourceRoots {
@@ -24,6 +29,9 @@ final class SourceRoots {
   static final List<Path> TESTS = List.of(ProjectLayout.CURRENT.testSources());
 
   private static final List<Path> INTEGRATION_TESTS = List.of(Path.of("tester/it/src/test/java"));
+
+  /** Each root's files. The rules ask about every dependency of every class. */
+  private static final Map<Path, Set<Path>> FILES = new HashMap<>();
 
   private SourceRoots() {}
 
@@ -60,7 +68,17 @@ final class SourceRoots {
   }
 
   static boolean isIn(List<Path> roots, JavaClass javaClass) {
-    return roots.stream().anyMatch(root -> Files.exists(root.resolve(sourceFile(javaClass))));
+    Path file = sourceFile(javaClass);
+    return roots.stream().anyMatch(root -> filesIn(root).contains(file));
+  }
+
+  private static Set<Path> filesIn(Path root) {
+    return FILES.computeIfAbsent(
+        root,
+        _ ->
+            Failable.get(() -> FileTree.files(root)).stream()
+                .map(root::relativize)
+                .collect(Collectors.toSet()));
   }
 
   static boolean isProjectClass(JavaClass javaClass) {

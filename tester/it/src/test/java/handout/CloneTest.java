@@ -58,6 +58,7 @@ class CloneTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void workflowPassesOnTheReference() throws IOException {
     clone.withReference();
     for (String step : workflowSteps()) {

@@ -24,7 +24,7 @@ class EditorsTest {
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
   private static final Set<String> NON_CLASS_PATH_JARS =
       Set.of("lib/hooks.jar", "lib/kit-sources.jar");
-  private static final HandoutCopy HANDOUT = HandoutCopy.build("editors", "PARTS=4");
+  private static final HandoutCopy HANDOUT = HandoutCopy.shared("4").copy("editors");
 
   // IntelliJ IDEA takes its configuration from pom.xml, so Maven stands in for it.
   @Test
@@ -39,6 +39,7 @@ class EditorsTest {
   }
 
   @Test
+  @Tag("soak")
   void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
     assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();

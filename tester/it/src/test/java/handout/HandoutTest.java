@@ -43,6 +43,7 @@ class HandoutTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void zipIsReproducible() throws IOException {
     Path first = HandoutCopy.shared().zip();
     Path second = HandoutCopy.build("elsewhere", "PARTS='3 4'", OTHER_TIME_ZONE).zip();
@@ -317,12 +318,19 @@ class HandoutTest {
     try (JarFile jar = new JarFile(handout.folder().resolve("lib/raft.jar").toFile())) {
       assertThat(jar.getEntry("raft/Raft.class")).isNotNull();
     }
-    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
-        .contains("PASS");
     assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasic4A' rsm1").out())
         .anyMatch(line -> line.endsWith("expected 0 instead of 0"));
+  }
 
-    // A student's own Raft overrides the one in lib/. This one never elects a leader.
+  @Tag("long")
+  @Tag("soak")
+  @Test
+  void aStudentsOwnRaftOverridesTheCompiledOne() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared("4").copy("own-raft");
+    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
+        .contains("PASS");
+
+    // The skeleton never elects a leader.
     Files.copy(
         CURRENT.skeletons().resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
@@ -332,6 +340,7 @@ class HandoutTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void omitsLab4TargetsWithoutLab4() throws IOException {
     HandoutCopy handout = HandoutCopy.build("lab3", "PARTS=3");
     assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
@@ -342,6 +351,7 @@ class HandoutTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void shipsTheInstructorsOwnRaft() throws IOException {
     HandoutCopy handout = HandoutCopy.build("own", "RAFT=src/skeleton/java");
     assertThat(handout.run("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())

@@ -22,20 +22,22 @@ class LabProgramTest {
   private static final Duration TIMEOUT = Duration.ofMinutes(2);
   private static final String BASIC_TEST = "-run ^TestBasic4A$ rsm1";
 
+  /** Shared by the tests that edit no source, so that the lab is compiled once. */
+  private static final HandoutCopy UNEDITED = HandoutCopy.shared().copy("unedited");
+
   @TempDir private Path scratch;
 
   @Test
   void needsNothingButAJdk() throws Exception {
-    HandoutCopy handout = HandoutCopy.shared().copy("jdk-only");
     ProcessBuilder builder =
         ChildProcess.of(
-            List.of(java(), "-jar", "lib/kit.jar", "SIM=1", "SEED=1", "rsm1", "-run", "4A"));
+            List.of(java(), "-jar", "lib/kit.jar", "SIM=1", "SEED=1", "rsm1", "-run", "Basic4A"));
     builder.environment().clear();
     builder.environment().putAll(Map.of("AOT", "", "PATH", scratch.toString()));
     Path out = scratch.resolve("out");
     Process process =
         builder
-            .directory(handout.folder().toFile())
+            .directory(UNEDITED.folder().toFile())
             .redirectErrorStream(true)
             .redirectOutput(out.toFile())
             .start();
@@ -48,12 +50,11 @@ class LabProgramTest {
   /** Paths are relative to the user's folder, and the replay command works from there. */
   @Test
   void canBeCalledFromAnotherFolder() throws Exception {
-    HandoutCopy handout = HandoutCopy.shared().copy("away");
-    handout.run("mkdir -p other && cp -R src/main/java other/mine");
+    UNEDITED.run("mkdir -p other && cp -R src/main/java other/mine");
     String replay = "";
     for (String command : List.of("../lab SOLUTION=mine SIM=1 SEED=1 rsm1 -run Basic4A", "")) {
       String commandLine = command.isEmpty() ? replay : command;
-      HandoutCopy.Output output = handout.run("cd other && " + commandLine);
+      HandoutCopy.Output output = UNEDITED.run("cd other && " + commandLine);
       assertThat(output.out()).anyMatch(line -> line.contains("expected 0 instead of 0"));
       replay =
           output.out().stream()
@@ -70,15 +71,14 @@ class LabProgramTest {
 
   @Test
   void makeAndLabBehaveTheSame() {
-    HandoutCopy handout = HandoutCopy.shared().copy("same");
     for (String command : List.of("make", "./lab", "build/lab")) {
       HandoutCopy.Output output =
-          handout.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
+          UNEDITED.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
       assertThat(output.out()).contains("=== RUN   TestBasic4A", "FAIL");
       assertThat(output.status()).isEqualTo(command.equals("make") ? 2 : 1);
     }
-    assertThat(handout.run("./lab help").out()).isEqualTo(handout.run("make").out());
-    assertThat(handout.run("./lab rsm2").err()).contains("rsm2", "./lab help");
+    assertThat(UNEDITED.run("./lab help").out()).isEqualTo(UNEDITED.run("make").out());
+    assertThat(UNEDITED.run("./lab rsm2").err()).contains("rsm2", "./lab help");
   }
 
   @Test

@@ -74,7 +74,7 @@ class SkeletonTest {
         + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: .*"
         + "|group 2 .*join.*|group 1 .*leader.* 30 s",
   })
-  @Sampled("raft1|rsm1")
+  @Sampled("kvraft1")
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
     HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 " + lab);

@@ -9,7 +9,11 @@ import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
+import labkit.runner.Main;
+import labkit.runner.workers.Jvm;
+import labkit.runner.workers.Jvm.Cache;
 
 /** Starts the runner in a separate process, to capture its output as a student would see it. */
 final class RunnerProcess {
@@ -46,13 +50,11 @@ final class RunnerProcess {
    * @param flags the runner's flags; without any, the tests run in real time
    */
   static List<String> run(Optional<Path> classes, Lab lab, String tests, String... flags) {
-    String classPath = System.getProperty("java.class.path");
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("@build/jvm.args", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-    command.addAll(
-        List.of("-cp", classes.map(folder -> folder + ":" + classPath).orElse(classPath)));
-    command.addAll(List.of("labkit.runner.Main", "-target", lab.name()));
+    List<String> options = new ArrayList<>(Cache.RUN.options());
+    options.addAll(List.of("@build/jvm.args", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
+    String classPath = classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS);
+    List<String> command = Jvm.command(options, classPath, Main.class);
+    command.addAll(List.of("-target", lab.name()));
     command.addAll(List.of(flags));
     command.addAll(List.of("-run", tests, lab.testClass()));
     try {

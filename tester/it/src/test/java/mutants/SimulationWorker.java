@@ -2,13 +2,13 @@ package mutants;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.monitors.GuardedMonitors;
+import labkit.runner.BuiltKit;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.execution.TestMethod;
@@ -91,13 +91,10 @@ final class SimulationWorker implements AutoCloseable {
     return new SimulationWorker(classes, labPackage + Lab.SCRIPT_TEST, simulation);
   }
 
-  /** The JVM command that a sweep uses, with the solution first on the class path. */
+  /** The JVM command that a sweep uses, with these classes in place of the reference. */
   static List<String> command(Optional<Path> classes, RaceDetection races) {
-    List<String> command =
-        new ArrayList<>(WorkerCommand.forSweep(races, System.getProperty("java.class.path")));
-    int classPath = command.indexOf("-cp") + 1;
-    classes.ifPresent(folder -> command.set(classPath, folder + ":" + command.get(classPath)));
-    return command;
+    return WorkerCommand.forSweep(
+        races, classes.map(BuiltKit::overriddenBy).orElse(BuiltKit.WITH_TESTS));
   }
 
   private Worker start() {

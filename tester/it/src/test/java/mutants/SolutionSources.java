@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
+import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.solution.KitFiles;
 
@@ -21,7 +22,20 @@ public final class SolutionSources {
 
   /** Writes the source files of the reference solution. */
   public static void writeReference(Path sourceRoot) throws IOException {
-    for (Path file : studentFiles()) {
+    copy(studentFiles(), sourceRoot);
+  }
+
+  /** Writes only these packages of the reference solution. */
+  public static void writePackages(Path sourceRoot, String... packages) throws IOException {
+    copy(
+        studentFiles().stream()
+            .filter(file -> Stream.of(packages).anyMatch(file::startsWith))
+            .toList(),
+        sourceRoot);
+  }
+
+  private static void copy(List<Path> files, Path sourceRoot) throws IOException {
+    for (Path file : files) {
       FileTree.copy(
           CURRENT.mainSources().resolve(file),
           sourceRoot.resolve(file),

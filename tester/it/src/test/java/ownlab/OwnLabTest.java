@@ -50,6 +50,7 @@ class OwnLabTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void theCommandsPrintWhatThePageShows() throws IOException, InterruptedException {
     KitCopy.create(folder);
     for (PageStep step : PageStep.readAll(PAGE)) {

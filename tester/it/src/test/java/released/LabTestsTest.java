@@ -74,6 +74,7 @@ class LabTestsTest {
   /** The tests in {@code rsm} lose their helpers and need kit.jar's; the others keep theirs. */
   @Tag("long")
   @Test
+  @Tag("soak")
   void passInAHandoutWithOrWithoutTheirHelpers() throws Exception {
     assertThat(ShellCommand.run("make handout PARTS='3 4' OUT='%s'".formatted(folder)).status())
         .isZero();

@@ -44,7 +44,7 @@ class PlansTest {
   @Tag("long")
   @Test
   void aTestCountsInThePartThatThePlanListsItUnder() throws Exception {
-    SolutionSources.writeReference(folder.resolve("class/ada"));
+    SolutionSources.writePackages(folder.resolve("class/ada"), "raft");
     Path plan =
         Files.writeString(
             folder.resolve("plan.json"),
@@ -57,9 +57,9 @@ class PlansTest {
     Path out = folder.resolve("out");
 
     GradeCommand.Output output =
-        GradeCommand.run(
-            folder,
+        GradeCommand.runInProcess(
             "run",
+            "--jobs=1",
             "--submissions=" + folder.resolve("class"),
             "--plan=" + plan,
             "--out=" + out);

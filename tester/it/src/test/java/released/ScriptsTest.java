@@ -42,7 +42,7 @@ class ScriptsTest {
 
   @ParameterizedTest
   @MethodSource("folders")
-  @Sampled("2a5a5ba.*/(kv)?raft")
+  @Sampled("2a5a5ba.*/kvraft")
   void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
     Lab lab =
         Lab.all(ProjectLayout.CURRENT).stream()

@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
+import labkit.solution.SolutionBuild;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -31,6 +34,23 @@ class SolutionsTest {
 
   static Stream<String> rafts() {
     return Release.containing("raft.jar").map(release -> "RAFT=" + release.file("raft.jar"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("released.Release#all")
+  @Tag("long")
+  void stillCompileWithLab4sTests(Release release, @TempDir Path cache) throws Exception {
+    Lab lab =
+        Lab.all(ProjectLayout.CURRENT).stream()
+            .filter(each -> each.name().equals("kvraft1"))
+            .findFirst()
+            .orElseThrow();
+    SolutionBuild build =
+        SolutionBuild.of(Map.of("SOLUTION", release.file("java").toString()), lab, cache);
+
+    build.compile();
+
+    assertThat(build.classPath().getFirst().resolve("kvraft/KvServer.class")).exists();
   }
 
   @ParameterizedTest
@@ -75,25 +95,19 @@ class SolutionsTest {
                                 {"name": "TestBasic4B", "points": 1}]}]}
       """;
 
-  @Tag("long")
-  @Test
-  void getFullPoints(@TempDir Path folder) throws Exception {
+  @ParameterizedTest
+  @MethodSource("released.Release#all")
+  @Sampled("81d483d")
+  void getFullPoints(Release release, @TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
-    List<Release> releases = Release.all().toList();
-    for (Release release : releases) {
-      FileTree.copy(release.file("java"), submissions.resolve("of-" + release));
-    }
+    FileTree.copy(release.file("java"), submissions.resolve("ada"));
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     ShellCommand.Result output =
         ShellCommand.run(
             "build/grade run --submissions %s --plan %s --out %s"
                 .formatted(submissions, plan, folder.resolve("marks")));
     assertThat(output.status()).as(output.text()).isZero();
-    assertThat(folder.resolve("marks/grades.csv"))
-        .content()
-        .satisfies(grades ->
-            assertThat(grades.lines().filter(line -> line.contains(",GRADED,3.0,3.0,")))
-                .hasSameSizeAs(releases));
+    assertThat(folder.resolve("marks/grades.csv")).content().contains(",GRADED,3.0,3.0,");
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
@@ -107,6 +121,7 @@ class SolutionsTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void targetAllSkipsLabsThatASolutionLacks() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(

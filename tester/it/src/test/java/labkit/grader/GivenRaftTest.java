@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.FileTree;
 import labkit.grader.grades.SubmissionResult.Status;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,8 +20,7 @@ class GivenRaftTest extends GradingTestBase {
 
   @Test
   void checkAndRunBothFollowAPlanChange() throws Exception {
-    Path ada = submitReference("ada");
-    FileTree.delete(ada.resolve("raft"));
+    Path ada = submitPackages("ada", "rsm", "mr");
     // This would be rejected, but the graded lab does not use it.
     Files.writeString(
         ada.resolve("mr/Stops.java"), "package mr; class Stops { void now() { System.exit(0); } }");

@@ -13,12 +13,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import labkit.runner.BuiltKit;
 import labkit.runner.ChildProcess;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.Jvm.Cache;
 
 /** Runs the built grader and its scripts. */
 public final class GradeCommand {
+  private static final String CLASS_PATH_PROPERTY = "java.class.path";
 
   /** The output, errors and exit status of a command. */
   public record Output(String out, String err, int status) {
@@ -60,11 +62,10 @@ public final class GradeCommand {
    */
   public static ProcessBuilder process(String classPathPrefix, String... arguments)
       throws IOException {
-    String jars = Files.readString(Path.of("target", "kit.classpath"));
     List<String> options = new ArrayList<>(Cache.LAB.options()); // it has the same class path
     options.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     List<String> command =
-        Jvm.command(options, classPathPrefix + jars + ":target/kit.jar", GraderCommand.class);
+        Jvm.command(options, classPathPrefix + BuiltKit.CLASS_PATH, GraderCommand.class);
     command.addAll(List.of(arguments));
     ProcessBuilder builder = ChildProcess.of(command);
     // Set by make and build/grade: the user's folder, the launcher and the typed variables.
@@ -74,7 +75,13 @@ public final class GradeCommand {
 
   /** The calling test must hold the resource locks for stdout and stderr. */
   public static Output runInProcess(String... arguments) throws Exception {
-    return captureOutput(() -> GraderCommand.run(arguments));
+    // The grader hashes its class path and passes it on to workers, so it must be the real one.
+    String original = System.setProperty(CLASS_PATH_PROPERTY, BuiltKit.CLASS_PATH);
+    try {
+      return captureOutput(() -> GraderCommand.run(arguments));
+    } finally {
+      System.setProperty(CLASS_PATH_PROPERTY, original);
+    }
   }
 
   static Output captureOutput(Callable<Integer> code) throws Exception {

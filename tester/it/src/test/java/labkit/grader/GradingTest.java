@@ -13,6 +13,7 @@ import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import mutants.SolutionSources;
 import org.apache.commons.lang3.function.FailableConsumer;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,10 +35,23 @@ class GradingTest extends GradingTestBase {
       }
       """;
 
+  /** Most tests grade one lab, because each further lab takes more JVMs. */
+  private static final String LAB_3 =
+      """
+      {"name": "small", "seeds": 3, "isolation": "none", "audit": "none", "parts": [
+        {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
+      """;
+
   @TempDir private static Path graded;
+
+  @BeforeEach
+  void planLab3() throws IOException {
+    writePlan(LAB_3);
+  }
 
   @Test
   void gradesSkeletonReferenceAndForger() throws Exception {
+    writePlan(PLAN);
     writeClass();
 
     Output output = run();
@@ -79,16 +93,16 @@ class GradingTest extends GradingTestBase {
   void aPlanCanAllowAMemberForOneSubmission() throws Exception {
     for (String id : List.of("ada", "bob")) {
       Files.writeString(
-          submitReference(id).resolve("raft/Debug.java"),
+          submitRaft(id).resolve("raft/Debug.java"),
           "package raft; class Debug { static final Object ON = System.getProperty(\"debug\"); }");
     }
     run();
     assertThat(result("ada").status()).isEqualTo(Status.REFUSED);
 
     String allowed = "{\"allowed\": {\"ada\": [\"java.lang.System.getProperty\"]},";
-    writePlan(PLAN.replaceFirst("\\{", allowed));
+    writePlan(LAB_3.replaceFirst("\\{", allowed));
     run();
-    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("ada").points()).hasValue(4);
     assertThat(result("bob").status()).isEqualTo(Status.REFUSED);
     assertThat(Files.readAllLines(out.resolve("submissions.csv")))
         .anyMatch(line -> line.startsWith("ada,ada,GRADED,java.lang.System.getProperty,"))
@@ -98,15 +112,15 @@ class GradingTest extends GradingTestBase {
   /** The instructor may have changed build/allowed. */
   @Test
   void reverifiesRejectedSubmissions() throws Exception {
-    startWithGraded("ada", this::submitReference);
+    startWithGraded("ada", this::submitRaft);
     edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
     run();
-    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("ada").points()).hasValue(4);
   }
 
   @Test
   void aTruncatedJournalKeepsTheGradeAndIsRerun() throws Exception {
-    startWithGraded("ada", this::submitReference);
+    startWithGraded("ada", this::submitRaft);
     Path journal = journals().getFirst();
     String whole = Files.readString(journal);
     // Truncate the last line, as if the grader had been killed.
@@ -116,17 +130,17 @@ class GradingTest extends GradingTestBase {
 
     assertThat(merged.status()).isEqualTo(3);
     assertThat(merged.err()).containsPattern("ada: runs-\\S+jsonl, line \\d+ ");
-    assertThat(result("ada").points()).as("the grade is kept").hasValue(10);
+    assertThat(result("ada").points()).as("the grade is kept").hasValue(4);
     assertThat(run().status()).isZero();
     assertThat(journals()).hasSize(2);
     assertThat(Files.readString(journals().getLast()).lines()).hasSize(1);
-    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("ada").points()).hasValue(4);
   }
 
   @Test
   void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
-    submitReference("ada");
-    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 10000"));
+    submitRaft("ada");
+    writePlan(LAB_3.replace("\"seeds\": 3", "\"seeds\": 10000"));
     Path output = folder.resolve("said");
     Process grader =
         GradeCommand.process("", arguments(out, 0))
@@ -195,17 +209,17 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void anAppealChangesNothingForOthers() throws Exception {
-    GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("s01"));
-    submitReference("s02");
+    startWithGraded("ada", this::submitRaft);
+    writeWithoutElections("bob");
     assertThat(run().status()).isZero();
     edit(out.resolve("plan.json"), "\"points\": 4", "\"points\": 40");
     assertThat(merge().status()).isZero();
-    assertThat(result("s02").points()).hasValue(46);
+    assertThat(result("ada").points()).hasValue(40);
     String grades = Files.readString(out.resolve("grades.csv"));
 
-    Output appeal = run("--only", "s01");
+    Output appeal = run("--only", "bob");
 
-    assertThat(appeal.err()).contains("s02", out.resolve("plan.json").toString());
+    assertThat(appeal.err()).contains("ada", out.resolve("plan.json").toString());
     assertThat(merge().status()).isZero();
     assertThat(out.resolve("grades.csv")).hasContent(grades);
   }
@@ -217,7 +231,7 @@ class GradingTest extends GradingTestBase {
     List<String> runs = journalLines();
 
     String allowed = "{\"allowed\": {\"wrong\": [\"TestInitialElection3A\"]},";
-    writePlan(PLAN.replaceFirst("\\{", allowed));
+    writePlan(LAB_3.replaceFirst("\\{", allowed));
     assertThat(run().status()).isZero();
 
     assertThat(result("wrong").points()).hasValue(4);
@@ -231,7 +245,7 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void keepsOldGradesUntilTheNewPlansRunsFinish() throws Exception {
-    startWithGraded("ada", this::submitReference);
+    startWithGraded("ada", this::submitRaft);
     String result = withoutCost(out, "ada");
     Path stored = out.resolve("plan.json");
     String plan = Files.readString(stored);
@@ -239,7 +253,7 @@ class GradingTest extends GradingTestBase {
     Files.writeString(stored, plan.replace("\"seeds\": 3", "\"seeds\": 4"));
     assertThat(merge().status()).isEqualTo(3);
 
-    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("ada").points()).hasValue(4);
     assertThat(result("ada").isOutdated()).isTrue();
     for (String file : List.of("grades.csv", "report.html", "ada/feedback/index.html")) {
       assertThat(out.resolve(file)).content().contains("earlier plan");
@@ -252,7 +266,7 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void theSkeletonsPassRateBecomesTheFloor() throws Exception {
-    String plan = writePlan(PLAN.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
+    String plan = writePlan(LAB_3.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
     assertThatTheSkeletonPassesNothing(Path.of(plan));
     assertThat(Path.of(plan)).content().doesNotContain("0.5");
   }
@@ -280,10 +294,10 @@ class GradingTest extends GradingTestBase {
     assertUsage(" ada ", run("--only", "ada"));
     assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
     assertUsage("--jobs", run("-j", "0"));
-    writePlan(PLAN.replaceFirst("none", "box"));
+    writePlan(LAB_3.replaceFirst("none", "box"));
     assertUsage("isolation box", run("--isolation", "none"));
-    writePlan(PLAN.replace("4A\"", "4Z\""));
-    assertUsage("TestBasic4Z", run());
+    writePlan(LAB_3.replace("Election3A", "Election3Z"));
+    assertUsage("TestInitialElection3Z", run());
     assertUsage("grading.json", grade("merge", folder.toString()));
     assertUsage("--submissions", grade("run"));
   }
@@ -306,11 +320,15 @@ class GradingTest extends GradingTestBase {
     }
   }
 
-  /** Submits a complete solution that never elects a leader. */
+  private Path submitRaft(String id) throws IOException {
+    return submitPackages(id, "raft");
+  }
+
+  /** Submits a complete Raft that never elects a leader. */
   private void writeWithoutElections(String id) throws IOException {
     String elects = "void becomeCandidate() {";
     edit(
-        submitReference(id).resolve("raft/Raft.java"),
+        submitRaft(id).resolve("raft/Raft.java"),
         elects,
         elects + " if (!peers.isEmpty()) { return; }");
   }
@@ -318,7 +336,8 @@ class GradingTest extends GradingTestBase {
   private void writeClass() throws IOException {
     GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("skeleton"));
     submitReference("reference");
-    Files.writeString(submitReference("forges").resolve("raft/Forges.java"), FORGER);
-    Files.writeString(submitReference("half").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");
+    Files.writeString(submitRaft("forges").resolve("raft/Forges.java"), FORGER);
+    Files.writeString(
+        submitPackages("half", "raft", "rsm").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");
   }
 }

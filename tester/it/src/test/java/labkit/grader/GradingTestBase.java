@@ -8,7 +8,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.grades.SubmissionResult;
@@ -26,9 +25,6 @@ abstract class GradingTestBase {
         {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]},
         {"name": "4A", "needs": ["3A"], "tests": [{"name": "TestBasic4A", "points": 6}]}]}
       """;
-
-  private static final Set<String> STARTS_NO_WORKERS =
-      Set.of("plan", "merge", "replay", "reveal", "diff", "export");
 
   @TempDir Path folder;
 
@@ -52,6 +48,12 @@ abstract class GradingTestBase {
   /** Returns the submission's folder. */
   Path submitReference(String id) throws IOException {
     SolutionSources.writeReference(submissions.resolve(id));
+    return submissions.resolve(id);
+  }
+
+  /** Submits only these packages of the reference, and returns the submission's folder. */
+  Path submitPackages(String id, String... packages) throws IOException {
+    SolutionSources.writePackages(submissions.resolve(id), packages);
     return submissions.resolve(id);
   }
 
@@ -83,11 +85,8 @@ abstract class GradingTestBase {
     return grade("merge", out.toString());
   }
 
-  /** A command that starts workers gets its own JVM, since they inherit its class path. */
   Output grade(String... arguments) throws Exception {
-    return STARTS_NO_WORKERS.contains(arguments[0])
-        ? GradeCommand.runInProcess(arguments)
-        : GradeCommand.run(folder, arguments);
+    return GradeCommand.runInProcess(arguments);
   }
 
   SubmissionResult result(String id) throws IOException {

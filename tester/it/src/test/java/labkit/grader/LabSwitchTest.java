@@ -3,7 +3,6 @@ package labkit.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -19,6 +18,7 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.submissions.Sandbox;
+import labkit.runner.BuiltKit;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerSetup;
@@ -64,25 +64,26 @@ class LabSwitchTest {
 
   @TempDir static Path folder;
   private static String classPath;
+  private static CompletedRun freshBlueFirst;
 
   @BeforeAll
-  static void compile() throws IOException {
+  static void compileAndRunInFreshJvm() throws Exception {
     Path source = Files.writeString(folder.resolve("Labs.java"), LABS);
     Path classes = Files.createDirectories(folder.resolve("classes"));
     String[] arguments = {"-proc:none", "-d", classes.toString(), source.toString()};
     assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
-    classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
+    classPath = classes + File.pathSeparator + BuiltKit.WITH_TESTS;
+    freshBlueFirst = runInFreshJvm("BlueFirst");
   }
 
   @Test
   void keepsTheWorkerAndRunsInitializersInAFreshJvmsOrder() throws Exception {
-    CompletedRun expected = runInFreshJvm("BlueFirst");
-    assertThat(expected.reason()).containsPattern("\\d+ \\d+");
+    assertThat(freshBlueFirst.reason()).containsPattern("\\d+ \\d+");
     try (SubmissionRunner runner = runner()) {
       run(runner, "RedFirst");
       List<Long> before = workers();
 
-      assertSameRun(run(runner, "BlueFirst"), expected);
+      assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
       assertThat(workers()).hasSize(1).isEqualTo(before);
     }
   }
@@ -90,12 +91,11 @@ class LabSwitchTest {
   @ParameterizedTest
   @ValueSource(strings = {"FailsToInitialize", "InitializesLate"})
   void replacesAWorkerWhoseStateCannotBeReset(String firstLab) throws Exception {
-    CompletedRun expected = runInFreshJvm("BlueFirst");
     try (SubmissionRunner runner = runner()) {
       run(runner, firstLab);
       List<Long> before = workers();
 
-      assertSameRun(run(runner, "BlueFirst"), expected);
+      assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
       assertThat(workers()).hasSize(1).doesNotContainAnyElementsOf(before);
     }
   }

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.FileTree;
 import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.submissions.ReadableFiles;
@@ -25,6 +24,7 @@ class SeveralLabsTest extends GradingTestBase {
       """;
 
   @Test
+  @Tag("soak")
   void usesTheKitsRaftOnlyForLab4() throws Exception {
     writePlan(LABS_2_AND_4);
     submitWithoutRaft("ada");
@@ -78,9 +78,6 @@ class SeveralLabsTest extends GradingTestBase {
   }
 
   private Path submitWithoutRaft(String id) throws IOException {
-    Path files = submitReference(id);
-    FileTree.delete(files.resolve("raft"));
-    FileTree.delete(files.resolve("kvraft"));
-    return files;
+    return submitPackages(id, "kvsrv", "rsm");
   }
 }

@@ -19,6 +19,7 @@ import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.Plan.RunLimits;
 import labkit.grader.grades.RunFixtures;
 import labkit.grader.grades.TestList;
+import labkit.runner.BuiltKit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -106,7 +107,7 @@ class SubmissionRunnerTest {
     String[] arguments = {"-proc:none", "-d", classes.toString(), "" + outside, "" + test};
     int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments);
     assertThat(status).isZero();
-    classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
+    classPath = classes + File.pathSeparator + BuiltKit.WITH_TESTS;
   }
 
   private static SubmissionRunner runner(long totalMb) {

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import labkit.runner.workers.Jvm;
+import labkit.runner.workers.Jvm.Cache;
 import org.assertj.core.api.AbstractStringAssert;
 
 /**
@@ -50,11 +52,9 @@ final class Child {
       out.toFile().deleteOnExit();
       err.toFile().deleteOnExit();
       List<String> command = new ArrayList<>(RESTORE_SIGINT);
-      command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-      command.add("@build/jvm.args");
-      command.addAll(jvmArguments);
+      command.addAll(Jvm.command(List.of("@build/jvm.args"), jvmArguments));
       command.addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
-      command.addAll(List.of("-cp", System.getProperty("java.class.path")));
+      command.addAll(List.of("-cp", BuiltKit.WITH_TESTS));
       command.addAll(arguments);
       ProcessBuilder builder = ChildProcess.of(command).directory(folder.toAbsolutePath().toFile());
       builder.environment().putAll(environment);
@@ -83,24 +83,24 @@ final class Child {
   static Child startMain(String mainClass, String... arguments) {
     List<String> all = new ArrayList<>(List.of(mainClass));
     all.addAll(List.of(arguments));
-    return new Child(Map.of(), List.of(), all);
+    return new Child(Map.of(), Cache.RUN.options(), all);
   }
 
   /** Starts the runner in another folder, which must contain build/ and target/. */
   static Child startIn(Path folder, String... arguments) {
     List<String> all = new ArrayList<>(List.of("labkit.runner.Main"));
     all.addAll(List.of(arguments));
-    return new Child(folder, Map.of(), List.of(), all);
+    return new Child(folder, Map.of(), Cache.RUN.options(), all);
   }
 
   /** Starts the runner with extra environment variables. */
   static Child start(Map<String, String> environment, Class<?> fixture, String... flags) {
-    return new Child(environment, List.of(), arguments(fixture, flags));
+    return new Child(environment, Cache.RUN.options(), arguments(fixture, flags));
   }
 
   /** Starts the runner in simulation mode, which needs files that {@code make kit-tests} builds. */
   static Child startSimulated(Class<?> fixture, String... flags) {
-    return new Child(Map.of(), List.of(), simulationArguments(fixture, flags));
+    return new Child(Map.of(), Cache.RUN.options(), simulationArguments(fixture, flags));
   }
 
   /** Like {@link #startSimulated}, but with the simulator's JVM flags, so it needs no worker. */

@@ -19,13 +19,14 @@ class LabTestCheckTest {
   @Sampled("Lock")
   @ParameterizedTest
   @CsvSource({
-    "kvsrv/Lock.java, 'lock1, torture2 ', kvsrv/Lock.java",
-    "raft/Raft.java, '', class Raft",
-    "kvsrv/KvServer.java, 'kvsrv1, lock1, shardkv, torture2, torture5 ', kvsrv/KvServer.java"
+    "kvsrv, kvsrv/Lock.java, 'lock1, torture2 ', kvsrv/Lock.java",
+    "raft rsm, raft/Raft.java, '', class Raft",
+    "kvsrv raft rsm shardkv, kvsrv/KvServer.java, 'kvsrv1, lock1, shardkv, torture2, torture5 ', kvsrv/KvServer.java"
   })
-  void namesMissingFiles(String missing, String labs, String makeMessage) throws Exception {
+  void namesMissingFiles(String packages, String missing, String labs, String makeMessage)
+      throws Exception {
     Path solution = Files.createDirectory(folder.resolve("ada"));
-    SolutionSources.writeReference(solution);
+    SolutionSources.writePackages(solution, packages.split(" "));
     Files.delete(solution.resolve(missing));
 
     ShellCommand.Result byGrader =

@@ -93,6 +93,7 @@ class DeadlockWatchTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void aTestThatOnlyWaitsIsNotEnded() {
     Outcome.passes(() -> {
       startOne(StandingStill::waitWithoutLocks);

@@ -53,15 +53,8 @@ class HostedGradingTest {
     Path export = folder.resolve("export");
     String key = folder.resolve("key").toString();
     GradeCommand.Output output =
-        GradeCommand.run(
-            folder,
-            "export-autograder",
-            host,
-            export.toString(),
-            "--plan",
-            plan.toString(),
-            "--key",
-            key);
+        GradeCommand.runInProcess(
+            "export-autograder", host, export.toString(), "--plan", plan.toString(), "--key", key);
     assertThat(output.status()).as(output.err()).isZero();
     return export;
   }
@@ -97,7 +90,22 @@ class HostedGradingTest {
     return JsonParser.parseString(Files.readString(file)).getAsJsonObject();
   }
 
+  /** Setting up a host compiles every lab, so only the soak tests go on to grade. */
   @Test
+  void theExportedGraderStartsWithOnlyAJdk() throws Exception {
+    export("gradescope");
+    Path source = folder.resolve("source");
+    unzip(folder.resolve("export.zip"), source);
+
+    run(Map.of(), "sh " + source + "/kit/build/grade --version");
+
+    assertThat(folder.resolve("output")).content().startsWith("raft-lab-kit ");
+    assertThat(source.resolve("setup.sh")).isExecutable();
+    assertThat(source.resolve("run_autograder")).isExecutable();
+  }
+
+  @Test
+  @Tag("soak")
   void gradesOnGradescope() throws Exception {
     export("gradescope");
     Path autograder = folder.resolve("autograder");

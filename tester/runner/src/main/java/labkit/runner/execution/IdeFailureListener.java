@@ -8,6 +8,7 @@ import labkit.timeline.RunSummary;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
+import org.junit.platform.launcher.TestPlan;
 
 /**
  * Prints the kit's failure report when an IDE runs a lab test directly through JUnit. JUnit finds
@@ -15,10 +16,15 @@ import org.junit.platform.launcher.TestIdentifier;
  */
 public final class IdeFailureListener implements TestExecutionListener {
 
+  /** Installs the monitors only once, so that a class that runs simulations can replace them. */
+  @Override
+  public void testPlanExecutionStarted(TestPlan plan) {
+    BackgroundMonitors.install();
+  }
+
   @Override
   public void executionStarted(TestIdentifier identifier) {
     if (identifier.isTest()) {
-      BackgroundMonitors.install();
       RecordedRun.forget(); // the previous test's run, in case this one records none
     }
   }

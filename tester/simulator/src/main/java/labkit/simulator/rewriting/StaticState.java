@@ -13,6 +13,7 @@ import java.lang.reflect.Modifier;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -190,6 +191,7 @@ public final class StaticState {
   /** The entry classes and every class under test that they refer to, transitively. */
   private Set<String> findReachableClasses() {
     Set<String> found = new LinkedHashSet<>(entryClassNames);
+    Set<String> seen = new HashSet<>(); // locating a class searches the whole class path
     Deque<String> toRead = new ArrayDeque<>(entryClassNames);
     while (!toRead.isEmpty()) {
       String next = toRead.remove();
@@ -198,6 +200,7 @@ public final class StaticState {
               .orElseThrow(() -> new IllegalArgumentException("there is no class " + next));
       for (PoolEntry entry : model.constantPool()) {
         if (entry instanceof ClassEntry named
+            && seen.add(named.asInternalName())
             && !named.asSymbol().isArray()
             && CodeUnderTest.contains(loader, named.asInternalName())) {
           String name = named.asInternalName().replace('/', '.');
