@@ -5,14 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Map;
 import java.util.stream.Stream;
 import labkit.FileTree;
-import labkit.Lab;
-import labkit.ProjectLayout;
 import labkit.Sampled;
 import labkit.runner.ShellCommand;
-import labkit.solution.SolutionBuild;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,20 +33,12 @@ class SolutionsTest {
   }
 
   @ParameterizedTest
-  @MethodSource("released.Release#all")
+  @MethodSource("solutions")
   @Tag("long")
-  void stillCompileWithLab4sTests(Release release, @TempDir Path cache) throws Exception {
-    Lab lab =
-        Lab.all(ProjectLayout.CURRENT).stream()
-            .filter(each -> each.name().equals("kvraft1"))
-            .findFirst()
-            .orElseThrow();
-    SolutionBuild build =
-        SolutionBuild.of(Map.of("SOLUTION", release.file("java").toString()), lab, cache);
+  void stillCompileWithLab4sTests(String solution) throws Exception {
+    ShellCommand.Result output = ShellCommand.run("sh lab " + solution + " class-path kvraft1");
 
-    build.compile();
-
-    assertThat(build.classPath().getFirst().resolve("kvraft/KvServer.class")).exists();
+    assertThat(output.status()).as(output.text()).isZero();
   }
 
   @ParameterizedTest
