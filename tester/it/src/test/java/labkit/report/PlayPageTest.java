@@ -241,7 +241,8 @@ class PlayPageTest extends BrowserTest {
     browser().await("play.unsent.size === 0");
     browser().open(play.address(), 1600, 900);
     browser().await("play.shown.version > 0");
-    openScript("label.startsWith('Draft')");
+    // Playgrounds share their drafts, so the newest one may be another test's.
+    openScript("label.startsWith('Draft') && label.includes('" + draft.substring(0, 20) + "')");
     assertThat(script()).isEqualTo(draft);
     assertThat(browser().problems()).isEmpty();
   }
