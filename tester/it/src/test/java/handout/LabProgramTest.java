@@ -10,10 +10,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import labkit.Sampled;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Starts a handout's {@code lab} program in each of the ways that students do. */
 @Tag("long")
@@ -69,14 +72,19 @@ class LabProgramTest {
     return Path.of(System.getProperty("java.home"), "bin", "java").toString();
   }
 
+  @ParameterizedTest
+  @CsvSource({"make, 2", "./lab, 1", "build/lab, 1"})
+  @Sampled("build/lab")
+  void makeAndLabRunTheSameTests(String command, int status) {
+    HandoutCopy.Output output =
+        UNEDITED.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
+
+    assertThat(output.out()).contains("=== RUN   TestBasic4A", "FAIL");
+    assertThat(output.status()).isEqualTo(status);
+  }
+
   @Test
-  void makeAndLabBehaveTheSame() {
-    for (String command : List.of("make", "./lab", "build/lab")) {
-      HandoutCopy.Output output =
-          UNEDITED.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
-      assertThat(output.out()).contains("=== RUN   TestBasic4A", "FAIL");
-      assertThat(output.status()).isEqualTo(command.equals("make") ? 2 : 1);
-    }
+  void makeAndLabPrintTheSameHelp() {
     assertThat(UNEDITED.run("./lab help").out()).isEqualTo(UNEDITED.run("make").out());
     assertThat(UNEDITED.run("./lab rsm2").err()).contains("rsm2", "./lab help");
   }

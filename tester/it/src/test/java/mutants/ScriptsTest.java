@@ -179,7 +179,7 @@ class ScriptsTest {
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(
-            "make SOLUTION=src/test/fixtures/drawn SEEDS=1-7"
+            "make SOLUTION=src/test/fixtures/drawn J=1 SEEDS=1-7"
                 + " RUN='-run Script(LateVote|OldEntries|LateSnapshot)' raft1");
     assertThat(output.text())
         .containsPattern("OldEntries3C +7 seeds +7 passed")

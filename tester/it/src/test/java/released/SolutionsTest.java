@@ -54,7 +54,7 @@ class SolutionsTest {
   @MethodSource("rafts")
   @Sampled("65a6966")
   void compiledRaftsPassLab4A(String raft) throws Exception {
-    assertPasses("make " + raft + " SEEDS=1-1 rsm1");
+    assertPasses("make " + raft + " SIM=1 SEED=1 rsm1");
   }
 
   @Tag("long")
@@ -92,7 +92,7 @@ class SolutionsTest {
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     ShellCommand.Result output =
         ShellCommand.run(
-            "build/grade run --submissions %s --plan %s --out %s"
+            "build/grade run --jobs 1 --submissions %s --plan %s --out %s"
                 .formatted(submissions, plan, folder.resolve("marks")));
     assertThat(output.status()).as(output.text()).isZero();
     assertThat(folder.resolve("marks/grades.csv")).content().contains(",GRADED,3.0,3.0,");

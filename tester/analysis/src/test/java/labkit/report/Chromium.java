@@ -40,8 +40,15 @@ final class Chromium implements AutoCloseable {
   static final String MISSING =
       "no Chromium here, so the pages are not tested: apt-get install chromium, or set CHROMIUM";
 
+  /** The headless shell comes first, because it spends no time on the browser's own interface. */
   private static final List<String> NAMES =
-      List.of("chromium", "chromium-browser", "google-chrome", "google-chrome-stable", "chrome");
+      List.of(
+          "chromium-headless-shell",
+          "chromium",
+          "chromium-browser",
+          "google-chrome",
+          "google-chrome-stable",
+          "chrome");
 
   private static final List<String> FLAGS =
       List.of(

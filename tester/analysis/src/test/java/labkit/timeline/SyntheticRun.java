@@ -70,7 +70,7 @@ public final class SyntheticRun {
 
   @CanIgnoreReturnValue
   public SyntheticRun add(Event event) {
-    log.add(event);
+    log.add(event, /* position= */ null);
     untruncated.add(new RecordedEvent(untruncated.size(), now, event, null));
     now += STEP_NANOS;
     return this;

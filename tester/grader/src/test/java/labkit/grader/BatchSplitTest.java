@@ -18,6 +18,7 @@ import java.util.stream.IntStream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.TestArchives;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -70,7 +71,14 @@ class BatchSplitTest {
   /** A student's number is also the points that their solution is worth. */
   private record Student(int number, String name, String file, boolean isLate) {}
 
+  private static TestList testList;
+
   @TempDir private Path folder;
+
+  @BeforeAll
+  static void readTestList() throws IOException {
+    testList = TestList.read(ProjectLayout.CURRENT);
+  }
 
   static IntStream seeds() {
     return IntStream.range(0, 4 * Style.values().length);
@@ -83,7 +91,6 @@ class BatchSplitTest {
     Style style = Style.values()[seed % Style.values().length];
     String title = pick(TITLES, random);
     List<Student> students = randomClass(style, random);
-    TestList testList = TestList.read(ProjectLayout.CURRENT);
     Gradebook whole = new Gradebook(folder.resolve("whole"), testList);
     whole.grade(export("class", style, title, students, random));
     assertThat(whole.points().values())

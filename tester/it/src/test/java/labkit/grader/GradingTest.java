@@ -11,7 +11,6 @@ import java.util.List;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
-import mutants.SolutionSources;
 import org.apache.commons.lang3.function.FailableConsumer;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -53,6 +52,7 @@ class GradingTest extends GradingTestBase {
   void gradesSkeletonReferenceAndForger() throws Exception {
     writePlan(PLAN);
     writeClass();
+    jobs = 2;
 
     Output output = run();
 
@@ -166,17 +166,17 @@ class GradingTest extends GradingTestBase {
 
   @Test
   void gradingTwiceDiffersOnlyInCost() throws Exception {
-    SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
+    startWithGraded("wrong", this::writeWithoutElections);
 
-    Path first = folder.resolve("first");
-    assertThat(run(first).status()).isZero();
-    assertThat(run().status()).isZero();
+    Path second = folder.resolve("second");
+    jobs = 2;
+    assertThat(run(second).status()).isZero();
 
-    assertThat(withoutCost(first, "wrong")).isEqualTo(withoutCost(out, "wrong"));
-    assertThat(grade("diff", first.toString(), out.toString()).status()).isZero();
+    assertThat(withoutCost(second, "wrong")).isEqualTo(withoutCost(out, "wrong"));
+    assertThat(grade("diff", second.toString(), out.toString()).status()).isZero();
     Files.writeString(journals().getFirst(), "");
     merge();
-    Output other = grade("diff", first.toString(), out.toString());
+    Output other = grade("diff", second.toString(), out.toString());
     assertThat(other.status()).isEqualTo(1);
     assertThat(other.out()).contains("wrong: status: GRADED, then INCOMPLETE");
   }
@@ -293,13 +293,15 @@ class GradingTest extends GradingTestBase {
     submitReference("reference");
     assertUsage(" ada ", run("--only", "ada"));
     assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
-    assertUsage("--jobs", run("-j", "0"));
     writePlan(LAB_3.replaceFirst("none", "box"));
     assertUsage("isolation box", run("--isolation", "none"));
     writePlan(LAB_3.replace("Election3A", "Election3Z"));
     assertUsage("TestInitialElection3Z", run());
     assertUsage("grading.json", grade("merge", folder.toString()));
     assertUsage("--submissions", grade("run"));
+    writePlan(LAB_3);
+    jobs = 0;
+    assertUsage("--jobs", run());
   }
 
   private static void assertUsage(String culprit, Output output) {
@@ -335,7 +337,7 @@ class GradingTest extends GradingTestBase {
 
   private void writeClass() throws IOException {
     GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("skeleton"));
-    submitReference("reference");
+    submitPackages("reference", "raft", "rsm");
     Files.writeString(submitRaft("forges").resolve("raft/Forges.java"), FORGER);
     Files.writeString(
         submitPackages("half", "raft", "rsm").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");

@@ -33,6 +33,9 @@ abstract class GradingTestBase {
   /** The default results folder. */
   Path out;
 
+  /** The number of grader threads. Each starts JVMs of its own, so most tests use one. */
+  int jobs = 1;
+
   @BeforeEach
   void createFolders() throws IOException {
     writePlan(PLAN);
@@ -77,7 +80,8 @@ abstract class GradingTestBase {
       "--submissions=" + submissions,
       "--plan=" + folder.resolve("plan.json"),
       "--out=" + resultsFolder,
-      "--public-seeds=" + publicSeeds
+      "--public-seeds=" + publicSeeds,
+      "--jobs=" + jobs
     };
   }
 

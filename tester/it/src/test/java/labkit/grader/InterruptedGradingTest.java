@@ -22,6 +22,10 @@ import org.junit.jupiter.api.Test;
 @Tag("soak")
 class InterruptedGradingTest extends GradingTestBase {
 
+  InterruptedGradingTest() {
+    jobs = 2; // an interruption should catch several threads at work
+  }
+
   private static final int KILLS = 50;
   private static final int MAX_DELAY_MS = 12_000;
   private static final int PAGE_BYTES = 4096;

@@ -2,7 +2,6 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import labkit.grader.grades.SubmissionResult.PartResult;
@@ -27,7 +26,7 @@ class SeveralLabsTest extends GradingTestBase {
   @Tag("soak")
   void usesTheKitsRaftOnlyForLab4() throws Exception {
     writePlan(LABS_2_AND_4);
-    submitWithoutRaft("ada");
+    submitPackages("ada", "kvsrv", "rsm");
 
     run();
 
@@ -37,9 +36,9 @@ class SeveralLabsTest extends GradingTestBase {
   /** The replay command works because a student without a Raft has the kit's too. */
   @Test
   void sharesPublicSeedsWithinAGroupOnTheKitsRaft() throws Exception {
-    writePlan(LABS_2_AND_4);
+    writePlan(LABS_2_AND_4.replaceFirst(".*2A.*", ""));
     for (String id : List.of("ada", "bob")) {
-      edit(submitWithoutRaft(id).resolve("rsm/Rsm.java"), "new Done(value)", "new Done(0)");
+      edit(submitPackages(id, "rsm").resolve("rsm/Rsm.java"), "new Done(value)", "new Done(0)");
     }
 
     assertThat(run().out()).contains("2 graded");
@@ -50,7 +49,7 @@ class SeveralLabsTest extends GradingTestBase {
         .as("equal files are run once")
         .hasSameBinaryContentAs(journals.getFirst());
     for (String id : List.of("ada", "bob")) {
-      assertThat(result(id).points()).hasValue(1);
+      assertThat(result(id).points()).hasValue(0);
       assertThat(out.resolve(id).resolve("feedback/index.html"))
           .content()
           .contains("make SIM=1 SEED=1 RUN=");
@@ -75,9 +74,5 @@ class SeveralLabsTest extends GradingTestBase {
     writePlan(plan.formatted(given));
     run();
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0);
-  }
-
-  private Path submitWithoutRaft(String id) throws IOException {
-    return submitPackages(id, "kvsrv", "rsm");
   }
 }

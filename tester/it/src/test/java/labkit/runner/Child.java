@@ -1,5 +1,7 @@
 package labkit.runner;
 
+import static org.apache.commons.lang3.StringUtils.substringAfter;
+import static org.apache.commons.lang3.StringUtils.substringBefore;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
@@ -14,8 +16,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import labkit.runner.workers.Jvm;
 import labkit.runner.workers.Jvm.Cache;
+import org.apache.commons.lang3.concurrent.ConcurrentUtils;
+import org.apache.commons.lang3.concurrent.LazyInitializer;
 import org.assertj.core.api.AbstractStringAssert;
 
 /**
@@ -77,6 +82,13 @@ final class Child {
   /** Starts the runner on a test class, in real time. */
   static Child start(Class<?> fixture, String... flags) {
     return start(Map.of(), fixture, flags);
+  }
+
+  /** A run that starts on first use, for several tests that each check part of its output. */
+  static Supplier<Child> shared(Supplier<Child> start) {
+    LazyInitializer<Child> child =
+        LazyInitializer.<Child>builder().setInitializer(start::get).get();
+    return () -> ConcurrentUtils.initializeUnchecked(child);
   }
 
   /** Starts another main class. */
@@ -214,6 +226,11 @@ final class Child {
         .replaceAll("(?m)^note: this machine stalled for .*\\R", "")
         .replaceAll("SEED=\\d+", "SEED=#")
         .replaceAll("-seed \\d+", "-seed #");
+  }
+
+  /** The part of {@link #out} from the start of this test to the start of the next. */
+  String outOf(String test) {
+    return substringBefore(substringAfter(out(), "=== RUN   " + test + "\n"), "=== RUN");
   }
 
   static String withoutTimes(String text) {

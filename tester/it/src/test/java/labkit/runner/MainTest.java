@@ -11,7 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.BeforeAll;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,14 +20,10 @@ import org.junit.jupiter.api.io.TempDir;
 class MainTest {
 
   /** A single run of {@link Verdicts}, shared by the tests that check only part of its output. */
-  private static Child sharedRun;
+  private static final Supplier<Child> ALL_VERDICTS =
+      Child.shared(() -> Child.start(Verdicts.class, "-target", "kvraft1"));
 
   @TempDir private Path folder;
-
-  @BeforeAll
-  static void runAllVerdicts() {
-    sharedRun = Child.start(Verdicts.class, "-target", "kvraft1");
-  }
 
   // ---- Verdicts
 
@@ -70,9 +66,8 @@ class MainTest {
   }
 
   @Test
-  @Tag("long")
   void indentsContinuationLines() {
-    assertThat(sharedRun.out())
+    assertThat(ALL_VERDICTS.get().out())
         .contains(
             """
                 Verdicts.java:27: [the counter]\s
@@ -83,7 +78,7 @@ class MainTest {
 
   @Test
   void printsAFatalCheckWithItsCallStack() {
-    assertThat(sharedRun.out())
+    assertThat(ALL_VERDICTS.get().out())
         .contains(
             """
             Fatal: Wrong error
@@ -96,9 +91,8 @@ class MainTest {
   }
 
   @Test
-  @Tag("long")
   void printsOtherThrowablesAsPanicsWithCausesAndUserFrames() {
-    assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
+    assertThat(ALL_VERDICTS.get().out())
         .contains(
             """
             === RUN   TestPanics
@@ -135,7 +129,7 @@ class MainTest {
 
   @Test
   void runsTheTestsInSourceOrderAndFailsIfOneFails() {
-    assertThat(sharedRun.verdicts())
+    assertThat(ALL_VERDICTS.get().verdicts())
         .containsExactly(
             "--- PASS: TestPasses (#s)",
             "--- FAIL: TestFails (#s)",
@@ -144,7 +138,7 @@ class MainTest {
             "--- FAIL: TestPanics (#s)",
             "--- SKIP: TestIsSkipped (#s)",
             "--- PASS: AnotherPasses (#s)");
-    assertThat(sharedRun.status()).isEqualTo(1);
+    assertThat(ALL_VERDICTS.get().status()).isEqualTo(1);
   }
 
   @Tag("long")

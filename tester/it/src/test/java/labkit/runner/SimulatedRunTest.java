@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.Supplier;
 import labkit.FileTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,9 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** End-to-end tests of the runner simulating one seed at a time. */
 class SimulatedRunTest {
+
+  private static final Supplier<Child> HIDDEN_ERRORS =
+      Child.shared(() -> Child.startSimulated(HiddenErrors.class, "-skip", "DependsOn|Warns"));
 
   @Test
   void printsVirtualTimesInTheCourseFormat() {
@@ -131,11 +135,11 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void comparesTwoRunsOfASeedAndShowsOne() {
-    Child same = run("-run", "Minute", "-twice");
-    Child different = run("-run", "LeaksState", "-twice");
+    Child child = run("-run", "Minute|LeaksState", "-twice");
 
-    assertThat(same.out()).containsOnlyOnce("good night").contains("--- PASS");
-    assertThat(different.out())
+    assertThat(child.out())
+        .containsOnlyOnce("good night")
+        .contains("--- PASS: TestSleepsForAMinute")
         .containsPattern("    seed \\d+: not deterministic: ")
         .contains("RUN=\"-twice -run '^TestLeaksStateIntoTheNextRun$'\" rsm1")
         .contains("--- FAIL: TestLeaksStateIntoTheNextRun");
@@ -161,7 +165,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void irreproducibleFailureStillFails() {
-    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "OnlyTheFirstTime").out())
+    assertThat(HIDDEN_ERRORS.get().outOf("TestFailsOnlyTheFirstTime"))
         .containsPattern("note: .*-twice")
         .contains("panic: java.lang.IllegalStateException: the first time")
         .contains("--- FAIL: TestFailsOnlyTheFirstTime");
@@ -202,7 +206,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void reportsExceptionsDespiteADefaultHandler() {
-    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "DefaultHandler").out())
+    assertThat(HIDDEN_ERRORS.get().outOf("TestInstallsADefaultHandler"))
         .contains("panic: java.lang.IllegalStateException: oops\n")
         .contains("--- FAIL: TestInstallsADefaultHandler");
   }
@@ -210,7 +214,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void reportsAnExceptionSwallowedByAFuture() {
-    assertThat(Child.startSimulated(HiddenErrors.class, "-run", "FailedFuture").out())
+    assertThat(HIDDEN_ERRORS.get().outOf("TestIgnoresAFailedFuture"))
         .containsPattern("note: java.lang.IllegalStateException: oops at HiddenErrors.java:\\d+ ");
   }
 

@@ -17,10 +17,14 @@ import org.junit.jupiter.api.Test;
 /** End-to-end tests of sweeps, in which worker processes simulate each test on many seeds. */
 class SweepTest {
 
+  /** Each worker takes seconds to start, so a test that needs several passes {@code -j}. */
+  private static final Map<String, String> ONE_WORKER = Map.of("J", "1");
+
   @Test
   @Tag("long")
   void printsALineForEachTestAndItsKindsOfFailures() {
-    Child child = sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1");
+    Child child =
+        sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1", "-j", "2");
 
     assertThat(Child.withoutTimes(child.rawOut()))
         .isEqualTo(
@@ -76,7 +80,7 @@ class SweepTest {
   @Tag("long")
   @Test
   void countsWarningsAcrossSeeds() {
-    Child.start(HiddenErrors.class, "-seeds", "4-6", "-run", "Warns")
+    Child.start(ONE_WORKER, HiddenErrors.class, "-seeds", "4-6", "-run", "Warns")
         .assertPasses()
         .contains("    warning for 3 seeds, starting with seed 4: seed 4 is strange\n");
   }
@@ -84,7 +88,7 @@ class SweepTest {
   @Tag("long")
   @Test
   void stopsAfterTheFirstFailureIfAsked() {
-    sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast")
+    sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast", "-j", "2")
         .assertFails()
         .containsPattern("TestFailsInSomeSeeds  899 seeds +\\d+ passed  1 FAILED  \\d+ not run");
   }
@@ -138,7 +142,7 @@ class SweepTest {
   @Tag("long")
   @Test
   void printsPartialResultsOnASignal() {
-    Child child = sweep("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s", "-j", "1");
+    Child child = sweep("1-3", "-run", "FailsInAn|Hangs|LeaksState", "-patience", "50s");
     child.awaitOutput("TestFailsInAnAssertion");
     List<ProcessHandle> workers = child.children();
     child.terminate();
@@ -179,6 +183,6 @@ class SweepTest {
   }
 
   private Child sweep(String seeds, String... flags) {
-    return Child.start(Seeded.class, ArrayUtils.addAll(flags, "-seeds", seeds));
+    return Child.start(ONE_WORKER, Seeded.class, ArrayUtils.addAll(flags, "-seeds", seeds));
   }
 }
