@@ -18,6 +18,7 @@ import ownlab.KitCopy;
 
 /** Builds a copy of the kit whose reference Raft does not compile. */
 @Tag("long")
+@Tag("soak")
 class BuildTest {
 
   private static final String BUILD = "make target/kit.jar";
@@ -57,7 +58,6 @@ class BuildTest {
   }
 
   @Test
-  @Tag("soak")
   void aContractCannotUseASolution() throws Exception {
     Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
     Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
@@ -69,7 +69,6 @@ class BuildTest {
   }
 
   @Test
-  @Tag("soak")
   void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
     Path script = folder.resolve("scripts/raft/added.play");
     Path source = folder.resolve("tester/grader/src/main/java/labkit/grader/Added.java");

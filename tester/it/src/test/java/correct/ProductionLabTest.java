@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Lab 6 gives credit for exactly the parts that a solution implements. */
 @Tag("long")
+@Tag("soak")
 class ProductionLabTest {
 
   private static final List<String> LAB = List.of("production");
@@ -31,7 +32,6 @@ class ProductionLabTest {
   }
 
   @Test
-  @Tag("soak")
   void theSolutionAlsoPassesLabs3And4() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
     LabSweep sweep =

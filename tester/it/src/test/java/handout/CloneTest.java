@@ -47,6 +47,7 @@ class CloneTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void workflowFailsOnCodeThatTheGraderRefuses() throws IOException {
     Path file = clone.folder().resolve("src/main/java/raft/Stops.java");
     Files.writeString(file, "package raft; class Stops { void now() { System.exit(0); } }");

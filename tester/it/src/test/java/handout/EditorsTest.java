@@ -19,6 +19,7 @@ import ownlab.KitCopy;
 
 /** Editors import the checkout and a handout as Maven projects. This handout has a given Raft. */
 @Tag("long")
+@Tag("soak")
 class EditorsTest {
 
   private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
@@ -39,7 +40,6 @@ class EditorsTest {
   }
 
   @Test
-  @Tag("soak")
   void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
     assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();
@@ -63,7 +63,6 @@ class EditorsTest {
     }
   }
 
-  @Tag("soak")
   @Test
   void vsCodeImportsTheCheckoutWithoutErrors(@TempDir Path folder) throws Exception {
     assumeLanguageServer();

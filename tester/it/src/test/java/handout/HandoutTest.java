@@ -53,6 +53,7 @@ class HandoutTest {
   // This handout includes a compiled Raft.
   @Tag("long")
   @Test
+  @Tag("soak")
   void zipIsReproducibleWithoutLab3() throws IOException {
     Path first = HandoutCopy.shared("4").zip();
     Path second = HandoutCopy.build("elsewhere", "PARTS=4", OTHER_TIME_ZONE).zip();

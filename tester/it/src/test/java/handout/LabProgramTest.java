@@ -52,6 +52,7 @@ class LabProgramTest {
 
   /** Paths are relative to the user's folder, and the replay command works from there. */
   @Test
+  @Tag("soak")
   void canBeCalledFromAnotherFolder() throws Exception {
     UNEDITED.run("mkdir -p other && cp -R src/main/java other/mine");
     String replay = "";
@@ -90,6 +91,7 @@ class LabProgramTest {
   }
 
   @Test
+  @Tag("soak")
   void notesAnEditedKitFile() throws IOException {
     HandoutCopy handout = HandoutCopy.shared().copy("edited");
     Path contract = Path.of("src/main/java/raft/ApplyMsg.java");

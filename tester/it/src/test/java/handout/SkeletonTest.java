@@ -27,7 +27,6 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.KitJar;
-import labkit.Sampled;
 import labkit.cluster.LabTest;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -74,7 +73,7 @@ class SkeletonTest {
         + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: .*"
         + "|group 2 .*join.*|group 1 .*leader.* 30 s",
   })
-  @Sampled("kvraft1")
+  @Tag("soak")
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
     HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 " + lab);

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
-import labkit.Sampled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -26,7 +25,7 @@ class DeterminismTest {
     "shardkv, TestManyJoinLeaveUnreliable5A|TestContractEachRequest5B",
     "torture5, TestTortureMoves5"
   })
-  @Sampled("kvraft1")
+  @Tag("soak")
   void recordingDoesNotChangeARun(String lab, String tests) {
     List<String> lines =
         RunnerProcess.run(

@@ -141,7 +141,7 @@ class ScriptsTest {
 
   @ParameterizedTest
   @MethodSource("targets")
-  @Sampled("figure-8|lost-reply|overwritten|frozen-shard")
+  @Sampled("figure-8|frozen-shard")
   void catchesItsMutant(ScriptTarget target) throws Exception {
     String lab = target.script.substring(0, target.script.indexOf('/'));
     Path classes = Catalog.mutant(target.mutant).compile();
@@ -176,6 +176,7 @@ class ScriptsTest {
    */
   @Test
   @Tag("long")
+  @Tag("soak")
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run(
@@ -189,6 +190,7 @@ class ScriptsTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");

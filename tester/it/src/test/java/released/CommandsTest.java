@@ -55,7 +55,7 @@ class CommandsTest {
 
   @ParameterizedTest
   @MethodSource("inOneProcess")
-  @Sampled("RAFT=|-stale|-failfast|FAULTS=|TestTortureVotes")
+  @Sampled("RAFT=|-stale")
   void releasedCommandsStillPass(String command) throws Exception {
     assertPasses(needsLab4(command) ? command : command + " " + unfinishedLab4());
   }

@@ -98,6 +98,7 @@ class LabTestsTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void aSolutionMayIncludeOldTestsAndReuseAHelpersName() throws Exception {
     Path solution = unpack(BEFORE_HELPERS_MOVED, folder.resolve("java"));
     SolutionSources.writeReference(solution);

@@ -85,7 +85,8 @@ class SolutionsTest {
 
   @ParameterizedTest
   @MethodSource("released.Release#all")
-  @Sampled("81d483d")
+  @Tag("long")
+  @Tag("soak")
   void getFullPoints(Release release, @TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     FileTree.copy(release.file("java"), submissions.resolve("ada"));
@@ -131,6 +132,7 @@ class SolutionsTest {
   // Lab 2 was added later, so an older solution may have its own package named kvsrv.
   @Test
   @Tag("long")
+  @Tag("soak")
   void aSolutionMayHaveThePackageOfALaterLab(@TempDir Path folder) throws Exception {
     FileTree.copy(Release.named(BEFORE_LAB_2).file("java"), folder.resolve("java"));
     Path own = Files.createDirectory(folder.resolve("java/kvsrv"));

@@ -40,20 +40,22 @@ final class Chromium implements AutoCloseable {
   static final String MISSING =
       "no Chromium here, so the pages are not tested: apt-get install chromium, or set CHROMIUM";
 
-  /** The headless shell comes first, because it spends no time on the browser's own interface. */
+  /**
+   * In order of preference. The headless shell is the fastest, and Ubuntu's AppArmor policy allows
+   * Chrome's sandbox but not that of every Chromium build.
+   */
   private static final List<String> NAMES =
       List.of(
           "chromium-headless-shell",
-          "chromium",
-          "chromium-browser",
           "google-chrome",
           "google-chrome-stable",
+          "chromium",
+          "chromium-browser",
           "chrome");
 
   private static final List<String> FLAGS =
       List.of(
           "--headless=new",
-          "--no-sandbox",
           "--disable-gpu",
           "--disable-quic",
           "--disable-dev-shm-usage",
@@ -90,6 +92,9 @@ final class Chromium implements AutoCloseable {
     folder = Files.createTempDirectory(target, "chromium");
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(FLAGS);
+    if ("root".equals(System.getProperty("user.name"))) {
+      command.add("--no-sandbox"); // as root, Chromium does not start without it
+    }
     command.addAll(List.of("--user-data-dir=" + folder, "about:blank"));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // Keep everything that the browser writes in the temporary folder.

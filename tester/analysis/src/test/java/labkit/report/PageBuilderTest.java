@@ -447,6 +447,7 @@ class PageBuilderTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void omitsOtherMessagesAfterHeartbeats() {
     run.start(2);
     for (int i = 0; i < 30_000; i++) {

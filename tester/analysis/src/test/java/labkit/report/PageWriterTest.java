@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.timeline.SyntheticRun;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -263,6 +264,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
+  @Tag("soak")
   void opensAHundredThousandEvents() throws IOException {
     open(SampleRuns.large(100_000));
     press("w");

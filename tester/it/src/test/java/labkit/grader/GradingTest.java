@@ -90,6 +90,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aPlanCanAllowAMemberForOneSubmission() throws Exception {
     for (String id : List.of("ada", "bob")) {
       Files.writeString(
@@ -111,6 +112,7 @@ class GradingTest extends GradingTestBase {
 
   /** The instructor may have changed build/allowed. */
   @Test
+  @Tag("soak")
   void reverifiesRejectedSubmissions() throws Exception {
     startWithGraded("ada", this::submitRaft);
     edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
@@ -138,6 +140,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
     submitRaft("ada");
     writePlan(LAB_3.replace("\"seeds\": 3", "\"seeds\": 10000"));
@@ -208,6 +211,7 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void anAppealChangesNothingForOthers() throws Exception {
     startWithGraded("ada", this::submitRaft);
     writeWithoutElections("bob");

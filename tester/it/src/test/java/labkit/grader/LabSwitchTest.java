@@ -11,6 +11,7 @@ import java.util.Set;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.Sampled;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
@@ -90,6 +91,7 @@ class LabSwitchTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"FailsToInitialize", "InitializesLate"})
+  @Sampled("InitializesLate")
   void replacesAWorkerWhoseStateCannotBeReset(String firstLab) throws Exception {
     try (SubmissionRunner runner = runner()) {
       run(runner, firstLab);
@@ -101,6 +103,7 @@ class LabSwitchTest {
   }
 
   @Test
+  @Tag("soak")
   void reportsAFailedInitializerAsAFreshJvmDoes() throws Exception {
     CompletedRun expected = runInFreshJvm("FailsToInitialize");
     assertThat(expected.reason()).contains("Broken");

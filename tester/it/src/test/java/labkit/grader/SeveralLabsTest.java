@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** Submissions that contain only some labs' packages. */
 @Tag("long")
+@Tag("soak")
 class SeveralLabsTest extends GradingTestBase {
 
   private static final String LABS_2_AND_4 =
@@ -23,7 +24,6 @@ class SeveralLabsTest extends GradingTestBase {
       """;
 
   @Test
-  @Tag("soak")
   void usesTheKitsRaftOnlyForLab4() throws Exception {
     writePlan(LABS_2_AND_4);
     submitPackages("ada", "kvsrv", "rsm");

@@ -204,6 +204,7 @@ class SubmissionRunnerTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void keepsOnlyOneWorkerWhenMemoryIsLow() throws Exception {
     assertThat(runChecked("isLeftOut").kind()).isEqualTo("SKIPPED");
     assertThat(workers()).isEqualTo(2);

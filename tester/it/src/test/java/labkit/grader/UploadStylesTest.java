@@ -49,6 +49,7 @@ class UploadStylesTest extends GradingTestBase {
   }
 
   @Test
+  @Tag("soak")
   void gradesNonAsciiNamesInATurkishLocale() throws Exception {
     writePlan(TINY);
     TestArchives.put(submissions, "李伟_1234503_assignsubmission_file_/lab3.zip", raft());

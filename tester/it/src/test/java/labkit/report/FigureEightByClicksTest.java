@@ -6,9 +6,11 @@ import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A lecturer builds Figure 8 of the Raft paper with the mouse, and presents it by keyboard. */
+@Tag("soak")
 class FigureEightByClicksTest extends BrowserTest {
 
   private static final int MAX_ACTIONS = 25;

@@ -17,6 +17,7 @@ class GroupsTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void groupsComeAndGoInRealTime() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo"));
   }
@@ -24,6 +25,7 @@ class GroupsTest {
   @Tag("long")
   @Tag("exclusive")
   @Test
+  @Tag("soak")
   void groupsComeAndGoInProcessMode() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }

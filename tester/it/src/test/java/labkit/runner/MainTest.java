@@ -91,8 +91,9 @@ class MainTest {
   }
 
   @Test
+  @Tag("long")
   void printsOtherThrowablesAsPanicsWithCausesAndUserFrames() {
-    assertThat(ALL_VERDICTS.get().out())
+    assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
         .contains(
             """
             === RUN   TestPanics

@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import labkit.Sampled;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -63,13 +64,13 @@ class RunEndTest {
         .contains("<skipped message=\"not run\">");
   }
 
-  @Tag("long")
   @ParameterizedTest
   @CsvSource({
     "fixtures.Exits, TestHalts",
     "fixtures.Exits, TestExitsDirectly",
     "fixtures.Threads, TestHangs",
   })
+  @Sampled("TestHalts")
   void jsonEndsWithAFailureAfterAnExitOrTimeout(Class<?> fixture, String test) {
     assertEndsWithTwoFailures(Child.start(fixture, "-run", test, "-timeout", "5s", "-json").out());
   }

@@ -90,6 +90,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void givesEachRepetitionTheNextSeedAndStopsAtTheFirstFailureIfAsked() {
     Child child = run("-run", "FailsInSome", "-seed", "5", "-count", "9", "-failfast");
 
@@ -99,6 +100,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void writesXmlAndJsonWithVirtualDurationsAndRealTimestamps(@TempDir Path folder) {
     Path xml = folder.resolve("report.xml");
     Instant start = Instant.now();
@@ -116,6 +118,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void failsIfTheCodeUnderTestEndsTheProcess() {
     run("-run", "Exits", "-seed", "3")
         .assertFails()
@@ -125,6 +128,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void failsIfAThreadNeverYields() {
     run("-run", "Hangs", "-seed", "3", "-patience", "2s")
         .assertFails()
@@ -147,6 +151,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void comparesWithARunInAnotherProcess() {
     assertThat(Child.startSimulated(HiddenErrors.class, "-run", "DependsOn", "-twice").out())
         .contains(": not deterministic: ")
@@ -182,6 +187,7 @@ class SimulatedRunTest {
 
   @Test
   @Tag("long")
+  @Tag("soak")
   void notesThatAScriptTestIgnoresAnEditedScript(@TempDir Path project) throws IOException {
     for (String shared : List.of("build", "target")) {
       Files.createSymbolicLink(project.resolve(shared), Path.of(shared).toAbsolutePath());
@@ -228,6 +234,7 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void runsInheritedTestsAsRealTimeDoes() {
     List<String> simulated = Child.startSimulated(Inheriting.Derived.class).verdicts();
 

@@ -45,6 +45,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void passesIfAllSeedsPass() {
     Child.start(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
         .assertPasses()
@@ -71,6 +72,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void comparesTwoRunsOfEachSeed() {
     assertThat(sweep("1-2", "-run", "LeaksState", "-twice").rawOut())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
@@ -87,6 +89,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void stopsAfterTheFirstFailureIfAsked() {
     sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast", "-j", "2")
         .assertFails()
@@ -95,6 +98,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void printsFailuresOnlyIfNotVerbose() {
     assertThat(sweep("1-2", "-run", "Minute|FailsInSome", "-v=false").out())
         .startsWith("TestFailsInSomeSeeds  2 seeds  1 passed  1 FAILED");
@@ -130,6 +134,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void refusesAClassThatNeedsJUnit() {
     Child child = Child.start(HasLifecycleMethod.class, "-seeds", "1-2");
 
@@ -157,6 +162,7 @@ class SweepTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void stopsOnTimeout() {
     sweep("3", "-run", "Hangs", "-timeout", "5s")
         .assertExitsWith(2)

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Clients use the reference while its processes are killed, paused and restarted at random. */
 @Tag("long")
 @Tag("exclusive")
+@Tag("soak")
 class ChaosTest {
 
   private static final int PUTS_BETWEEN_FAULTS = 100;
@@ -57,7 +58,6 @@ class ChaosTest {
 
   /** A restart would hide a leak, so replica 0 is only ever paused in the second half. */
   @Test
-  @Tag("soak")
   void staysLinearizableAndBoundedForTenMinutes() throws Exception {
     Instant half = Instant.now().plus(Duration.ofMinutes(5));
     Instant end = half.plus(Duration.ofMinutes(5));

@@ -119,6 +119,7 @@ class ServeCommandTest {
   }
 
   @Test
+  @Tag("soak")
   void skeletonPointsToTheTests() throws Exception {
     start(serve + "SOLUTION=" + skeleton()).expect("curl");
     assertThat(get(0)).contains("kvraft1");

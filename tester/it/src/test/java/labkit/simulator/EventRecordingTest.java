@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.EnumSet;
 import java.util.Set;
+import labkit.Sampled;
 import labkit.cluster.RunSettings;
 import labkit.cluster.internal.SimulatedTest;
 import labkit.events.EventLog;
@@ -27,7 +28,7 @@ class EventRecordingTest {
     "rsm.RsmTest, TestRestartSubmit4A",
     "kvraft.KvRaftTest, TestSnapshotUnreliableRecover4C",
   })
-  @Tag("long")
+  @Sampled("Persist1|Recover4C")
   void recordingDoesNotChangeARun(String testClass, String test) {
     Simulation.prepare(testClass, SimulatedTest.class.getName());
     EventLog.setListenerFactory(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));

@@ -22,6 +22,7 @@ class SpinningTest {
 
   @Tag("long")
   @Test
+  @Tag("soak")
   void aPausedComputationIsNotABusyLoop() {
     assertThat(result(LoopSamples::computePeriodically)).isEmpty();
   }

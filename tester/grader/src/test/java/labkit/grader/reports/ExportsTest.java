@@ -122,6 +122,7 @@ class ExportsTest {
   }
 
   @Test
+  @Tag("soak")
   void prairieLearnFileStaysWithinTheSizeLimit() throws IOException {
     List<TestResult> tests = new ArrayList<>();
     for (int i = 0; i < 200; i++) {

@@ -13,7 +13,6 @@ import org.junit.jupiter.api.Test;
 
 /** A torture test fails on a violation only if a targeted fault makes it visible to clients. */
 @Tag("long")
-@Tag("soak")
 class AttackTest {
 
   private static final String TORTURE_TEST = "TestTorturePersistence3C";
@@ -62,6 +61,7 @@ class AttackTest {
 
   /** The stale term is harmless, because a leader only checks whether a reply's term is newer. */
   @Test
+  @Tag("soak")
   void onlyNotesAHarmlessViolation() {
     Patch repliesWithOldTerm =
         new Patch(
@@ -77,6 +77,7 @@ class AttackTest {
 
   /** Targeted faults crash servers, but persistence is not required until 3C. */
   @Test
+  @Tag("soak")
   void part3BTestsDoNotRequirePersistence() {
     Patch savesNothing =
         new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");

@@ -54,6 +54,7 @@ class LabCompilerTest {
   }
 
   @Test
+  @Tag("soak")
   void compilesLabsThatDoNotNeedABrokenPackage() throws IOException {
     assertThat(compile("kvsrv")).isEmpty();
     assertThat(notes)
