@@ -102,14 +102,12 @@ format:
 	@$(MAVEN) -N spotless:apply
 	@sh build/biome/run format
 
-# Runs each tool even if another has failed. Starts from scratch, because Maven would skip a module whose last
-# compilation ended in warnings.
+# Runs each tool even if another has failed.
 lint:
-	@rm -rf target/lint
 	@status=0; \
 	  sh build/biome/run lint || status=1; \
 	  $(MAVEN) -N spotless:check || status=1; \
-	  $(MAVEN) -Plint,bench $(WITH_SOLUTION) $(MODULE:%=-pl tester/% -am) --fail-at-end test-compile || status=1; \
+	  sh build/lint/run || status=1; \
 	  exit $$status
 	@echo 'lint: no errors'
 

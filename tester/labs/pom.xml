@@ -113,8 +113,6 @@
                     <root>${solution}</root>
                   </compileSourceRoots>
                   <excludes combine.self="override">${contracts},**/.*</excludes>
-                  <!-- Lint only warns about a solution. -->
-                  <failOnWarning>false</failOnWarning>
                 </configuration>
               </execution>
               <execution>
@@ -125,31 +123,6 @@
                     <root>${project.build.testSourceDirectory}</root>
                     <root>${project.build.directory}/skeletons</root>
                   </compileSourceRoots>
-                </configuration>
-              </execution>
-            </executions>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-    <profile>
-      <id>lint</id>
-      <build>
-        <plugins>
-          <plugin>
-            <artifactId>maven-compiler-plugin</artifactId>
-            <executions>
-              <execution>
-                <!-- It has its own raft and rsm packages, so it cannot be compiled with the rest. -->
-                <id>lab-6-solution</id>
-                <goals>
-                  <goal>testCompile</goal>
-                </goals>
-                <configuration>
-                  <compileSourceRoots>
-                    <root>${root}/src/solutions/production</root>
-                  </compileSourceRoots>
-                  <outputDirectory>${project.build.directory}/lab-6-classes</outputDirectory>
                 </configuration>
               </execution>
             </executions>
