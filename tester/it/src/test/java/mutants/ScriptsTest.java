@@ -190,7 +190,6 @@ class ScriptsTest {
 
   @Test
   @Tag("long")
-  @Tag("soak")
   void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
     ShellCommand.Result output =
         ShellCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");

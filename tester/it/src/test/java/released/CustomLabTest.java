@@ -13,9 +13,9 @@ import java.util.stream.Stream;
 import javax.tools.ToolProvider;
 import labkit.FileTree;
 import labkit.ProjectLayout;
+import labkit.Sampled;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.runner.ShellCommand;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -63,8 +63,7 @@ class CustomLabTest {
 
   @ParameterizedTest
   @MethodSource("labs")
-  @Tag("long")
-  @Tag("soak")
+  @Sampled("2a5a5ba")
   void stillRunsInTheKitAndInAHandout(Path lab) throws Exception {
     KitCopy kit = KitCopy.create(folder);
     FileTree.copy(lab.resolve("src"), folder.resolve("src"));

@@ -85,8 +85,7 @@ class SolutionsTest {
 
   @ParameterizedTest
   @MethodSource("released.Release#all")
-  @Tag("long")
-  @Tag("soak")
+  @Sampled("81d483d")
   void getFullPoints(Release release, @TempDir Path folder) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     FileTree.copy(release.file("java"), submissions.resolve("ada"));

@@ -211,7 +211,6 @@ class GradingTest extends GradingTestBase {
   }
 
   @Test
-  @Tag("soak")
   void anAppealChangesNothingForOthers() throws Exception {
     startWithGraded("ada", this::submitRaft);
     writeWithoutElections("bob");
