@@ -15,6 +15,7 @@
 
   <properties>
     <solution>${root}/src/main/java</solution>
+    <editor.sources>src/main/java</editor.sources>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -32,6 +33,7 @@
   </dependencies>
 
   <build>
+    <sourceDirectory>${editor.sources}</sourceDirectory>
     <testSourceDirectory>../../src/test/java</testSourceDirectory>
     <plugins>
       <plugin>
@@ -126,6 +128,30 @@
                 </configuration>
               </execution>
             </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Eclipse and VS Code skip the step that copies Lab 6's skeleton, so they compile it in place. -->
+      <id>in-eclipse</id>
+      <activation>
+        <property>
+          <name>m2e.version</name>
+        </property>
+      </activation>
+      <properties>
+        <editor.sources>../../src/skeleton/java</editor.sources>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <includes>
+                <include>production/**</include>
+              </includes>
+            </configuration>
           </plugin>
         </plugins>
       </build>

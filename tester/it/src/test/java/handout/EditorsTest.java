@@ -43,12 +43,8 @@ class EditorsTest {
   void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
     assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();
-    Map<String, Object> settings =
-        new Gson()
-            .fromJson(
-                Files.readString(project.resolve(".vscode/settings.json")), new TypeToken<>() {});
 
-    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, project, settings)) {
+    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, project, settingsIn(project))) {
       String classPath =
           String.valueOf(
               server.execute(
@@ -70,11 +66,17 @@ class EditorsTest {
     Files.writeString(
         checkout.resolve("tester/it/src/test/java/Planted.java"), "class Planted { Missing it; }");
 
-    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, checkout, Map.of())) {
+    try (var server =
+        new LanguageServerProcess(LANGUAGE_SERVER, checkout, settingsIn(Path.of("")))) {
       assertThat(server.errors()).singleElement().asString().contains("Planted.java");
       assertThat(String.valueOf(server.execute("java.project.getAll")))
           .contains("tester/api", "tester/labs", "tester/it");
     }
+  }
+
+  private static Map<String, Object> settingsIn(Path project) throws IOException {
+    String json = Files.readString(project.resolve(".vscode/settings.json"));
+    return new Gson().fromJson(json, new TypeToken<>() {});
   }
 
   private static void assumeLanguageServer() throws IOException, InterruptedException {

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.spi.ToolProvider;
+import labkit.runner.ShellCommand;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -198,7 +199,8 @@ class ExternalSolutionsTest {
         wait $!
         """;
     Files.writeString(HANDOUT.folder().resolve("target/stop"), script);
-    assertThat(HANDOUT.run("bash target/stop").status()).isEqualTo(130);
+    String prefix = String.join(" ", ShellCommand.restoreSigintPrefix());
+    assertThat(HANDOUT.run(prefix + " bash target/stop").status()).isEqualTo(130);
   }
 
   // ---- Helpers

@@ -30,12 +30,7 @@ final class Child {
 
   private static final Duration TIMEOUT = Duration.ofMinutes(1);
 
-  /**
-   * A command prefix that restores the default SIGINT handler; empty if this system cannot. A
-   * shell's background jobs ignore Ctrl-C, as do their descendants, and the tests may run in such a
-   * job.
-   */
-  private static final List<String> RESTORE_SIGINT = restoreSigintPrefix();
+  private static final List<String> RESTORE_SIGINT = ShellCommand.restoreSigintPrefix();
 
   private final Path out;
   private final Path err;
@@ -66,16 +61,6 @@ final class Child {
       process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static List<String> restoreSigintPrefix() {
-    try {
-      return ShellCommand.run("env --default-signal=INT true").status() == 0
-          ? List.of("env", "--default-signal=INT")
-          : List.of();
-    } catch (IOException | InterruptedException e) {
-      throw new IllegalStateException(e);
     }
   }
 

@@ -25,6 +25,21 @@ public final class ShellCommand {
     return run(folder, /* hasJvmCaches= */ false, command);
   }
 
+  /**
+   * A command prefix that restores the default SIGINT handler; empty if this system cannot. A
+   * shell's background jobs ignore Ctrl-C, as do their descendants, and the tests may run in such a
+   * job.
+   */
+  public static List<String> restoreSigintPrefix() {
+    try {
+      return run("env --default-signal=INT true").status() == 0
+          ? List.of("env", "--default-signal=INT")
+          : List.of();
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
   private static Result run(Path folder, boolean hasJvmCaches, String command)
       throws IOException, InterruptedException {
     ProcessBuilder builder =
