@@ -13,6 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Commits and clones a handout, then runs the steps of its GitHub workflow in the clone. */
+@Tag("long")
 class CloneTest {
 
   private static final Pattern STEP = Pattern.compile("(?m)^ +- run: (.*)$");
@@ -46,7 +47,6 @@ class CloneTest {
   }
 
   @Test
-  @Tag("long")
   @Tag("soak")
   void workflowFailsOnCodeThatTheGraderRefuses() throws IOException {
     Path file = clone.folder().resolve("src/main/java/raft/Stops.java");
@@ -57,7 +57,6 @@ class CloneTest {
     assertThat(output.out() + output.err()).contains("raft/Stops.java:1: java.lang.System.exit ");
   }
 
-  @Tag("long")
   @Test
   @Tag("soak")
   void workflowPassesOnTheReference() throws IOException {

@@ -59,6 +59,7 @@ class LabTestsTest {
   }
 
   @Test
+  @Tag("long")
   void compileWithoutTheirHelpers() throws IOException {
     Path sources = unpack(BEFORE_HELPERS_MOVED, folder.resolve("sources"));
     List<Path> tests =

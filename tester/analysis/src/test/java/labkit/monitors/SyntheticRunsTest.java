@@ -113,6 +113,7 @@ class SyntheticRunsTest {
     "LOGGED_READS, STALE_READ_BYPASSED_LOG, STALE_READ",
     "REGULAR_TIMING, SIMULTANEOUS_ELECTIONS, VOTED_TWICE"
   })
+  @Tag("long")
   void waivingAnAssumptionExcusesOnlyWhatDependsOnIt(
       Assumption assumption, ViolationKind excused, ViolationKind stillReported)
       throws IOException {

@@ -19,6 +19,7 @@ import labkit.ProjectLayout;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.TestArchives;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
@@ -27,6 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** Every student gets a row of their own, and the same ID and grade however a class is split. */
 @ResourceLock(Resources.SYSTEM_ERR)
+@Tag("long")
 class BatchSplitTest {
 
   /** Many of these differ only in case, in punctuation, or in letters that an ID cannot have. */

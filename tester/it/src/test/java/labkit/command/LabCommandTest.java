@@ -81,6 +81,7 @@ class LabCommandTest {
 
   @Tag("golden")
   @Test
+  @Tag("long")
   void usageErrorsMatchGoldenFile() throws Exception {
     StringBuilder errors = new StringBuilder();
     for (String arguments :
