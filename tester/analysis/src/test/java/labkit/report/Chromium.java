@@ -42,7 +42,7 @@ final class Chromium implements AutoCloseable {
 
   /**
    * In order of preference. The headless shell is the fastest, and Ubuntu's AppArmor policy allows
-   * Chrome's sandbox but not that of every Chromium build.
+   * Chrome's sandbox but blocks it in some Chromium builds.
    */
   private static final List<String> NAMES =
       List.of(
