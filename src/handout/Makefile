@@ -39,7 +39,7 @@ help::
 	@sh lab help
 
 clean:
-	@rm -rf target
+	@[ ! -e target ] || LAB_TYPED= sh lab clean
 
 # The targets that ./lab may pass to make. They exclude those that make passes to ./lab, so the two cannot loop.
 list-targets:

@@ -61,7 +61,7 @@ public final class GeneratedFolder {
     }
   }
 
-  /** Records that the kit wrote a file's current contents. */
+  /** Records that the kit wrote a file's current contents. It may lie outside the folder. */
   public void record(Path file) throws IOException {
     append(checksumOf(file));
   }
@@ -80,6 +80,16 @@ public final class GeneratedFolder {
     }
     AtomicFile.write(file, out -> out.write(contents));
     return true;
+  }
+
+  /** The file itself or, if writing it would replace someone's work, a name such as run.2.log. */
+  public Path writableName(Path file) throws IOException {
+    String name = file.getFileName().toString();
+    Path candidate = file;
+    for (int number = 2; isChanged(candidate); number++) {
+      candidate = file.resolveSibling(name.replaceFirst("(\\.[^.]*)?$", "." + number + "$0"));
+    }
+    return candidate;
   }
 
   /** Whether something exists at this path, other than a file exactly as the kit wrote it. */
@@ -117,7 +127,8 @@ public final class GeneratedFolder {
 
   private void append(String checksum) throws IOException {
     if (checksums.add(checksum)) {
-      Files.writeString(folder.resolve(CHECKSUMS), checksum + "\n", CREATE, APPEND);
+      Path list = Files.createDirectories(folder).resolve(CHECKSUMS);
+      Files.writeString(list, checksum + "\n", CREATE, APPEND);
     }
   }
 

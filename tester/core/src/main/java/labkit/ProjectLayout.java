@@ -14,6 +14,9 @@ public record ProjectLayout(Path root) {
   /** The solution's source root, unless the make variable SOLUTION names another. */
   public static final String DEFAULT_SOLUTION = "src/main/java";
 
+  /** The name of a handout's folder and zip. */
+  public static final String HANDOUT_NAME = "raft-labs";
+
   /** The source root of the labs' interfaces and the default solution. */
   public Path mainSources() {
     return root.resolve(DEFAULT_SOLUTION);
@@ -55,6 +58,11 @@ public record ProjectLayout(Path root) {
   /** Where builds and runs write everything. */
   public Path target() {
     return root.resolve("target");
+  }
+
+  /** Where runs write their timelines, logs and scripts. */
+  public Path timelines() {
+    return target().resolve("timeline");
   }
 
   /** Where the grader keeps its compiled tests and temporary files. */

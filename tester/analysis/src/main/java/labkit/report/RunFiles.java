@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
+import labkit.GeneratedFolder;
 import labkit.ProjectLayout;
 import labkit.events.RecordedRun;
 import labkit.timeline.EventFormatter;
@@ -15,7 +16,7 @@ import org.apache.commons.lang3.StringUtils;
 /** Writes a run's HTML timeline, text log, Perfetto trace and a script that reproduces it. */
 public final class RunFiles {
 
-  public static final Path FOLDER = ProjectLayout.CURRENT.target().resolve("timeline");
+  public static final Path FOLDER = ProjectLayout.CURRENT.timelines();
   private static final int MAX_NAME_LENGTH = 80;
 
   private RunFiles() {}
@@ -42,18 +43,22 @@ public final class RunFiles {
     String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
     Files.createDirectories(page.toAbsolutePath().getParent());
     Timeline timeline = Timeline.of(recording);
-    Path script = page.resolveSibling(baseName + ".play");
+    // People edit scripts and annotate logs.
+    GeneratedFolder generated = GeneratedFolder.open(destination.folder);
+    Path script = generated.writableName(page.resolveSibling(baseName + ".play"));
     Optional<PageData.ReproScript> reproScript = ReproScriptWriter.of(timeline, summary, script);
     WrittenFiles files =
         new WrittenFiles(
             page,
-            page.resolveSibling(baseName + ".log"),
+            generated.writableName(page.resolveSibling(baseName + ".log")),
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
     TextLog.write(files.log(), timeline, summary, messageDetail);
+    generated.record(files.log());
     PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
     if (reproScript.isPresent()) {
       Files.writeString(script, reproScript.get().text());
+      generated.record(script);
     }
     TraceEvents.write(files.trace(), timeline, summary);
     return files;

@@ -65,6 +65,17 @@ class RunFilesTest {
   }
 
   @Test
+  void replacesItsOwnLogButNotAnAnnotatedOne() throws IOException {
+    Path log = write(script.recording(), folder, Optional.empty()).log();
+    assertThat(write(script.recording(), folder, Optional.empty()).log()).isEqualTo(log);
+
+    Files.writeString(log, "my notes");
+    assertThat(write(script.recording(), folder, Optional.empty()).log())
+        .hasFileName("TestSomething-17.2.log");
+    assertThat(log).hasContent("my notes");
+  }
+
+  @Test
   void writesTheTimelineToTheRequestedPath() throws IOException {
     Path page = folder.resolve("other").resolve("my.html");
     RunFiles.WrittenFiles files = write(script.recording(), folder, Optional.of(page));

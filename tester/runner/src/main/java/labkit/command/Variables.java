@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.IntPredicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -20,7 +19,6 @@ import labkit.runner.UsageException;
 import labkit.runner.Variable;
 import labkit.runner.Variable.Trait;
 import org.apache.commons.lang3.StringUtils;
-import org.apache.commons.lang3.SystemUtils;
 
 /**
  * A command's NAME=value variables: those on the command line, plus the environment variables that
@@ -189,17 +187,6 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
     return get(name).filter(value -> !Variable.isOff(value)).isPresent();
   }
 
-  /** Prefers double quotes, which also work on Windows, unless the shell would look inside them. */
-  private static String quoteIfNeeded(String value) {
-    IntPredicate isShellSafe = c -> Character.isLetterOrDigit(c) || "_-./+,@=%~:".indexOf(c) >= 0;
-    if (value.chars().allMatch(isShellSafe)) {
-      return value;
-    }
-    return StringUtils.containsAny(value, "\"$`!\\") && !SystemUtils.IS_OS_WINDOWS
-        ? "'" + value.replace("'", "'\\''") + "'"
-        : '"' + value + '"';
-  }
-
   /** The variables that select the code under test, for the command that reruns a failure. */
   String replayPrefix() {
     StringBuilder prefix = new StringBuilder();
@@ -208,7 +195,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
       boolean isDefault =
           variable == Variable.SOLUTION && ProjectLayout.DEFAULT_SOLUTION.equals(value);
       if (variable.has(Trait.IN_REPLAY_COMMAND) && value != null && !isDefault) {
-        prefix.append(variable).append('=').append(quoteIfNeeded(value)).append(' ');
+        prefix.append(variable).append('=').append(ShellWord.quote(value)).append(' ');
       }
     }
     return prefix.toString();

@@ -1,6 +1,9 @@
 package labkit.runner;
 
 import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -24,6 +27,8 @@ import picocli.CommandLine.TypeConversionException;
 
 /** Converts flag values, and checks that the {@link Flags} are valid in combination. */
 record FlagRules(Flags flags) {
+
+  private static final int HEADER_BYTES = 1024;
 
   static CommandLine registerConverters(CommandLine commandLine) {
     return commandLine
@@ -135,15 +140,36 @@ record FlagRules(Flags flags) {
       rejectIf(
           !Files.isDirectory(folder) || !Files.isWritable(folder),
           "-xml: the folder for " + file + " does not exist or is read-only");
+      rejectIf(
+          isOtherKindOfFile(file, "<testsuite "),
+          "-xml: " + flags.xml + " exists and is not a test report; choose another name");
     }
-    rejectIf(
-        flags.visFile != null && Files.isDirectory(flags.visFile),
-        "-vis-file: " + flags.visFile + " is a folder; specify a file");
+    if (flags.visFile != null) {
+      rejectIf(
+          Files.isDirectory(flags.visFile),
+          "-vis-file: " + flags.visFile + " is a folder; specify a file");
+      rejectIf(
+          isOtherKindOfFile(flags.visFile, "default-src 'none'"),
+          "-vis-file: " + flags.visFile + " exists and is not a timeline; choose another name");
+    }
     if (flags.isSweep()) {
       rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
       rejectIf(
           flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
       rejectIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
+    }
+  }
+
+  /** Whether a file has contents, but lacks the markup with which the kit's own output begins. */
+  private static boolean isOtherKindOfFile(Path file, String markup) {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (InputStream in = Files.newInputStream(file)) {
+      String header = new String(in.readNBytes(HEADER_BYTES), StandardCharsets.ISO_8859_1);
+      return !header.isEmpty() && !header.contains(markup);
+    } catch (IOException _) {
+      throw new UsageException("cannot read " + file + "; choose another name");
     }
   }
 

@@ -253,6 +253,8 @@ class FlagsTest {
     -seeds=1 -xml=x            ; -xml
     -vis sometimes             ; sometimes
     -vis-file src              ; src
+    -vis-file README.md        ; README.md
+    -xml=pom.xml               ; pom.xml
     -j=0                       ; -j
     -j=many                    ; many
     -monitors=x                ; -monitors

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import labkit.GeneratedFolder;
 import labkit.report.RunFiles;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.Strings;
@@ -78,7 +79,9 @@ final class ScriptMinimizer {
     Path file = RunFiles.FOLDER.resolve(name + ScriptFile.EXTENSION);
     try {
       Files.createDirectories(RunFiles.FOLDER);
-      Files.write(file, needed);
+      GeneratedFolder generated = GeneratedFolder.open(RunFiles.FOLDER);
+      file = generated.writableName(file);
+      generated.record(Files.write(file, needed));
       lines.add("  Saved the shortened script as " + file);
     } catch (IOException e) {
       lines.add("  Could not write %s: %s".formatted(file, e));
