@@ -44,6 +44,7 @@ final class HandoutCopy {
    * @param variables the variables for {@code make handout}
    */
   static HandoutCopy build(String name, String... variables) {
+    run(Path.of(""), "rm -rf '%s'".formatted(ROOT.resolve(name))); // a test may have changed it
     Output output = tryToBuild(name, variables);
     if (output.status() != 0) {
       throw new IllegalStateException("cannot build the handout: " + output);

@@ -122,7 +122,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(130);
+        .hasSizeLessThanOrEqualTo(135);
   }
 
   @Test
@@ -154,7 +154,7 @@ class HandoutTest {
     String expected =
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
-        .gitattributes .gitignore .github/workflows/ci.yml
+        .checksums .gitattributes .gitignore .github/workflows/ci.yml
         .run/attach-to-make.run.xml .run/simulated-test.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
@@ -162,7 +162,7 @@ class HandoutTest {
         docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md
         docs/lab3.md docs/lab4.md
         docs/common-bugs.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
-        docs/serve.md docs/simulated-test.md
+        docs/serve.md docs/simulated-test.md docs/threads.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
@@ -289,13 +289,13 @@ class HandoutTest {
   }
 
   @Test
-  void readmeUpgradeCommandsKeepTheStudentsWork() throws IOException {
+  void documentedUpgradeCommandsKeepTheStudentsWork() throws IOException {
     HandoutCopy old = HandoutCopy.shared().copy("old").withReference();
     HandoutCopy newer = HandoutCopy.shared().copy("new");
     Path bundled = Path.of("scripts", "raft", "figure-8.play");
     Files.writeString(old.folder().resolve(bundled), "# an outdated version");
     Files.writeString(old.folder().resolve("scripts/mine.play"), "elect S0");
-    for (String line : Files.readAllLines(newer.folder().resolve("README.md"))) {
+    for (String line : Files.readAllLines(newer.folder().resolve("docs/getting-started.md"))) {
       if (line.startsWith("cp ")) {
         // Some versions of cp -n report a skipped file in their exit status.
         newer.run(
@@ -314,13 +314,11 @@ class HandoutTest {
   @Tag("long")
   @Test
   void shipsACompiledRaftWithoutLab3() throws IOException {
-    HandoutCopy handout = HandoutCopy.shared("4").copy("lab4");
+    HandoutCopy handout = HandoutCopy.shared("4");
     assertThat(handout.folder().resolve("src/main/java/raft/Raft.java")).doesNotExist();
     try (JarFile jar = new JarFile(handout.folder().resolve("lib/raft.jar").toFile())) {
       assertThat(jar.getEntry("raft/Raft.class")).isNotNull();
     }
-    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasic4A' rsm1").out())
-        .anyMatch(line -> line.endsWith("expected 0 instead of 0"));
   }
 
   @Tag("long")

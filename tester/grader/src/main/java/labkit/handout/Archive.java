@@ -2,13 +2,16 @@ package labkit.handout;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.time.DateTimeException;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.zip.CRC32;
+import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import labkit.FileTree;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -45,9 +48,13 @@ public final class Archive {
   static void write(Path zip, Path root, Path folder) throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (Path file : FileTree.files(folder)) {
-      files.put(root.relativize(file).toString().replace('\\', '/'), Files.readAllBytes(file));
+      files.put(entryName(root, file), Files.readAllBytes(file));
     }
     write(zip, files);
+  }
+
+  static String entryName(Path root, Path file) {
+    return root.relativize(file).toString().replace('\\', '/');
   }
 
   /** Writes the entries in the map's order. */
@@ -74,6 +81,26 @@ public final class Archive {
     return files;
   }
 
+  /**
+   * Whether a file is a zip with nothing but entries that this class wrote. An entry that someone
+   * has added or edited has a timestamp that does not match its contents.
+   */
+  static boolean isOriginal(Path zip) throws IOException {
+    if (!Files.isRegularFile(zip, LinkOption.NOFOLLOW_LINKS)) {
+      return false;
+    }
+    try (ZipFile file = new ZipFile(zip.toFile())) {
+      return file.stream()
+          .allMatch(entry -> timestamp(entry.getCrc()).equals(entry.getTimeLocal()));
+    } catch (ZipException | DateTimeException _) {
+      return false;
+    }
+  }
+
+  private static LocalDateTime timestamp(long checksum) {
+    return LATEST_TIMESTAMP.minusSeconds(2 * (checksum % TIMESTAMP_COUNT));
+  }
+
   private static ZipArchiveEntry entry(String name, byte[] content) {
     CRC32 checksum = new CRC32();
     checksum.update(content);
@@ -81,7 +108,7 @@ public final class Archive {
     entry.setMethod(ZipArchiveEntry.STORED);
     entry.setSize(content.length);
     entry.setCrc(checksum.getValue());
-    LocalDateTime date = LATEST_TIMESTAMP.minusSeconds(2 * (checksum.getValue() % TIMESTAMP_COUNT));
+    LocalDateTime date = timestamp(checksum.getValue());
     // Zip timestamps are in local time.
     entry.setTime(date.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
     boolean isScript = content.length > 1 && content[0] == '#' && content[1] == '!';

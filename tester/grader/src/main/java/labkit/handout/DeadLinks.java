@@ -18,7 +18,7 @@ final class DeadLinks {
 
   static List<String> find(Path folder) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (Path file : HandoutCommand.markdownFilesIn(folder)) {
+    for (Path file : HandoutWriter.markdownFilesIn(folder)) {
       for (MatchResult link : LINK.matcher(Files.readString(file)).results().toList()) {
         String target = link.group(1);
         if (!URL.matcher(target).matches()

@@ -134,7 +134,7 @@ final class HandoutLibraries {
 
   private void addSources(Path root, Predicate<Path> isWanted, Map<String, byte[]> entries)
       throws IOException {
-    for (Path file : HandoutCommand.filesIn(root)) {
+    for (Path file : HandoutWriter.filesIn(root)) {
       Path path = root.relativize(file);
       String name = path.toString().replace(File.separatorChar, '/');
       if (isWanted.test(path) && isForStudents(name)) {

@@ -37,6 +37,7 @@ record LabTexts(
   Map<String, String> placeholders() throws IOException {
     return Map.of(
         "@labs", String.join("\n", taskLines()),
+        "@first-step", FirstTest.of(labs.getFirst()).toMarkdown(),
         "@commands", String.join("\n", commands()),
         // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
@@ -66,14 +67,16 @@ record LabTexts(
     labs.stream()
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));
-    if (labs.stream().anyMatch(lab -> lab.withScriptTestClass().isPresent())) {
-      commands.add(command("play", "the playground: drive a cluster of your own servers by hand"));
-    }
+    labs.stream()
+        .filter(lab -> lab.withScriptTestClass().isPresent())
+        .findFirst()
+        .map(lab -> command("play " + lab.name(), "the playground: drive your servers by hand"))
+        .ifPresent(commands::add);
     return commands;
   }
 
   private static String command(String target, String purpose) {
-    return "make %-10s # %s".formatted(target, purpose);
+    return "make %-12s # %s".formatted(target, purpose);
   }
 
   /** The README's list of what students implement and what they get precompiled. */
@@ -121,7 +124,7 @@ record LabTexts(
 
   private List<String> skeletonClassNames(String packageName) throws IOException {
     Path skeletons = project.skeletons();
-    return HandoutCommand.filesIn(skeletons).stream()
+    return HandoutWriter.filesIn(skeletons).stream()
         .map(skeletons::relativize)
         .filter(file -> file.startsWith(packageName))
         .map(file -> "`" + file.getFileName().toString().replace(".java", "") + "`")

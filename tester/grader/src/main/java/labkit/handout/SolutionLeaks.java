@@ -114,7 +114,7 @@ final class SolutionLeaks {
 
   /** A note for each file of a finished handout that is identical to a file of the solution. */
   List<String> copiesIn(Path handout) throws IOException {
-    List<Path> files = HandoutCommand.filesIn(handout);
+    List<Path> files = HandoutWriter.filesIn(handout);
     List<String> copies = new ArrayList<>();
     for (Path solution : solutionFiles()) {
       if (text(solution).contains("Your code here")) {
@@ -150,7 +150,7 @@ final class SolutionLeaks {
 
   /** The Java files below a source root, relative to it, except package-info.java. */
   private static List<Path> javaFiles(Path root) throws IOException {
-    return HandoutCommand.filesIn(root).stream()
+    return HandoutWriter.filesIn(root).stream()
         .filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
         .map(root::relativize)
         .toList();

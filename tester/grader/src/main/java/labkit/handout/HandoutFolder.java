@@ -1,0 +1,58 @@
+package labkit.handout;
+
+import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Map;
+import java.util.Optional;
+import labkit.AtomicFile;
+import labkit.FileTree;
+import labkit.GeneratedFolder;
+import labkit.ProjectLayout;
+import labkit.TargetFolder;
+
+/** Where a handout goes: a folder and its zip, side by side in {@code out}. */
+record HandoutFolder(Path out) {
+
+  Path folder() {
+    return out.resolve(ProjectLayout.HANDOUT_NAME);
+  }
+
+  Path zip() {
+    return out.resolve(ProjectLayout.HANDOUT_NAME + ".zip");
+  }
+
+  /** A file that someone has made or edited, and that a new handout would destroy. */
+  Optional<Path> findWork() throws IOException {
+    boolean hasOriginalZip = Archive.isOriginal(zip());
+    // A folder that was unpacked from the zip has no checksums, so the zip vouches for its files.
+    Map<String, byte[]> zipped = hasOriginalZip ? Archive.read(zip(), _ -> true) : Map.of();
+    for (Path file : TargetFolder.workInHandout(folder())) {
+      byte[] original = zipped.get(Archive.entryName(out, file));
+      if (original == null
+          || !Files.isRegularFile(file, NOFOLLOW_LINKS)
+          || !Arrays.equals(original, Files.readAllBytes(file))) {
+        return Optional.of(file);
+      }
+    }
+    return Optional.of(zip()).filter(zip -> !hasOriginalZip && Files.exists(zip, NOFOLLOW_LINKS));
+  }
+
+  /** Zips the finished folder, and records that the kit wrote both. */
+  void seal() throws IOException {
+    Archive.write(zip(), out, folder());
+    GeneratedFolder generated = GeneratedFolder.open(folder());
+    generated.recordAll();
+    generated.record(zip());
+  }
+
+  /** Replaces whatever is here with a sealed handout. Call {@link #findWork} first. */
+  void replaceWith(HandoutFolder sealed) throws IOException {
+    FileTree.delete(folder());
+    FileTree.copy(sealed.folder(), folder());
+    AtomicFile.write(zip(), bytes -> Files.copy(sealed.zip(), bytes));
+  }
+}

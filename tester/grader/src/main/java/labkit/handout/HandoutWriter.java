@@ -1,0 +1,270 @@
+package labkit.handout;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.LabList;
+import labkit.ProjectLayout;
+import labkit.SourceText;
+import labkit.solution.KitFiles;
+import labkit.solution.SolutionCommand;
+import labkit.solution.SolutionRejectedException;
+
+/** Writes the files of a handout for the chosen labs into a new folder. */
+final class HandoutWriter {
+
+  private static final Path DOCS = Path.of("docs");
+  private static final Path RULES = DOCS.resolve("submission-rules.md");
+  private static final Path PICTURES = DOCS.resolve("pictures");
+
+  /** Files that editors, merges and compilers leave behind. They could leak a solution. */
+  private static final Pattern LEFTOVER =
+      Pattern.compile(".*(~|\\.(bak|class|orig|rej|sw[a-p]))|#.*#|\\.[#_].*|\\.DS_Store|\\.git");
+
+  private static final Path TEMPLATES = Path.of("src", "handout");
+  private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
+  private static final String RAFT = "raft";
+
+  /** Files that every handout includes. */
+  private static final String COPIED_FILES =
+      """
+      LICENSE lab
+      build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
+      docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md docs/common-bugs.md
+      docs/rpc.md docs/scripts.md docs/serve.md docs/simulated-test.md docs/simulation.md docs/threads.md
+      """;
+
+  /** The kit's repository. Its paths are relative, so they also locate files in the handout. */
+  private final ProjectLayout project;
+
+  private final Path folder;
+  private final List<Lab> labs;
+  private final Map<String, String> environment;
+  private final LabPages pages;
+
+  private final Set<String> studentPackages; // the ones that students write
+
+  /** Includes dependencies: Lab 4 also needs Raft and its tests. */
+  private final Set<String> neededPackages;
+
+  private final Set<String> precompiledPackages;
+
+  HandoutWriter(ProjectLayout project, Path folder, List<Lab> labs, Map<String, String> environment)
+      throws IOException {
+    this.project = project;
+    this.folder = folder;
+    this.labs = labs;
+    this.environment = environment;
+    pages = new LabPages(labs, Lab.all(project));
+    studentPackages =
+        labs.stream().flatMap(lab -> lab.studentPackages().stream()).collect(Collectors.toSet());
+    neededPackages = Lab.packagesOf(labs);
+    precompiledPackages = Lab.precompiledPackages(labs);
+    if (!environment.getOrDefault("RAFT", "").isBlank()) {
+      precompiledPackages.add(RAFT);
+    }
+  }
+
+  static void printNote(String message) {
+    System.err.println("note: " + message);
+  }
+
+  void write(SolutionLeaks leaks) throws IOException, SolutionRejectedException {
+    HandoutLibraries libraries =
+        new HandoutLibraries(project, new ProjectLayout(folder).lib(), neededPackages);
+    writeLibraries(libraries);
+    copyFiles();
+    writeLabSpecificFiles();
+    // The starter code, and the contracts (interfaces and message types) that it implements.
+    copyPackages(project.skeletons(), project.mainSources(), studentPackages, _ -> true);
+    copyPackages(project.mainSources(), neededPackages, KitFiles::isContract);
+    copyTests(leaks.privateTests());
+    copyImportedContracts();
+    Map<String, String> replacements =
+        new HashMap<>(new LabTexts(project, folder, labs, precompiledPackages).placeholders());
+    replacements.put("@libraries", libraries.dependencies());
+    for (Path file : templateFiles()) {
+      fillPlaceholders(file, replacements);
+    }
+    removeLinksToOtherLabs();
+    copyLinkedPictures();
+  }
+
+  /** The files in src/handout that belong in this handout, as relative paths. */
+  private List<Path> templateFiles() throws IOException {
+    return filesIn(TEMPLATES).stream()
+        .map(TEMPLATES::relativize)
+        .filter(file -> !pages.isOmitted(file))
+        .toList();
+  }
+
+  private void removeLinksToOtherLabs() throws IOException {
+    for (Path file : markdownFilesIn(folder)) {
+      // ISO-8859-1 preserves every byte, whatever encoding the instructor wrote the page in.
+      String page = Files.readString(file, ISO_8859_1);
+      Files.writeString(file, pages.adapt(folder.relativize(file), page), ISO_8859_1);
+    }
+  }
+
+  private void copyFiles() throws IOException {
+    for (String file : List.of(COPIED_FILES.split("\\s+"))) {
+      copy(Path.of(file), Path.of(file));
+    }
+    for (Path file : filesIn(DOCS)) {
+      boolean isReplaced = Files.exists(TEMPLATES.resolve(file));
+      if (LabPages.isNumbered(file) && !pages.isOmitted(file) && !isReplaced) {
+        copy(file, file);
+      }
+    }
+    for (Path file : templateFiles()) {
+      copy(TEMPLATES.resolve(file), file);
+    }
+    if (Files.exists(project.scripts())) {
+      copyPackages(project.scripts(), studentPackages, _ -> true);
+    }
+  }
+
+  /**
+   * Copies only the pictures that the handout's pages link to. Others may show a solution, or the
+   * grades of a class.
+   */
+  private void copyLinkedPictures() throws IOException {
+    StringBuilder markdown = new StringBuilder();
+    for (Path file : markdownFilesIn(folder)) {
+      markdown.append(SourceText.of(file).text().replace("%20", " "));
+    }
+    for (Path picture : filesIn(PICTURES)) {
+      if (markdown.indexOf(DOCS.relativize(picture).toString()) >= 0) {
+        copy(picture, picture);
+      }
+    }
+  }
+
+  private void copyTests(Set<Path> withheld) throws IOException {
+    copyPackages(
+        project.testSources(),
+        neededPackages,
+        file -> KitFiles.isLabTest(file) && !withheld.contains(file));
+    withheld.forEach(file ->
+        printNote(
+            project.testSources().resolve(file)
+                + " is left out of the handout, because build/lab-tests does not list it"));
+  }
+
+  /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
+  private void writeLabSpecificFiles() throws IOException {
+    writeText(project.labList(), filteredLabList());
+    writeText(RULES, LabTexts.replacePackageTable(Files.readString(RULES), labs));
+    Stream<String> tests =
+        KitFiles.labTestSources(project).stream()
+            .map(file -> project.testSources().relativize(file) + "\n");
+    writeText(project.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
+    Path flags = project.buildFile("sim.args");
+    writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
+  }
+
+  /** Leaves a file without placeholders untouched, because it may be binary. */
+  private void fillPlaceholders(Path file, Map<String, String> replacements) throws IOException {
+    String rawText = Files.readString(folder.resolve(file), ISO_8859_1);
+    if (replacements.keySet().stream().anyMatch(rawText::contains)) {
+      String text = Files.readString(folder.resolve(file));
+      for (Map.Entry<String, String> each : replacements.entrySet()) {
+        text = text.replace(each.getKey(), each.getValue());
+      }
+      writeText(file, text);
+    }
+  }
+
+  private void writeLibraries(HandoutLibraries libraries)
+      throws IOException, SolutionRejectedException {
+    Path classes = Files.createTempDirectory(project.target(), "staging-");
+    try {
+      SolutionCommand.compilePackages(project, environment, precompiledPackages, classes);
+      libraries.write(classes, precompiledPackages);
+    } finally {
+      FileTree.delete(classes);
+    }
+  }
+
+  /** The contents of build/labs, with only the chosen labs and the labs that they need. */
+  private String filteredLabList() throws IOException {
+    Set<String> names =
+        Lab.all(project).stream()
+            .filter(lab -> neededPackages.contains(lab.testPackage()))
+            .map(Lab::name)
+            .collect(Collectors.toSet());
+    return LabList.lines(project).stream()
+        .filter(line -> line.startsWith("#") || names.contains(line.replaceFirst("\\s.*", "")))
+        .map(line -> line + "\n")
+        .collect(Collectors.joining());
+  }
+
+  /** Adds contracts imported from other labs, such as Lab 4's messages that Lab 2 uses. */
+  private void copyImportedContracts() throws IOException {
+    Set<String> others = new TreeSet<>(Lab.all(project).stream().map(Lab::testPackage).toList());
+    others.removeAll(neededPackages);
+    Set<Path> imported = new TreeSet<>();
+    for (Path file : filesIn(folder.resolve(project.mainSources()))) {
+      IMPORT
+          .matcher(Files.readString(file))
+          .results()
+          .map(found -> Path.of(found.group(1).replace('.', '/') + ".java"))
+          .forEach(imported::add);
+    }
+    copyPackages(
+        project.mainSources(), others, it -> KitFiles.isContract(it) && imported.contains(it));
+  }
+
+  private void copyPackages(Path root, Set<String> packages, Predicate<Path> isWanted)
+      throws IOException {
+    copyPackages(root, root, packages, isWanted);
+  }
+
+  private void copyPackages(Path from, Path to, Set<String> packages, Predicate<Path> isWanted)
+      throws IOException {
+    for (Path file : filesIn(from)) {
+      Path path = from.relativize(file);
+      if (packages.contains(KitFiles.labPackageOf(path)) && isWanted.test(path)) {
+        copy(file, to.resolve(path));
+      }
+    }
+  }
+
+  private void copy(Path file, Path destination) throws IOException {
+    Files.copy(file, FileTree.withParents(folder.resolve(destination)));
+  }
+
+  private void writeText(Path destination, String text) throws IOException {
+    Files.writeString(FileTree.withParents(folder.resolve(destination)), text);
+  }
+
+  /** The files below a folder, except editor and build leftovers and nested .git folders. */
+  static List<Path> filesIn(Path folder) throws IOException {
+    return FileTree.files(folder).stream()
+        .filter(file -> !isLeftover(folder.relativize(file)))
+        .toList();
+  }
+
+  static List<Path> markdownFilesIn(Path folder) throws IOException {
+    return filesIn(folder).stream().filter(file -> file.toString().endsWith(".md")).toList();
+  }
+
+  private static boolean isLeftover(Path path) {
+    return StreamSupport.stream(path.spliterator(), false)
+        .anyMatch(name -> LEFTOVER.matcher(name.toString()).matches());
+  }
+}

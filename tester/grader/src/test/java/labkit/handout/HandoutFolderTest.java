@@ -1,0 +1,64 @@
+package labkit.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import labkit.FileTree;
+import labkit.GeneratedFolder;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class HandoutFolderTest {
+
+  @TempDir private Path root;
+
+  private HandoutFolder build() throws IOException {
+    HandoutFolder staging = new HandoutFolder(root.resolve("staging"));
+    write(staging, "src/Rsm.java", "skeleton");
+    staging.seal();
+    HandoutFolder handout = new HandoutFolder(root.resolve("out"));
+    assertThat(handout.findWork()).isEmpty();
+    handout.replaceWith(staging);
+    return handout;
+  }
+
+  private static Path write(HandoutFolder handout, String name, String text) throws IOException {
+    return Files.writeString(FileTree.withParents(handout.folder().resolve(name)), text);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"raft-labs", "raft-labs.zip", "raft-labs/.checksums", "raft-labs/src"})
+  void anUntouchedHandoutCanBeReplacedEvenIfPartOfItIsGone(String name) throws IOException {
+    HandoutFolder handout = build();
+    write(handout, "target/lab.aot", "build output");
+    FileTree.delete(handout.out().resolve(name));
+    assertThat(handout.findWork()).isEmpty();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"src/Rsm.java", "notes.txt", ".git/HEAD", "target/timeline/mine.play"})
+  void findsWorkWithOrWithoutChecksums(String name) throws IOException {
+    HandoutFolder handout = build();
+    Path work = write(handout, name, "mine");
+    assertThat(handout.findWork()).contains(work);
+    Files.delete(handout.folder().resolve(GeneratedFolder.CHECKSUMS));
+    assertThat(handout.findWork()).contains(work);
+  }
+
+  @Test
+  void anEditedZipIsWorkAndVouchesForNothing() throws IOException {
+    HandoutFolder handout = build();
+    try (FileSystem zip = FileSystems.newFileSystem(handout.zip())) {
+      Files.writeString(zip.getPath("raft-labs/src/Rsm.java"), "mine");
+    }
+    assertThat(handout.findWork()).contains(handout.zip());
+    Path work = write(handout, "src/Rsm.java", "mine");
+    assertThat(handout.findWork()).contains(work);
+  }
+}
