@@ -1,0 +1,77 @@
+package handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.runner.ShellCommand;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import ownlab.KitCopy;
+
+/** Runs a newcomer's first commands exactly as the READMEs give them. */
+@Tag("long")
+class FirstStepsTest {
+
+  private static final int FIRST_SCREEN_LINES = 24;
+
+  @Test
+  void theReadmeLeadsToAFailingTestAndNeverErasesTheWork(@TempDir Path parent)
+      throws IOException, InterruptedException {
+    String screen =
+        String.join("\n", Files.readAllLines(Path.of("README.md")).subList(0, FIRST_SCREEN_LINES));
+    List<String> commands = firstCodeBlock(StringUtils.substringAfter(screen, "## Do Lab 4"));
+    KitCopy checkout = KitCopy.create(Files.createDirectory(parent.resolve("raft-labs")));
+
+    ShellCommand.Result first = checkout.run("export AOT=; " + String.join(" && ", commands));
+    assertThat(commands).hasSize(3);
+    assertThat(first.text())
+        .containsSubsequence(
+            commands.get(1), commands.get(2), "Done(not executed)", "--- FAIL: TestBasic4A");
+
+    // Running the tests does not count as a change.
+    assertThat(checkout.run(commands.getFirst()).status()).isZero();
+
+    Path rsm = parent.resolve("lab4/raft-labs/src/main/java/rsm/Rsm.java");
+    Files.writeString(rsm, "// my work");
+    assertThat(checkout.run(commands.getFirst()).status()).isNotZero();
+    assertThat(rsm).hasContent("// my work");
+
+    // Cleaning works even if the kit does not build.
+    Files.writeString(checkout.folder().resolve("src/main/java/raft/Persister.java"), "broken");
+    assertThat(checkout.run("make clean").status()).isZero();
+    assertThat(checkout.folder().resolve("target")).doesNotExist();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"4, TestBasic4A", "3 4, TestInitialElection3A", "2, TestReliablePut"})
+  void theFirstTestFailsAsDocumented(String parts, String test) throws IOException {
+    HandoutCopy handout = HandoutCopy.shared(parts).copy("first-steps-" + parts.replace(" ", ""));
+    String readme = Files.readString(handout.folder().resolve("README.md"));
+    String command = firstCodeBlock(readme).getFirst();
+    String failure = StringUtils.substringBetween(readme, "fails with `", "`");
+
+    assertThat(String.join("\n", handout.run(command).out()))
+        .containsSubsequence(failure, "--- FAIL: " + test);
+    assertThat(Files.readAllLines(handout.folder().resolve("docs/getting-started.md")))
+        .filteredOn(line -> line.startsWith("| [Lab "))
+        .hasSameSizeAs(parts.split(" ", -1));
+  }
+
+  @Tag("soak")
+  @ParameterizedTest
+  @CsvSource({"1, TestWc", "5, TestInitQuery5A", "6, TestBasic4A"})
+  void theOtherLabsFirstTestsFailAsDocumented(String parts, String test) throws IOException {
+    theFirstTestFailsAsDocumented(parts, test);
+  }
+
+  private static List<String> firstCodeBlock(String markdown) {
+    return StringUtils.substringBetween(markdown, "```\n", "```").lines().toList();
+  }
+}
