@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import labkit.grader.grades.SubmissionResult.Status;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code intake.json} in a submission's results folder: the outcome of reading, compiling and
@@ -14,8 +15,11 @@ import labkit.grader.grades.SubmissionResult.Status;
  *
  * @param source the path of the folder or archive that was submitted
  * @param status GRADED if the submission can be run, even though no test has run yet; otherwise
- *     NOT_COMPILED, or REFUSED if it is unreadable or breaks a rule
+ *     NOT_COMPILED, REFUSED if it is unreadable or breaks a rule, or REVIEW if it is unclear which
+ *     files to grade
  * @param why the reasons for rejecting the submission
+ * @param upload a hash of all sources that the student uploaded, graded or not; null if an earlier
+ *     kit wrote the file
  */
 public record IntakeFile(
     String id,
@@ -23,7 +27,8 @@ public record IntakeFile(
     @SerializedName("submission") String submissionHash,
     @SerializedName("kit") String kitHash,
     Status status,
-    List<String> why) {
+    List<String> why,
+    @Nullable String upload) {
 
   public static final String NAME = "intake.json";
 
@@ -34,6 +39,16 @@ public record IntakeFile(
   public IntakeFile {
     why =
         why.stream().map(sentence -> PlainText.sanitizeLine(sentence, MAX_REASON_LENGTH)).toList();
+  }
+
+  public IntakeFile(
+      String id,
+      String source,
+      String submissionHash,
+      String kitHash,
+      Status status,
+      List<String> why) {
+    this(id, source, submissionHash, kitHash, status, why, null);
   }
 
   /** Reads the file from a submission's folder; empty if it is missing or corrupt. */

@@ -3,6 +3,7 @@ package labkit.grader.grades;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code students.json} in a submission's results folder: its authors, as the learning management
@@ -16,8 +17,17 @@ public record StudentsFile(List<Student> students) {
     students = List.copyOf(students);
   }
 
-  /** One author. The student number and the email address may be empty. */
-  public record Student(String name, String number, String email) {
+  /**
+   * One author. The student number and the email address may be empty.
+   *
+   * @param uploadName the LMS's name for their latest upload, which it needs to route feedback;
+   *     null if that name does not identify them, or if an earlier kit wrote the file
+   */
+  public record Student(String name, String number, String email, @Nullable String uploadName) {
+
+    public Student(String name, String number, String email) {
+      this(name, number, email, null);
+    }
 
     /** Whether a grade book can match the student by something other than the name. */
     public boolean isIdentified() {
