@@ -234,7 +234,7 @@ class ScriptReadingTest {
 
   @Test
   void manualShowsEveryExample() throws IOException {
-    String manual = Files.readString(Path.of("docs", "scripts.md")).replace("\\|", "|");
+    String manual = Files.readString(Path.of("docs", "script-reference.md")).replace("\\|", "|");
     for (Syntax syntax : Syntax.ALL) {
       assertThat(manual).contains("`" + syntax.example() + "`");
     }
