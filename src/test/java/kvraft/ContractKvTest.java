@@ -27,6 +27,8 @@ import org.junit.jupiter.api.Test;
 class ContractKvTest {
 
   private static final int SERVERS = 3;
+  private static final int NO_SNAPSHOTS = -1;
+  private static final int SHORT_LOG = 1000;
   private static final int MAX_REQUESTS = 900;
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(2);
 
@@ -41,7 +43,7 @@ class ContractKvTest {
   }
 
   private KvCluster open(String title) {
-    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, -1);
+    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, NO_SNAPSHOTS);
     kv.cluster().begin("Contract test (4B): " + title);
     return kv;
   }
@@ -106,7 +108,7 @@ class ContractKvTest {
   @Test
   void TestContractVersions4B() throws InterruptedException {
     OneLeaderScenarios.checkVersions(
-        server(), clerk(), -1, "Contract test (4B): keys and versions");
+        server(), clerk(), NO_SNAPSHOTS, "Contract test (4B): keys and versions");
   }
 
   // Contract (StateMachine): a snapshot holds the entire state, so keys keep their values and
@@ -114,7 +116,7 @@ class ContractKvTest {
   @Test
   void TestContractVersions4C() throws InterruptedException {
     OneLeaderScenarios.checkVersionsAfterSnapshots(
-        server(), clerk(), 1000, "Contract test (4C): versions in snapshots");
+        server(), clerk(), SHORT_LOG, "Contract test (4C): versions in snapshots");
   }
 
   // The same contract, for an empty store and for a store with a huge value. Both are checked after
@@ -122,14 +124,14 @@ class ContractKvTest {
   @Test
   void TestContractExtremes4C() throws InterruptedException {
     OneLeaderScenarios.checkExtremes(
-        server(), clerk(), 1000, "Contract test (4C): an empty store and a huge value");
+        server(), clerk(), SHORT_LOG, "Contract test (4C): an empty store and a huge value");
   }
 
   // Contract (KvClerk.put): the result is accurate even if the Put's reply is lost, and before the
   // retry a snapshot replaces the log and all servers restart.
   @Test
   void TestContractLostReply4C() throws Exception {
-    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, 1000);
+    KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, SHORT_LOG);
     kv.cluster().begin("Contract test (4C): a lost reply before a snapshot");
     ClientConnections connections = kv.makeConnections();
     RecordedStore clerk = kv.recorded(connections.client(), kv.makeClerk(connections));
@@ -138,13 +140,13 @@ class ContractKvTest {
     for (int round : Rounds.upTo(3)) {
       String key = "k" + round;
       clerk.get(key); // finds the leader, and opens a session if the clerk needs one
-      loseReplies(kv, connections, true);
+      loseReplies(kv, connections, /* areLost= */ true);
       CompletableFuture<Err> put =
           kv.cluster().run().fork("writer", () -> clerk.put(key, "mine", 0));
       wasReplyLost |= awaitKey(other, key);
       connections.disconnect();
       snapshotAndRestart(kv, other);
-      loseReplies(kv, connections, false);
+      loseReplies(kv, connections, /* areLost= */ false);
       connections.connect();
       put.get();
       other.get(key);
@@ -176,7 +178,8 @@ class ContractKvTest {
   }
 
   private static void snapshotAndRestart(KvCluster kv, RecordedClerk client) {
-    for (int i = 0; i < 40; i++) {
+    int getsToFillLog = 40;
+    for (int i = 0; i < getsToFillLog; i++) {
       client.get("filler");
     }
     kv.servers().crashAll();

@@ -53,42 +53,49 @@ class ScriptTest {
     kv.cluster().end();
   }
 
+  // If two clients overwrite the same version of a key, does exactly one succeed?
   @Test
   @PlaysScript("two-writers")
   void TestScriptTwoWriters4B() throws InterruptedException {
     TestScript();
   }
 
+  // If a Put's reply is lost, does it take effect only once, and is the clerk's result accurate?
   @Test
   @PlaysScript("duplicate-put")
   void TestScriptDuplicatePut4B() throws InterruptedException {
     TestScript();
   }
 
+  // Does a leader that has been cut off avoid answering a Get with a stale value?
   @Test
   @PlaysScript("stale-read")
   void TestScriptStaleRead4B() throws InterruptedException {
     TestScript();
   }
 
+  // Does a leader avoid answering a Get with a stale value after a long pause?
   @Test
   @PlaysScript("paused-leader")
   void TestScriptPausedLeader4B() throws InterruptedException {
     TestScript();
   }
 
+  // If two leaders put different requests at one log index, does each client get its own result?
   @Test
   @PlaysScript("lost-leadership")
   void TestScriptLostLeadership4B() throws InterruptedException {
     TestScript();
   }
 
+  // Do snapshots hold enough for the service to survive a crash of every server?
   @Test
   @PlaysScript("restart-from-snapshot")
   void TestScriptRestartFromSnapshot4C() throws InterruptedException {
     TestScript();
   }
 
+  // Does a running replica replace its own state when it installs a snapshot?
   @Test
   @PlaysScript("lagging-replica")
   void TestScriptLaggingReplica4C() throws InterruptedException {

@@ -33,6 +33,7 @@ import rsm.TortureRsmTest;
 class TortureKvTest {
 
   private static final int SERVERS = 3;
+  private static final int CLIENTS = 3;
   private static final int NO_SNAPSHOTS = -1;
   private static final int SHORT_LOG = 600;
   private static final int READ_ROUNDS = 12;
@@ -185,7 +186,7 @@ class TortureKvTest {
         Workload.ONE_KEY);
   }
 
-  // The same with snapshots.
+  // Is the service linearizable under the same faults, with snapshots and several keys?
   @Test
   void TestTorturePuts4C() throws Exception {
     torment(
@@ -199,7 +200,9 @@ class TortureKvTest {
     CompletableFuture<PutCounts> clients =
         kv.cluster()
             .run()
-            .fork("clients", () -> kv.runClients(3, CLIENTS_RUN, new PutLoop(3, keys, random)));
+            .fork(
+                "clients",
+                () -> kv.runClients(CLIENTS, CLIENTS_RUN, new PutLoop(CLIENTS, keys, random)));
     // Faults may arrive faster than a solution can elect leaders, so stop injecting them when time
     // runs short, even if the clients have not finished.
     while (!clients.isDone() && Rounds.isTimeLeft()) {

@@ -23,6 +23,8 @@ class RsmTest {
   private static final int SERVERS = CounterCluster.SERVERS;
   private static final int NO_SNAPSHOTS = -1;
   private static final long SECOND_MS = 1000;
+  private static final int INCREMENTS_BEFORE_RESTART = 100;
+  private static final int SUBMITS_DURING_SHUTDOWN = 100;
 
   /** The Rsm under test. */
   RsmPeer.Factory rsm() {
@@ -32,9 +34,10 @@ class RsmTest {
   // Does every operation return its result, and get executed on all replicas?
   @Test
   void TestBasic4A() throws InterruptedException {
+    int increments = 10;
     CounterCluster counters = open("Test RSM basic");
 
-    incrementOneByOne(counters, 10);
+    incrementOneByOne(counters, increments);
 
     counters.cluster().end();
   }
@@ -110,7 +113,7 @@ class RsmTest {
     incrementRestartIncrement(counters);
 
     Thread.sleep(SECOND_MS);
-    counters.checkCounter(101, SERVERS);
+    counters.checkCounter(INCREMENTS_BEFORE_RESTART + 1, SERVERS);
     counters.cluster().end();
   }
 
@@ -185,6 +188,8 @@ class RsmTest {
       Increment increment = counters.tryInc();
       int value = increment.value();
       if (value != i + 1) {
+        // This is the course's message, which prints i although the test expects i + 1. So
+        // "expected 0 instead of 0" means that the first increment did not return 1.
         fail("expected %d instead of %d%s".formatted(i, value, increment.wrong()));
       }
       counters.checkCounter(value, SERVERS);
@@ -193,23 +198,22 @@ class RsmTest {
 
   private static void incrementRestartIncrement(CounterCluster counters)
       throws InterruptedException {
-    int increments = 100;
-    incrementOneByOne(counters, increments);
+    incrementOneByOne(counters, INCREMENTS_BEFORE_RESTART);
 
     counters.crashAll();
     Thread.sleep(SECOND_MS);
     counters.restartAll();
 
     int value = counters.inc();
-    if (value != increments + 1) {
-      fail("expected %d got %d".formatted(increments + 1, value));
+    if (value != INCREMENTS_BEFORE_RESTART + 1) {
+      fail("expected %d got %d".formatted(INCREMENTS_BEFORE_RESTART + 1, value));
     }
   }
 
   private static void shutDownDuringSubmits(CounterCluster counters) throws Exception {
     Future<?> submits =
         counters.inParallel(
-            100,
+            SUBMITS_DURING_SHUTDOWN,
             _ ->
                 () -> {
                   counters.submitNull();

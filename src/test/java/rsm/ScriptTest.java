@@ -59,18 +59,21 @@ class ScriptTest {
     ledgers.cluster().end();
   }
 
+  // Does submit() return if its leader steps down, and nothing is ever applied at its log index?
   @Test
   @PlaysScript("lost-office")
   void TestScriptLostOffice4A() throws InterruptedException {
     TestScript();
   }
 
+  // Does submit() return WrongLeader if a new leader commits another operation at its log index?
   @Test
   @PlaysScript("overwritten")
   void TestScriptOverwritten4A() throws InterruptedException {
     TestScript();
   }
 
+  // Does submit() return if a snapshot covers its log index?
   @Test
   @PlaysScript("skipped-index")
   void TestScriptSkippedIndex4C() throws InterruptedException {
