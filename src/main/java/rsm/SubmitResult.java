@@ -20,6 +20,7 @@ public sealed interface SubmitResult {
    *       leader may then commit a different operation at that index, or send a snapshot that
    *       covers it.
    *   <li>It has stopped, for example because it was killed.
+   *   <li>The calling thread was interrupted while it waited. Its interrupt status stays set.
    * </ul>
    *
    * <p>The caller cannot tell these cases apart, so it must assume that the operation may have
