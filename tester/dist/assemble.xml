@@ -15,7 +15,6 @@
   </macrodef>
 
   <target name="kit">
-    <property name="released.tests" location="${root}/src/test/fixtures/released-tests" />
     <dirset id="modules" dir="${output}" includes="*/classes" excludes="labkit-labs/ labkit-it/ labkit-bench/" />
     <pathconvert property="classes" refid="modules" pathsep="," />
     <!-- Uncompressed, because students wait for these classes to load in every run. -->
@@ -25,10 +24,7 @@
         manifest="${root}/build/manifest">
       <multirootfileset basedirs="${classes}" type="file" excludes="labkit/junit/engine/" />
       <!-- The sources of the former test helpers, for custom labs; see KitFiles.testSourcePath. -->
-      <zipfileset src="${released.tests}/b9469a4.zip" excludes="**/*Test.java" />
-      <zipfileset src="${released.tests}/b9469a4.zip" includes="kvraft/GenericTest.java mr/FolderTest.java" />
-      <zipfileset src="${released.tests}/a3ebaa6.zip"
-          includes="labkit/ shardkv/GroupTestRequests.java shardkv/RelayingTestServers.java" />
+      <zipfileset src="${root}/tester/dist/former-test-helpers.zip" />
     </jar>
     <publish file="hooks.jar" />
     <publish file="kit.jar" />
