@@ -5,13 +5,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.LabList;
 import labkit.ProjectLayout;
+import labkit.runner.Main;
 import labkit.runner.Variable;
+import labkit.solution.KitFiles;
+import org.apache.commons.lang3.ArrayUtils;
 
 /** Runs several labs or commands, each in its own process, since a test run ends its JVM. */
 record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
@@ -21,52 +26,75 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
 
   private static final String DEFAULT_SEEDS = "1-20";
 
+  /**
+   * Tells a child that the user did not name its lab, so the flags need not select a test there.
+   */
+  static final String MAY_SKIP_VARIABLE = "LAB_MAY_SKIP";
+
   /** Runs the targets until one fails, as make does. Returns that target's exit status, or 0. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
-    // Labs whose package the handout provides precompiled are not the student's work.
-    Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
-    List<Lab> studentLabs =
-        labs.stream()
-            .filter(lab -> !lab.isTorture()) // torture tests hunt for rare bugs over many seeds
-            .filter(lab -> !providedPackages.contains(lab.testPackage()))
-            .filter(this::shouldRun)
-            .toList();
-    if (targets.contains("all") || targets.contains("test")) {
-      LabList.notes(project).forEach(System.err::println);
-    }
     for (String target : targets) {
-      int status = 0;
-      switch (target) {
-        case "all" -> {
-          for (Lab lab : studentLabs) {
-            if (status == 0) {
-              status = runChild(lab.name());
-            }
-          }
-        }
-        case "test" -> {
-          String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
-          variables
-              .ignoredNotes(
-                  "on the test target, which runs every test with the seeds in SOME_SEEDS",
-                  Variable.SEED,
-                  Variable.SEEDS,
-                  Variable.RUN)
-              .forEach(System.err::println);
-          for (Lab lab : studentLabs) {
-            // Goes on after a failure. The empty assignments clear the user's variables.
-            status =
-                worseStatus(
-                    status, runChild("SEEDS=" + seeds, "SOME_SEEDS=", "SEED=", "RUN=", lab.name()));
-          }
-        }
-        default -> status = runChild(target);
-      }
+      int status =
+          switch (target) {
+            case "all" -> runAll(labs, /* stopsAtFailure= */ true, List.of());
+            case "test" -> simulateAll(labs);
+            default -> runChild(target, List.of(), Map.of());
+          };
       if (status != 0) {
         return status;
       }
     }
     return 0;
+  }
+
+  private int simulateAll(List<Lab> labs) throws IOException, InterruptedException {
+    String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
+    variables
+        .ignoredNotes(
+            "on the test target, which runs every test with the seeds in SOME_SEEDS",
+            Variable.SEED,
+            Variable.SEEDS,
+            Variable.RUN)
+        .forEach(System.err::println);
+    // The empty assignments clear the user's variables.
+    List<String> overrides = List.of("SEEDS=" + seeds, "SOME_SEEDS=", "SEED=", "RUN=");
+    return runAll(labs, /* stopsAtFailure= */ false, overrides);
+  }
+
+  /**
+   * Runs the student's labs. The flags must select a test in at least one, but not in each, or else
+   * adding a lab would break commands that used to work.
+   */
+  private int runAll(List<Lab> labs, boolean stopsAtFailure, List<String> overrides)
+      throws IOException, InterruptedException {
+    LabList.notes(project).forEach(System.err::println);
+    List<Integer> statuses = new ArrayList<>();
+    for (Lab lab : studentLabs(labs)) {
+      int status = runChild(lab.name(), overrides, Map.of(MAY_SKIP_VARIABLE, "1"));
+      if (status == Main.EXIT_SKIPPED) {
+        noteSkipped(lab, "none of its tests is selected");
+      } else if (status != 0 && stopsAtFailure) {
+        return status;
+      } else {
+        statuses.add(status);
+      }
+    }
+    if (statuses.isEmpty()) {
+      System.err.println(
+          "FAIL: no tests to run in any lab; use the flag '-list .' to see their names");
+      return 1;
+    }
+    return statuses.stream().reduce(0, MultiTargetRun::worseStatus);
+  }
+
+  List<Lab> studentLabs(List<Lab> labs) {
+    // Labs whose package the handout provides precompiled are not the student's work.
+    Set<String> providedPackages = GivenPackages.usedBy(project, variables.values()).keySet();
+    return labs.stream()
+        .filter(lab -> !lab.isTorture()) // torture tests hunt for rare bugs over many seeds
+        .filter(lab -> !providedPackages.contains(lab.testPackage()))
+        .filter(this::shouldRun)
+        .toList();
   }
 
   /** Compares as unsigned, because a native crash on Windows exits with a negative status. */
@@ -78,26 +106,47 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
   private boolean shouldRun(Lab lab) {
     boolean extendsRaft = lab.isSolvedSeparately() && lab.packages().contains("raft");
     if (extendsRaft && variables.get("RAFT").filter(raft -> !raft.isBlank()).isPresent()) {
-      System.err.printf(
-          "note: skipping %s because it needs its own Raft, and RAFT is set%n", lab.name());
+      noteSkipped(lab, "it needs its own Raft, and RAFT is set");
       return false;
     }
-    Path solution = variables.get("SOLUTION").map(Path::of).orElse(lab.defaultSolution());
-    boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
-    if (isMissing && Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage())) {
-      System.err.printf(
-          "note: skipping %s because %s has no %s package%n",
-          lab.name(), solution, lab.testPackage());
+    Path solution =
+        variables
+            .get("SOLUTION")
+            .filter(folder -> !folder.equals(ProjectLayout.DEFAULT_SOLUTION))
+            .map(Path::of)
+            .orElse(lab.defaultSolution());
+    if (Lab.PACKAGES_ADDED_LATER.contains(lab.testPackage()) && !hasCodeFor(lab, solution)) {
+      noteSkipped(lab, solution + " has no code for it");
       return false;
     }
     return true;
   }
 
-  private int runChild(String... arguments) throws IOException, InterruptedException {
+  /**
+   * The package's folder is not enough, since it may hold only copies of the kit's contracts, or
+   * unrelated code that predates the lab. A handout has no skeletons by which to tell the latter.
+   */
+  private boolean hasCodeFor(Lab lab, Path solution) {
+    Path skeleton = project.skeletons().resolve(lab.testPackage());
+    return Stream.of(ArrayUtils.nullToEmpty(solution.resolve(lab.testPackage()).toFile().list()))
+        .filter(name -> name.matches("\\w+\\.java"))
+        .filter(name -> !KitFiles.isContract(Path.of(lab.testPackage(), name)))
+        .anyMatch(name -> !Files.exists(skeleton) || Files.exists(skeleton.resolve(name)));
+  }
+
+  private static void noteSkipped(Lab lab, String reason) {
+    System.err.println("note: skipping " + lab.name() + " because " + reason);
+  }
+
+  private int runChild(String target, List<String> overrides, Map<String, String> environment)
+      throws IOException, InterruptedException {
     List<String> childArguments = assignments();
-    childArguments.addAll(List.of(arguments)); // these come later, so they take precedence
+    childArguments.addAll(overrides); // these come later, so they take precedence
+    childArguments.add(target);
     childArguments.addAll(args.flags());
-    Process process = new ProcessBuilder(JvmCaches.labCommand(childArguments)).inheritIO().start();
+    ProcessBuilder builder = new ProcessBuilder(JvmCaches.labCommand(childArguments));
+    builder.environment().putAll(environment);
+    Process process = builder.inheritIO().start();
     Thread shutdownHook = new Thread(() -> awaitExit(process));
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     int status = process.waitFor();

@@ -22,6 +22,9 @@ public final class Main {
   private static final int EXIT_FAILED = 1;
   private static final int EXIT_USAGE = 2;
 
+  /** Only for a run whose hooks {@linkplain Hooks#maySkip allow it}. The number is Automake's. */
+  public static final int EXIT_SKIPPED = 77;
+
   private Main() {}
 
   public interface Hooks {
@@ -31,6 +34,11 @@ public final class Main {
     /** Compiles the tests while the first worker boots. A nonzero result is the exit status. */
     default int compile() throws IOException {
       return 0;
+    }
+
+    /** Whether to exit quietly, instead of failing, if the flags select no test. */
+    default boolean maySkip() {
+      return false;
     }
 
     /** Called after the result has been printed. */
@@ -98,6 +106,9 @@ public final class Main {
               .filter(flags.listFilter::matches)
               .toList());
       return 0;
+    }
+    if (suite.selected().isEmpty() && hooks.maySkip()) {
+      return EXIT_SKIPPED;
     }
     reporter.commandStarted(suite);
     flags.whyNotParallel().ifPresent(reporter::println);

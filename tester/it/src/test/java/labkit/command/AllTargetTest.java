@@ -1,0 +1,69 @@
+package labkit.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.runner.ShellCommand;
+import mutants.SolutionSources;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Adding a lab breaks no {@code make all} command that worked without it. */
+class AllTargetTest {
+
+  private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
+
+  @TempDir private Path solution;
+
+  @Test
+  void runsEveryLabOnTheReference() throws IOException {
+    assertThat(labsWith(Map.of()))
+        .contains("mr", "kvsrv1", "raft1", "rsm1", "kvraft1", "shardkv", "production")
+        .isEqualTo(labsWith(Map.of("SOLUTION", "src/main/java")));
+  }
+
+  @Test
+  void skipsALaterLabUntilTheSolutionHasCodeForIt() throws IOException {
+    Map<String, String> variables = Map.of("SOLUTION", solution.toString());
+    FileTree.copy(PROJECT.mainSources(), solution); // includes Lab 6's contracts
+    Files.writeString(solution.resolve("production/Unrelated.java"), "");
+    assertThat(labsWith(variables)).contains("shardkv").doesNotContain("production");
+
+    Files.writeString(solution.resolve("production/Node.java"), "");
+    assertThat(labsWith(variables)).contains("production");
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("soak")
+  void aPatternMustSelectATestInSomeLabAndInEachNamedLab() throws Exception {
+    SolutionSources.writePackages(solution, "raft", "rsm", "kvraft");
+    String make = "make SIM=1 SEED=1 SOLUTION='%s' ".formatted(solution);
+
+    ShellCommand.Result some = ShellCommand.run(make + "RUN='-run TestBasic4A' all");
+    assertThat(some.text())
+        .contains("skipping raft1", "--- PASS: TestBasic4A")
+        .doesNotContain("FAIL");
+    assertThat(some.status()).isZero();
+
+    for (String arguments : List.of("RUN='-skip .' all", "RUN='-run TestBasic4A' raft1 rsm1")) {
+      ShellCommand.Result none = ShellCommand.run(make + arguments);
+      assertThat(none.text()).contains("no tests to run");
+      assertThat(none.status()).isNotZero();
+    }
+  }
+
+  private static List<String> labsWith(Map<String, String> variables) throws IOException {
+    return new MultiTargetRun(
+            PROJECT, CommandLineArgs.parse(List.of()), Variables.of(variables, Map.of()))
+        .studentLabs(Lab.all(PROJECT)).stream().map(Lab::name).toList();
+  }
+}
