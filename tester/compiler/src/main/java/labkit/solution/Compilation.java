@@ -5,7 +5,9 @@ import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -72,6 +74,12 @@ public record Compilation(
    *     message
    */
   void compileInto(Path folder, List<String> notes) throws SolutionRejectedException, IOException {
+    compileInto(folder, notes, new PrintWriter(System.err, true));
+  }
+
+  /** The same, but javac's messages go to {@code output}. */
+  void compileInto(Path folder, List<String> notes, Writer output)
+      throws SolutionRejectedException, IOException {
     if (solution.isEmpty() && tests.isEmpty()) {
       return; // a Raft-only lab with a precompiled Raft
     }
@@ -82,7 +90,7 @@ public record Compilation(
               .map(file -> source(manager, file))
               .toList();
       JavacTask task =
-          (JavacTask) compiler.getTask(null, manager, null, options(folder), null, files);
+          (JavacTask) compiler.getTask(output, manager, null, options(folder), null, files);
       DeclarationCheck declarations = new DeclarationCheck(solution, task);
       task.addTaskListener(declarations);
       if (!task.call()) {
