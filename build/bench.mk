@@ -12,6 +12,8 @@ bench-classes: target/kit.jar
 BENCH := MORE_CLASSES=$$(cat target/bench.classpath) $(JAVA)
 # Runs a benchmark with the class path that ./lab compiles for these arguments: $(call IN_LAB,raft1)
 IN_LAB = classes=$$(sh lab class-path $(1)) && MORE_CLASSES=$$classes:$$(cat target/bench.classpath) $(JAVA)
+# Prints the lines of command $(1) that grep selects with $(2). A pipe would hide the command's failure.
+GREP_OUTPUT = output=$$($(1)) || { printf '%s\n' "$$output"; exit 1; }; printf '%s\n' "$$output" | grep $(2)
 # The course's labs, without their torture tests.
 COURSE := $(filter-out torture%,$(LABS))
 TEST_OF = $(shell awk '$$1 == "$(1)" { print $$3 }' build/labs)
@@ -49,7 +51,7 @@ page-bench:
 
 # A click in the playground: in the simulator process and in a browser.
 play-bench:
-	@$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn300m bench.PlayBenchmark | grep "^|"
+	@$(call GREP_OUTPUT,$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn300m bench.PlayBenchmark,"^|")
 	@$(BENCH) labkit.report.ClickBenchmark
 
 # Servers as processes: a restart, 20,000 Puts, and the IN_TURN tests with and without processes. PART selects which.
@@ -59,7 +61,7 @@ process-bench:
 	@sh lab record-caches
 	@$(foreach part,$(filter-out tests,$(PART)),$(call IN_LAB,kvraft1) kvraft.ProcessBenchmark $(part) &&) true
 	@$(if $(filter tests,$(PART)),for process in 0 1; do echo "PROCESS=$$process" && \
-	  $(AGAIN) $(REAL_TIME) PROCESS=$$process RUN='-v -run "$(IN_TURN)"' kvraft1 | grep -e Passed -e ok; done)
+	  $(call GREP_OUTPUT,$(AGAIN) $(REAL_TIME) PROCESS=$$process RUN='-v -run "$(IN_TURN)"' kvraft1,-e Passed -e ok); done)
 
 # Real-time labs one test at a time, and then with J (default 8). RUN selects a subset.
 parallel-bench:
@@ -89,7 +91,7 @@ MB ?= 1000
 words-bench:
 	@$(BENCH) mr.WordsBenchmark target/$@/texts $(MB)
 	@$(BENCH) mr.WordsBenchmark target/$@/texts
-	@$(AGAIN) $(REAL_TIME) FOLDER=target/$@/texts mr | grep -e workers -e different -e Passed
+	@$(call GREP_OUTPUT,$(AGAIN) $(REAL_TIME) FOLDER=target/$@/texts mr,-e workers -e different -e Passed)
 	@echo 'sort and uniq:' && time -p sh -c "cat target/$@/texts/* | tr -cs A-Za-z '\n' | LC_ALL=C sort | uniq -c" | wc -l
 	@rm -rf target/$@/texts
 

@@ -24,7 +24,7 @@ final class VariantTable {
 
   private static int print(TableOptions options) throws Exception {
     Pattern tests = Pattern.compile(options.tests().orElse(""));
-    int lastSeed = options.lastSeed().orElse(LAST_SEED);
+    int lastSeed = options.lastSeedOr(LAST_SEED);
     System.out.println(HEADER);
     List<LabSweep> sweeps =
         options.printRows(

@@ -35,7 +35,7 @@ final class CauseTable {
     TableOptions.run(arguments, CauseTable::print);
   }
 
-  private static int print(TableOptions options) throws Exception {
+  static int print(TableOptions options) throws Exception {
     System.out.println(HEADER);
     List<MutantSearch> searches =
         options.printRows(
@@ -49,7 +49,7 @@ final class CauseTable {
             .filter(search -> findInMinimization(search.detection(), FEW_FAULTS).isPresent())
             .count(),
         failed.stream().collect(Collectors.groupingBy(MutantSearch::label, Collectors.counting())));
-    return 0;
+    return MutantTable.reportMissed(searches, options.lastSeedOr(MutantSearch.LAST_SEED));
   }
 
   private static MutantSearch findFailure(PatchedSolution mutant, TableOptions options) {
@@ -58,7 +58,7 @@ final class CauseTable {
         new MutantSearch.Plan(
             Optional.empty(),
             mutant.detector().seed(),
-            options.lastSeed.orElse(MutantSearch.LAST_SEED),
+            options.lastSeedOr(MutantSearch.LAST_SEED),
             0,
             options.minimizeThoroughly ? Minimization.THOROUGH : Minimization.IF_CHEAP));
   }

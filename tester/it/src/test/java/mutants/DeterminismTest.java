@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
+import labkit.Lab;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,11 +36,12 @@ class DeterminismTest {
   }
 
   @Test
-  void hashesAreTheSameInEachProcessAndDifferBetweenSeeds() {
-    String testClass = RunnerProcess.lab("lock1").testClass();
-    List<String> lines = RunHashes.lines(testClass, 2);
-    assertThat(lines)
-        .isEqualTo(RunHashes.lines(testClass, 2))
+  void hashesAreTheSameInEachProcessAndDifferBetweenSeeds() throws Exception {
+    Lab lab = RunnerProcess.lab("lock1");
+    Pattern all = Pattern.compile("");
+    assertThat(RunHashes.run(lab, all, 2))
+        .isEqualTo(RunHashes.run(lab, all, 2))
+        .map(RunHashes.Run::toString)
         .allMatch(line -> line.matches(".* seed [12]: PASSED \\p{XDigit}+"))
         .filteredOn(line -> line.contains(" TestManyClientsUnreliable "))
         .map(line -> line.substring(line.lastIndexOf(' ')))

@@ -11,6 +11,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.LabPart;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.KitClasses;
+import org.apache.commons.lang3.Validate;
 
 /**
  * {@code make mutant-grades}: prints the share of each part's points that the default plan gives to
@@ -29,7 +30,7 @@ final class GradeTable {
     TableOptions.run(arguments, GradeTable::print);
   }
 
-  private static int print(TableOptions options) throws Exception {
+  static int print(TableOptions options) throws Exception {
     List<PatchedSolution> solutions = new ArrayList<>(Catalog.bases());
     Catalog.unfinished().stream()
         .filter(solution -> solution.base() == BaseSolution.REFERENCE)
@@ -41,6 +42,8 @@ final class GradeTable {
     String kitHash = KitClasses.open(ProjectLayout.CURRENT).hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();
+    List<String> planParts = plan.parts().stream().map(LabPart::name).toList();
+    Validate.isTrue(planParts.containsAll(parts), "WITH must name parts among %s", planParts);
     System.out.println(header(plan));
     List<MeasuredGrades> all =
         options.printRows(
@@ -52,6 +55,7 @@ final class GradeTable {
               return grades;
             },
             grades -> row(grades, plan));
+    TableOptions.requireAny(all.stream().filter(grades -> grades.runs() > 0).toList());
     String underpenalized = titles(all, GradeTable::isUnderpenalized);
     String wronglyPenalized = titles(all, GradeTable::isWronglyPenalized);
     System.out.printf(

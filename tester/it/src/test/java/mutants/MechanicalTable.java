@@ -115,7 +115,7 @@ final class MechanicalTable {
       for (MechanicalMutant mutant : mutants) {
         Optional<Category> category = survivors.categoryOf(mutant);
         // Known survivors take most of the time, so they get only one seed of each test.
-        int seeds = options.lastSeed.orElse(category.isPresent() ? 1 : DefaultPlan.DEFAULT_SEEDS);
+        int seeds = options.lastSeedOr(category.isPresent() ? 1 : DefaultPlan.DEFAULT_SEEDS);
         Result result = search.search(mutant, seeds);
         statuses.add(status(result, category));
         System.out.printf("%-11s %s  [%s]%n", statuses.getLast(), mutant.name(), evidence(result));

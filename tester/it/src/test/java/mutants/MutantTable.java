@@ -23,8 +23,8 @@ final class MutantTable {
     TableOptions.run(arguments, MutantTable::print);
   }
 
-  private static int print(TableOptions options) throws Exception {
-    int lastSeed = options.lastSeed.orElse(MutantSearch.LAST_SEED);
+  static int print(TableOptions options) throws Exception {
+    int lastSeed = options.lastSeedOr(MutantSearch.LAST_SEED);
     MutantSearch.Plan plan =
         new MutantSearch.Plan(
             options.tests, 1, lastSeed, options.seedsToCount.orElse(0), Minimization.NONE);
@@ -40,7 +40,11 @@ final class MutantTable {
       searches.forEach(
           search -> search.detection().ifPresent(found -> show(search.mutant(), found)));
     }
-    // It is a regression if a mutant survives although its known seed was among those tried.
+    return reportMissed(searches, lastSeed);
+  }
+
+  /** It is a regression if a mutant survives although its known seed was among those tried. */
+  static int reportMissed(List<MutantSearch> searches, int lastSeed) {
     List<String> missed =
         searches.stream()
             .filter(search -> search.detection().isEmpty())
@@ -48,11 +52,7 @@ final class MutantTable {
             .filter(mutant -> mutant.detector().seed() <= lastSeed)
             .map(PatchedSolution::title)
             .toList();
-    if (missed.isEmpty()) {
-      return 0;
-    }
-    System.out.println("no longer caught: " + String.join(", ", missed));
-    return 1;
+    return TableOptions.reportFailures("no longer caught", missed);
   }
 
   /** Any change to a test or to the scheduler can change which seed fails first. */

@@ -12,6 +12,7 @@ import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.TestPower;
 import labkit.runner.workers.WorkerSetup.Minimization;
+import org.apache.commons.lang3.Validate;
 
 /**
  * {@code make power}: measures how often each mutant fails a script or its own test, and writes the
@@ -36,19 +37,25 @@ final class PowerTable {
     TableOptions.run(arguments, PowerTable::measure);
   }
 
-  private static int measure(TableOptions options) throws IOException {
+  static int measure(TableOptions options) throws IOException {
     List<String> lines = new ArrayList<>(TestPower.all().stream().map(TestPower::toLine).toList());
-    for (PatchedSolution mutant : options.selectedMutants()) {
-      if (mutant.detector().failsWithoutRaceDetection()) {
-        String line = measure(mutant, options.seedsToCount.orElse(SEEDS)).toLine();
-        System.out.println(line);
+    int seeds = options.seedsToCount.orElse(SEEDS);
+    Validate.isTrue(seeds >= 1, "OF must be at least 1, not %d", seeds);
+    List<PatchedSolution> missed = new ArrayList<>();
+    for (PatchedSolution mutant : options.selectedFailingMutants()) {
+      TestPower power = measure(mutant, seeds);
+      String line = power.toLine();
+      System.out.println(line);
+      if (power.failed() == 0 && mutant.detector().seed() <= seeds) {
+        missed.add(mutant);
+      } else {
         lines.removeIf(other -> other.endsWith(" " + mutant));
         lines.add(line);
         // Save after each mutant, because a full measurement takes a long time.
         Files.write(FILE, Stream.concat(HEADER.stream(), lines.stream().sorted()).toList());
       }
     }
-    return 0;
+    return TableOptions.reportFailures("no longer caught, so not saved", missed);
   }
 
   /**

@@ -10,6 +10,7 @@ import java.util.concurrent.Future;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Validate;
 import org.apache.commons.lang3.math.NumberUtils;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -63,18 +64,39 @@ public final class TableOptions {
 
   /** Parses the arguments, runs the program, and exits with its status. */
   public static void run(String[] arguments, Program program) throws Exception {
+    System.exit(exitStatus(program, arguments)); // don't wait for the threads that watch workers
+  }
+
+  static int exitStatus(Program program, String... arguments) throws Exception {
     TableOptions options = new TableOptions();
     try {
       new CommandLine(options).parseArgs(arguments);
-      System.exit(program.run(options)); // don't wait for the threads that watch workers
+      return program.run(options);
     } catch (CommandLine.ParameterException | IllegalArgumentException e) {
       System.err.println(e.getMessage());
-      System.exit(2);
+      return 2;
     }
   }
 
-  public Optional<Integer> lastSeed() {
-    return lastSeed;
+  /** Names what failed, if anything did, and returns the exit status. */
+  static int reportFailures(String problem, List<?> failed) {
+    if (failed.isEmpty()) {
+      return 0;
+    }
+    System.out.println(problem + ": " + StringUtils.join(failed, ", "));
+    return 1;
+  }
+
+  /** Refuses an empty selection, because a table without rows would pass. */
+  static <S> List<S> requireAny(List<S> selected) {
+    Validate.isTrue(!selected.isEmpty(), "these settings select nothing to run");
+    return selected;
+  }
+
+  public int lastSeedOr(int defaultSeed) {
+    int seed = lastSeed.orElse(defaultSeed);
+    Validate.isTrue(seed >= 1, "LAST_SEED must be at least 1, not %d", seed);
+    return seed;
   }
 
   public Optional<String> tests() {
@@ -105,10 +127,11 @@ public final class TableOptions {
     if (index < 1 || index > count) {
       throw new IllegalArgumentException("a shard looks like 2/4, not " + shard);
     }
-    return IntStream.range(0, all.size())
-        .filter(i -> i % count == index - 1)
-        .mapToObj(all::get)
-        .toList();
+    return requireAny(
+        IntStream.range(0, all.size())
+            .filter(i -> i % count == index - 1)
+            .mapToObj(all::get)
+            .toList());
   }
 
   /** The named mutants. If none is named, {@code -race} selects the races or all others. */
@@ -117,6 +140,14 @@ public final class TableOptions {
       return select(Catalog.mutants());
     }
     return select(racesOnly ? Catalog.raceMutants() : Catalog.nonRaceMutants());
+  }
+
+  /** The selected mutants, except those that cause only a warning or a data race. */
+  List<PatchedSolution> selectedFailingMutants() {
+    return requireAny(
+        selectedMutants().stream()
+            .filter(mutant -> mutant.detector().failsWithoutRaceDetection())
+            .toList());
   }
 
   /** Measures the solutions in parallel, and prints their rows in the original order. */
@@ -130,7 +161,7 @@ public final class TableOptions {
               .toList();
       for (Future<R> each : started) {
         results.add(each.get());
-        System.out.println(row.apply(results.getLast()));
+        row.apply(results.getLast()).lines().forEach(System.out::println);
       }
     } catch (ExecutionException e) {
       throw e.getCause() instanceof Exception cause ? cause : e;

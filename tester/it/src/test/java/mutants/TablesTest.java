@@ -1,0 +1,71 @@
+package mutants;
+
+import static labkit.runner.workers.TaskResult.Kind.PASSED;
+import static mutants.TableOptions.exitStatus;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import labkit.runner.workers.TaskResult;
+import mutants.RunHashes.Run;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A program that prints a table fails if a row is wrong, or if it has nothing to check. */
+class TablesTest {
+
+  @ParameterizedTest
+  @EnumSource
+  void hashesFailUnlessEveryRunPasses(TaskResult.Kind kind) {
+    List<Run> runs =
+        List.of(new Run("a.Test", "A", 1, kind, "1"), new Run("a.Test", "B", 1, PASSED, "2"));
+
+    assertThat(RunHashes.exitStatus(runs)).isEqualTo(kind == PASSED ? 0 : 1);
+  }
+
+  @Test
+  @Tag("long")
+  void hashesRunLab6OnItsOwnSolution() throws Exception {
+    assertThat(
+            RunHashes.run(
+                RunnerProcess.lab("production"), Pattern.compile("^TestChangesInTwoTerms6C$"), 1))
+        .extracting(Run::kind)
+        .containsExactly(PASSED);
+  }
+
+  @Test
+  void aMutantMustBeCaughtOnceItsKnownSeedHasBeenTried() {
+    PatchedSolution mutant = Catalog.nonRaceMutants().getFirst();
+    List<MutantSearch> missed =
+        List.of(new MutantSearch(mutant, Optional.empty(), Duration.ZERO, Optional.empty()));
+
+    assertThat(MutantTable.reportMissed(missed, mutant.detector().seed())).isOne();
+    assertThat(MutantTable.reportMissed(missed, mutant.detector().seed() - 1)).isZero();
+  }
+
+  @Test
+  void refusesSettingsThatWouldCheckNothing() throws Exception {
+    String race = Catalog.raceMutants().getFirst().title();
+
+    assertThatIllegalArgumentException().isThrownBy(() -> RunHashes.exitStatus(List.of()));
+    assertThat(exitStatus(RunHashes::print, "-seeds", "0")).isEqualTo(2);
+    assertThat(exitStatus(MutantTable::print, "-seeds", "0")).isEqualTo(2);
+    assertThat(exitStatus(CauseTable::print, "-shard", "2/2", "local-get")).isEqualTo(2);
+    assertThat(exitStatus(PowerTable::measure, "-of", "0")).isEqualTo(2);
+    assertThat(exitStatus(ReproScriptTable::print, race)).isEqualTo(2);
+    assertThat(exitStatus(GradeTable::print, "-tests", "4b", "reference")).isEqualTo(2);
+  }
+
+  @Test
+  @Tag("long")
+  @Tag("soak")
+  void causesAndScriptsPassForAMutantThatIsCaught() throws Exception {
+    assertThat(exitStatus(CauseTable::print, "local-get")).isZero();
+    assertThat(exitStatus(ReproScriptTable::print, "local-get")).isZero();
+  }
+}
