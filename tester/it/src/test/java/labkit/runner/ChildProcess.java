@@ -19,9 +19,16 @@ import labkit.command.Variables;
  */
 public final class ChildProcess {
 
-  private static final List<Path> MAKEFILES =
-      List.of(
-          Path.of("Makefile"), Path.of("build", "bench.mk"), Path.of("src", "handout", "Makefile"));
+  public static final List<Path> MAKEFILES =
+      Stream.of(
+              "Makefile",
+              "src/handout/Makefile",
+              "build/kit.mk",
+              "build/dev.mk",
+              "build/mutants.mk",
+              "build/bench.mk")
+          .map(Path::of)
+          .toList();
 
   /** Variables that the enclosing make passes to its children. */
   private static final Set<String> INHERITED_FROM_MAKE =

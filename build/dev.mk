@@ -1,0 +1,104 @@
+# The targets for testing, formatting and releasing the kit; see CONTRIBUTING.md.
+
+.PHONY: help-dev test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke jvm-caches realtime \
+  checker-soak format lint pictures golden scenarios freeze
+
+help-dev:
+	@cat build/usage-dev
+
+# ---- Tests.
+
+TEST_SEEDS := 1-1
+ALL_SEEDS := 1-5
+
+# `make test` uses the JVM caches but does not record them: it would be over before they paid off.
+test: export AOT = $(shell [ ! target/lab.aot -nt target/kit.jar ] || echo yes)
+test: STYLES :=
+
+test-all: all-kit-tests
+	@$(AGAIN) TEST_SEEDS=$(ALL_SEEDS) simulated smoke
+	@$(AGAIN) TEST_SEEDS=1-1 RACE=1 simulated
+	@$(AGAIN) J=2 LAST_SEED=3 MUTANT= RACE= mutants
+	@$(AGAIN) J=2 LAST_SEED=3 MUTANT= RACE=1 mutants
+
+# Each prefix is a Maven profile. TEST=VariablesTest runs one class, and MODULE=checker one module and what it needs.
+TEST :=
+MODULE :=
+SUITE = $(if $(TEST),-Dtest='$(TEST)',$(patsubst %-kit-tests,-P%,$(filter %-kit-tests,$@)))
+kit-tests long-kit-tests soak-kit-tests all-kit-tests:
+	@rm -rf target/surefire-reports target/handouts
+	@$(MAVEN) $(SUITE) $(MODULE:%=-pl tester/% -am) -Dmaven.test.failure.ignore --fail-at-end test; built=$$?; \
+	  sh build/test-results && exit $$built
+
+# These suites start hundreds of JVMs, so the JVM caches pay off.
+long-kit-tests soak-kit-tests all-kit-tests: jvm-caches
+jvm-caches: target/kit.jar
+	@$(JAVA) labkit.command.LabCommand record-caches
+
+# SHARD=2/4 runs every fourth class that has soak tests, starting with the second.
+SHARD :=
+ifneq ($(SHARD),)
+SOAK_CLASSES = $(shell grep -rlF --include='*Test.java' -e '@Tag("soak")' -e @Sampled tester | sed 's|.*/src/test/java/||' | sort | \
+  awk -v shard=$(SHARD) 'BEGIN { split(shard, s, "/") } (NR - s[1]) % s[2] == 0' | paste -s -d , -)
+soak-kit-tests: SUITE = -Dsuite='soak | sampled' -Dtest='$(SOAK_CLASSES)'
+endif
+
+# Solutions in other styles show that the kit does not depend on the reference's. `make test` omits them.
+STYLES := monitors executors
+simulated:
+	@$(AGAIN) SEEDS=$(TEST_SEEDS) SEED= RUN= all
+	@for style in $(STYLES); do $(AGAIN) SOLUTION=src/test/fixtures/$$style SEEDS=1-1 SEED= RUN= all || exit 1; done
+
+# A few tests in real time, which simulation cannot replace.
+REAL_TIME := SIM= SEEDS= RACE= FAULTS= PROCESS=
+smoke:
+	@$(AGAIN) $(REAL_TIME) RUN='-run LeaderFailure4A' rsm1
+	@$(AGAIN) $(REAL_TIME) RUN='-run ^TestBasic4B$$' kvraft1
+	@$(AGAIN) $(REAL_TIME) PROCESS=1 RUN='-run ManyClientsReliable' lock1
+
+realtime:
+	@$(AGAIN) $(REAL_TIME) RUN= all
+
+# Compares the checkers on N random histories, drawn from SEED.
+checker-soak: tools
+	@$(TOOL) labkit.checker.CheckerSoak $(or $(N),1000000) $(or $(SEED),1)
+
+# ---- Style.
+
+format:
+	@$(MAVEN) -N spotless:apply
+	@sh build/biome/run format
+
+# Runs each tool even if another has failed.
+lint:
+	@status=0; \
+	  sh build/biome/run lint || status=1; \
+	  $(MAVEN) -N spotless:check || status=1; \
+	  sh build/lint/run || status=1; \
+	  exit $$status
+	@echo 'lint: no errors'
+
+# ---- Generated files: the manual's pictures (or only PICTURE) and the golden files of the kit's tests.
+
+pictures: tools
+	@$(TOOL) labkit.report.ManualPictures $(PICTURE)
+
+golden scenarios:
+	@$(MAVEN) $(if $(TEST),-Dtest='$(TEST)',-Dsuite=golden) $(MODULE:%=-pl tester/% -am) -Dgolden.write=true test
+
+# ---- Releases.
+
+target/handout-raft.jar: target/kit.jar
+	@rm -rf target/raft && mkdir target/raft && $(JAVA) labkit.solution.SolutionCommand raft target/raft
+	@$(JAVA) labkit.handout.Archive "$@" target/raft ""
+
+# Freezes this commit's interfaces in src/test/fixtures/released; see CONTRIBUTING.md.
+freeze: target/handout-raft.jar tools
+	@$(AGAIN) TEST=ApiTest,VersionTest,MakeNamesTest MODULE=it kit-tests
+	@rm -rf target/freeze && mkdir target/freeze
+	@$(TOOL) released.Freeze "$$(git rev-parse --short=7 HEAD)" target/handout-raft.jar
+
+# Names from earlier releases. A custom lab may have taken the first one since.
+.PHONY: caches smoke-while-compiling
+$(filter-out $(LABS),caches): jvm-caches
+smoke-while-compiling: tools smoke

@@ -1,0 +1,57 @@
+# The targets that measure the quality of the labs' tests; see docs/internals/mutants.md.
+
+# ---- Programs that run the labs' tests on many solutions or seeds and print a table.
+
+mutants: TABLE := mutants.MutantTable
+mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(if $(filter-out 0,$(RACE)),-race) $(MUTANT)
+mechanical-mutants: TABLE := mutants.MechanicalTable
+mechanical-mutants: TABLE_FLAGS = $(if $(SHOW),-show) $(N:%=-sample %) $(MUTANT)
+power: TABLE := mutants.PowerTable
+mutant-grades: TABLE := mutants.GradeTable
+causes: TABLE := mutants.CauseTable
+scripts-of-mistakes: TABLE := mutants.ReproScriptTable
+correct-variants: TABLE := correct.VariantTable
+correct-variants: TABLE_FLAGS = $(VARIANT)
+hashes: TABLE := mutants.RunHashes
+
+TABLES := mutants mechanical-mutants power mutant-grades causes scripts-of-mistakes correct-variants hashes
+TABLE_FLAGS = $(MUTANT)
+.PHONY: $(TABLES)
+$(TABLES): tools
+	@$(TOOL) $(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) $(if $(OF),-of $(OF)) $(SHARD:%=-shard %) \
+	  $(if $(WITH),-tests '$(WITH)') $(if $(WHY),-why) $(if $(FINISHED),-finished) $(TABLE_FLAGS)
+
+# Names from earlier releases.
+MUTANT ?= $(MISTAKE)
+.PHONY: mistakes marks-of-mistakes
+mistakes: mutants
+marks-of-mistakes: mutant-grades
+
+# ---- A correct solution whose design is drawn from the seed of each run.
+
+.PHONY: designs quick-designs show-designs
+
+DRAWN := src/test/fixtures/drawn
+DESIGN_SEEDS := $(or $(SEEDS),$(if $(SEED),$(SEED)-$(SEED)),1-20)
+# torture4 includes the torture tests of Lab 3.
+DESIGN_LABS := kvsrv1 lock1 torture2 raft1 rsm1 kvraft1 torture4 shardkv torture5
+# The default plan has all script and contract tests, and the torture tests that tests.txt puts in a part.
+DESIGN_TESTS = Script|Contract$(shell sed -n 's/^\(Test[A-Za-z0-9]*\) in .*/|\1$$/p' \
+  tester/grader/src/main/resources/labkit/grader/grades/tests.txt | tr -d '\n')
+
+# Continues after a lab has failed, so that one long run reports everything.
+designs:
+	@failed=; for lab in $(DESIGN_LABS); do \
+	  $(AGAIN) SOLUTION=$(DRAWN) SEEDS=$(DESIGN_SEEDS) SEED= RUN='-run $(DESIGN_TESTS)' $$lab || failed="$$failed $$lab"; \
+	done; \
+	[ -z "$$failed" ] || { echo "Random designs failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
+
+# The sample for CI. Torture tests and Lab 5 cost the most, so they get one design.
+quick-designs:
+	@$(AGAIN) SEEDS=1-2 DESIGN_LABS='kvsrv1 raft1 rsm1 kvraft1' designs
+	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv' designs
+
+show-designs: tools
+	@classes=$$(sh lab SOLUTION=$(DRAWN) class-path shardkv kvraft1 | paste -s -d : -) && \
+	  MORE_CLASSES=$$classes:target/modules/labkit-it/test-classes exec $(JAVA) correct.DesignPrinter $(DESIGN_SEEDS) \
+	  $(notdir $(patsubst %/Design.java,%,$(wildcard $(DRAWN)/*/Design.java)))
