@@ -17,6 +17,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.KitVersion;
 import labkit.Lab;
 import labkit.runner.ShellCommand;
 import labkit.solution.KitFiles;
@@ -25,8 +26,8 @@ import mutants.SolutionSources;
 import ownlab.PageStep;
 
 /**
- * {@code make freeze}: writes the archive for a new {@link Release}, and its {@link ApiJar}. The
- * arguments are the commit and the compiled Raft.
+ * {@code make freeze}: writes the files of a new {@link Release}, as listed in
+ * src/test/fixtures/RELEASES.md. The arguments are the commit and the compiled Raft.
  */
 final class Freeze {
 
@@ -57,13 +58,19 @@ final class Freeze {
     FileTree.copy(Path.of("scripts"), release.file("scripts"));
     Freeze freeze = new Freeze(release, scratch);
     freeze.freezeCustomLab();
-    freeze.freezePlans();
+    freezePlans(release, "3,4", "1", "2", "3", "4 --given", "5 --given", "5D");
     freeze.freezeHistory();
     freeze.freezeGrades();
+    Release lab6 = new Release(Files.createDirectory(scratch.resolve("lab6")));
+    FileTree.copy(CURRENT.separateSolutions().resolve("production"), lab6.file("java"));
+    freezePlans(lab6, "6");
     release.pack(archive);
+    lab6.pack(Release.lab6Archive(arguments[0]));
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
     Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
+    Files.write(MakeNames.RELEASED, MakeNames.current()); // make has checked that none is missing
+    GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
     System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
   }
 
@@ -126,10 +133,11 @@ final class Freeze {
     }
   }
 
-  /** The default plan, the plan of each lab, and the plan of the Lab 5 extension. */
-  private void freezePlans() throws IOException, InterruptedException {
+  /** Writes the default plan for each value of {@code --labs}. */
+  private static void freezePlans(Release release, String... choices)
+      throws IOException, InterruptedException {
     Path plans = Files.createDirectory(release.file("plans"));
-    for (String labs : List.of("3,4", "1", "2", "3", "4 --given", "5 --given", "5D")) {
+    for (String labs : choices) {
       Path plan = plans.resolve("lab-" + labs.replaceAll("\\W+", "-") + ".json");
       ShellCommand.Result printed =
           ShellCommand.run("build/grade plan %s --labs %s".formatted(plan, labs));

@@ -27,7 +27,7 @@ class PlansTest {
   @TempDir private Path folder;
 
   static Stream<Path> plans() {
-    return Release.containing("plans")
+    return Stream.concat(Release.containing("plans"), Release.allOfLab6())
         .flatMap(release -> Release.sortedEntries(release.file("plans")).stream());
   }
 

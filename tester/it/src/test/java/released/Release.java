@@ -34,23 +34,32 @@ public record Release(Path folder) {
 
   /**
    * The labs' tests and their helpers, for the first release and for each one that supported custom
-   * labs. docs/architecture.md explains why two releases are missing.
+   * labs. src/test/fixtures/RELEASES.md explains why two releases are missing.
    */
   static final Path TEST_ARCHIVES = ARCHIVES.resolveSibling("released-tests");
+
+  /** Lab 6's separate solution (java) and its default plan (plans). */
+  private static final Path LAB_6_ARCHIVES = ARCHIVES.resolveSibling("released-lab6");
 
   private static final String ZIP = ".zip";
   private static final Path UNPACKED = Path.of("target", "released");
 
   public static Stream<Release> all() {
-    return sortedEntries(ARCHIVES).stream().map(Release::unpacked);
+    return sortedEntries(ARCHIVES).stream().map(zip -> unpacked(zip, UNPACKED));
+  }
+
+  /** The Lab 6 files of the releases that have that lab. */
+  static Stream<Release> allOfLab6() {
+    return sortedEntries(LAB_6_ARCHIVES).stream()
+        .map(zip -> unpacked(zip, UNPACKED.resolve("lab6")));
   }
 
   static Release named(String commit) {
-    return unpacked(archive(commit));
+    return unpacked(archive(commit), UNPACKED);
   }
 
-  private static Release unpacked(Path zip) {
-    Path folder = UNPACKED.resolve(zip.getFileName().toString().replace(ZIP, ""));
+  private static Release unpacked(Path zip, Path parent) {
+    Path folder = parent.resolve(zip.getFileName().toString().replace(ZIP, ""));
     try {
       FileTree.createOnce(
           folder,
@@ -74,6 +83,10 @@ public record Release(Path folder) {
 
   static Path archive(String commit) {
     return ARCHIVES.resolve(commit + ZIP);
+  }
+
+  static Path lab6Archive(String commit) {
+    return LAB_6_ARCHIVES.resolve(commit + ZIP);
   }
 
   static Path testArchive(String commit) {

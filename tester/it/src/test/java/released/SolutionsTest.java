@@ -49,6 +49,14 @@ class SolutionsTest {
     assertPasses("make " + solution + " SEEDS=1-1 all");
   }
 
+  @ParameterizedTest
+  @MethodSource("released.Release#allOfLab6")
+  @Tag("long")
+  @Tag("soak")
+  void passLab6Simulated(Release release) throws Exception {
+    assertPasses("make SOLUTION=" + release.file("java") + " SEEDS=1-1 production");
+  }
+
   /** Each jar holds the Raft of a solution above, so this only has to show that it links. */
   @ParameterizedTest
   @MethodSource("rafts")

@@ -1,0 +1,48 @@
+package released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import labkit.runner.ChildProcess;
+import labkit.runner.ShellCommand;
+import org.junit.jupiter.api.Test;
+
+/** Make still has the targets and variables of every release. */
+class MakeNamesTest {
+
+  @Test
+  void everyReleasedNameIsStillKnown() throws Exception {
+    List<String> released = Files.readAllLines(MakeNames.RELEASED);
+
+    assertThat(released).contains("rsm1", "scripts-of-mistakes", "SEED=", "MISTAKE=");
+    assertThat(MakeNames.current()).containsAll(released);
+  }
+
+  /** If a phony target has lost its rule, make does nothing and succeeds. */
+  @Test
+  void everyTargetHasARecipeOrAPrerequisite() throws Exception {
+    String database = ShellCommand.run("make -pqr help").text();
+    Pattern emptyRule = Pattern.compile("(?m)^([a-z][a-z0-9-]*):\n(?:#.*\n)*+\n");
+
+    assertThat(emptyRule.matcher(database).results().map(rule -> rule.group(1))).isEmpty();
+  }
+
+  @Test
+  void everyVariableOfTheKitsTargetsIsStillRead() throws Exception {
+    StringBuilder readers =
+        new StringBuilder(
+            Files.readString(
+                Path.of("tester/grader/src/main/java/labkit/grader/MakeVariables.java")));
+    for (Path makefile : ChildProcess.MAKEFILES) {
+      readers.append(Files.readString(makefile));
+    }
+
+    assertThat(MakeNames.expand("$(OWN)"))
+        .filteredOn(
+            name -> !Pattern.compile("(\\$[({$]|\")" + name + "\\b").matcher(readers).find())
+        .containsExactly("LEFT_OUT"); // older Makefiles set this one for themselves
+  }
+}
