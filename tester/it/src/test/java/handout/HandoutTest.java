@@ -122,7 +122,7 @@ class HandoutTest {
   void hasFewFiles() {
     assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
-        .hasSizeLessThanOrEqualTo(135);
+        .hasSizeLessThanOrEqualTo(140);
   }
 
   @Test
@@ -163,6 +163,7 @@ class HandoutTest {
         docs/lab3.md docs/lab4.md
         docs/common-bugs.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
         docs/serve.md docs/simulated-test.md docs/threads.md
+        docs/script-reference.md docs/timeline.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
