@@ -58,7 +58,7 @@ class GradesTest {
     GradeCommand.Output output = GradeCommand.runInProcess("merge", results.toString());
     // A failed merge would also leave the files unchanged. Status 1 means that some were refused.
     assertThat(output.status()).as(output.err()).isIn(0, 1);
-    assertThat(output.err()).isEmpty();
+    assertThat(output.err()).hasLineCount(1).contains("not audited");
     return output;
   }
 

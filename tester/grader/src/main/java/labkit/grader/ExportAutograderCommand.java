@@ -72,6 +72,8 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     AutograderPackager.write(host, libraries, plan.name(), packages, planFile, keyFile, folder);
     Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
     AutograderPackager.zip(folder, zip);
+    System.err.println(
+        "warning: a hosted autograder's points are not audited for shared memory; to audit them, download the submissions and grade them here with \"audit\": \"processes\"");
     System.out.println(
         folder + " and " + zip + " contain the key and the reference solution: keep them secret");
     return GraderCommand.EXIT_OK;

@@ -231,7 +231,9 @@ public final class GraderCommand {
           Exports.Format format,
       @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out)
       throws IOException {
-    Exports.write(format, ResultsFolder.open(out).path()).forEach(System.err::println);
+    ResultsFolder results = ResultsFolder.open(out);
+    Exports.write(format, results.path()).forEach(System.err::println);
+    results.auditWarnings(TestList.read(project)).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;
   }

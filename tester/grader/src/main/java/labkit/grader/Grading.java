@@ -35,7 +35,7 @@ final class Grading {
   /** Prepared submissions whose runs have not all finished. */
   private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
 
-  private final Queue<SubmissionGrader> unaudited = new ConcurrentLinkedQueue<>();
+  private final Queue<SubmissionAudit> unaudited = new ConcurrentLinkedQueue<>();
 
   private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
 
@@ -121,10 +121,11 @@ final class Grading {
     unfinished.remove(grader);
     SubmissionResult result = grader.writeResult();
     progress.countFinished();
-    if (grader.missingAudits().isEmpty()) {
+    SubmissionAudit audit = grader.newAudit();
+    if (audit.pendingTests().isEmpty()) {
       report(result);
     } else {
-      unaudited.add(grader);
+      unaudited.add(audit);
     }
   }
 
@@ -144,34 +145,35 @@ final class Grading {
    */
   private void runAudits() throws InterruptedException, IOException {
     progress.startPhase("audits", unaudited.size());
+    queue.run(unaudited.stream().<Job>map(audit -> audit::chooseTests).toList(), threads);
     List<Job> firstTries = new ArrayList<>();
-    for (SubmissionGrader grader : unaudited) {
-      grader.missingAudits().forEach(test -> firstTries.add(firstAuditJob(grader, test)));
+    for (SubmissionAudit audit : unaudited) {
+      audit.pendingTests().forEach(test -> firstTries.add(firstAuditJob(audit, test)));
     }
     queue.run(firstTries, AUDITS_PER_CORE * threads);
     List<Job> retries = unaudited.stream().map(this::auditRetryJob).toList();
     queue.run(retries, Math.max(1, threads / CORES_PER_AUDIT_RETRY));
   }
 
-  private Job firstAuditJob(SubmissionGrader grader, String test) {
+  private Job firstAuditJob(SubmissionAudit audit, String test) {
     return runner -> {
       // True only if this audit passed and was the submission's last missing one.
-      if (grader.tryAudit(runner.auditor(), test)) {
-        finishAudit(grader);
+      if (audit.tryOnce(runner.auditor(), test)) {
+        finishAudit(audit);
       }
     };
   }
 
-  private Job auditRetryJob(SubmissionGrader grader) {
+  private Job auditRetryJob(SubmissionAudit audit) {
     return runner -> {
-      grader.runRemainingAudits(runner.auditor());
-      finishAudit(grader);
+      audit.complete(runner);
+      finishAudit(audit);
     };
   }
 
-  private void finishAudit(SubmissionGrader grader) throws IOException {
-    unaudited.remove(grader);
-    report(grader.writeResult());
+  private void finishAudit(SubmissionAudit audit) throws IOException {
+    unaudited.remove(audit);
+    report(audit.writeResult());
     progress.countFinished();
   }
 }

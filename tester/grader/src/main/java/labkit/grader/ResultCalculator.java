@@ -6,11 +6,11 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import labkit.KitVersion;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.Audits;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
-import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SubmissionResult;
@@ -24,12 +24,14 @@ import labkit.grader.grades.SubmissionResult.Status;
 record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   SubmissionResult compute(IntakeFile intake) throws IOException {
-    SubmissionResult result = scoreWithoutAudit(intake);
-    if (!hasAudits()) {
-      return result;
-    }
-    SubmissionResult audited = audits().apply(result, readAudit(result));
-    return Audits.noteUnauditedLabs(audited, scorer.plan().labs(scorer.testList()));
+    Audits audits = audits(intake);
+    return wasFinishedByAnotherKit(intake.id()) ? audits.applyFindingsSoFar() : audits.apply();
+  }
+
+  /** This kit cannot add to another version's audit, so its grade stands and gaps are reported. */
+  private boolean wasFinishedByAnotherKit(String id) throws IOException {
+    return !KitVersion.number().equals(scorer.kitVersion())
+        && storedResult(id).filter(stored -> stored.status() == Status.INCOMPLETE).isEmpty();
   }
 
   /** Recomputes every stored result, and returns the exit status. */
@@ -57,16 +59,14 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
     }
     resultsFolder.writeManifest();
     resultsFolder.writeReports(scorer.testList());
+    resultsFolder.auditWarnings(scorer.testList()).forEach(System.err::println);
     System.out.println(summary.totalsLine());
     return summary.exitStatus();
   }
 
-  private Audits audits() {
-    return new Audits(scorer.plan().raftSetting());
-  }
-
-  private boolean hasAudits() {
-    return scorer.plan().audit() != AuditMode.NONE;
+  Audits audits(IntakeFile intake) throws IOException {
+    Path folder = resultsFolder.submissionFolder(intake.id());
+    return Audits.read(folder, scorer.plan(), scorer.testList(), scoreWithoutAudit(intake));
   }
 
   private SubmissionResult scoreWithoutAudit(IntakeFile intake) throws IOException {
@@ -84,20 +84,6 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
         resultsFolder.submissionFolder(id),
         scorer.gradingIdentity(submissionHash),
         scorer.plan().isolation());
-  }
-
-  /** The tests that the audit has yet to rerun for this submission. */
-  List<String> missingAudits(IntakeFile intake) throws IOException {
-    if (!hasAudits()) {
-      return List.of();
-    }
-    SubmissionResult result = scoreWithoutAudit(intake);
-    return audits().pendingTests(result, readAudit(result));
-  }
-
-  AuditFile readAudit(SubmissionResult result) throws IOException {
-    return AuditFile.read(
-        resultsFolder.submissionFolder(result.id()), result, scorer.plan().isolation());
   }
 
   /**
@@ -139,9 +125,12 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
   /** The stored result; empty unless it is readable and has the status GRADED. */
   private Optional<SubmissionResult> storedGrade(String id) throws IOException {
+    return storedResult(id).filter(before -> before.status() == Status.GRADED);
+  }
+
+  private Optional<SubmissionResult> storedResult(String id) throws IOException {
     try {
-      return Optional.of(SubmissionResult.read(resultsFolder.submissionFolder(id)))
-          .filter(before -> before.status() == Status.GRADED);
+      return Optional.of(SubmissionResult.read(resultsFolder.submissionFolder(id)));
     } catch (BrokenFileException _) {
       return Optional.empty();
     }

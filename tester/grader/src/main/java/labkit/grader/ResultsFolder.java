@@ -19,6 +19,8 @@ import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.AuditGaps;
+import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
@@ -285,5 +287,12 @@ record ResultsFolder(Path path) {
   void writeReports(TestList testList) throws IOException {
     Exports.write(Exports.Format.CSV, path);
     ClassReport.write(path, testList);
+  }
+
+  /** Every command that hands out grades prints these warnings about points without an audit. */
+  List<String> auditWarnings(TestList testList) throws IOException {
+    return AuditGaps.find(ClassResults.read(path), testList).stream()
+        .map(AuditGaps.Gap::warning)
+        .toList();
   }
 }

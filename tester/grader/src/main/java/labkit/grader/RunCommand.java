@@ -122,6 +122,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     }
     notes.possibleDuplicates(ids).forEach(System.err::println);
     results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
+    results.auditWarnings(settings.testList()).forEach(System.err::println);
     System.out.println(summary.get().totalsLine());
     System.out.println("report: " + out.resolve(ClassReport.NAME).toAbsolutePath().normalize());
     return status;

@@ -14,6 +14,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
+import labkit.grader.grades.Plan.AuditMode;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Roster.Batch;
@@ -101,6 +102,10 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     ResultsFolder.Metadata metadata =
         new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
     EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
+    if (plan.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+      System.err.println(
+          "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
+    }
     System.out.println("sh " + write(out, batch.rows(), settings));
     return GraderCommand.EXIT_OK;
   }

@@ -21,7 +21,6 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.grades.AboutFile;
-import labkit.grader.grades.AuditFile.Finding;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.RunKey;
@@ -41,11 +40,11 @@ import labkit.runner.workers.Jit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades one submission: compiles it, runs its tests, records the runs in a journal, checks that
- * its servers share no memory (the audit), and writes the result.
+ * Grades one submission: compiles it, runs its tests, records the runs in a journal, and writes the
+ * result.
  *
  * <p>Several threads may call the JobSource methods and run their jobs at once, after {@link
- * #prepare} has returned. Once all runs are done, several may call {@link #tryAudit}.
+ * #prepare} has returned.
  */
 final class SubmissionGrader implements WorkQueue.JobSource {
 
@@ -293,40 +292,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
         .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
   }
 
-  List<String> missingAudits() throws IOException {
-    return settings.calculator().missingAudits(intake());
-  }
-
-  void runRemainingAudits(Auditor auditor) throws IOException, MachineException {
-    for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
-      String test = missing.getFirst();
-      recordAudit(auditor.audit(settings.lab(test), test, classPaths(test)));
-    }
-  }
-
-  /**
-   * Audits a test once. A failure is not recorded, so that the test is retried later. Returns
-   * whether the test passed and was the last one left to audit.
-   */
-  boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
-    Finding outcome = auditor.audit(settings.lab(test), test, classPaths(test), /* attempts= */ 1);
-    return outcome.hasPassed() && recordAudit(outcome);
-  }
-
-  private List<String> classPaths(String test) {
-    return settings.plan().rafts(settings.lab(test)).stream().map(this::classPath).toList();
+  /** Call this once all runs are done. */
+  SubmissionAudit newAudit() throws IOException {
+    return new SubmissionAudit(settings, intake());
   }
 
   private String classPath(RaftImplementation raft) {
     return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
-  }
-
-  /**
-   * Adds a test's outcome to the audit file, and returns whether no audits remain. Also writes the
-   * result, whose hashes determine whether the stored audit file is still valid.
-   */
-  private synchronized boolean recordAudit(Finding outcome) throws IOException {
-    settings.calculator().readAudit(writeResult()).withFinding(outcome).write(folder);
-    return missingAudits().isEmpty();
   }
 }

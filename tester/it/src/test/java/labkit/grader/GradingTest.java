@@ -57,8 +57,10 @@ class GradingTest extends GradingTestBase {
     Output output = run();
 
     assertThat(output.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
-        .as("only its progress")
-        .isEmpty();
+        .as("besides its progress")
+        .singleElement()
+        .asString()
+        .contains("not audited");
     assertThat(output.status()).isEqualTo(1); // one submission is refused
     assertThat(result("skeleton").points()).hasValue(0);
     assertThat(result("reference").points()).hasValue(10);

@@ -3,9 +3,12 @@ package labkit.grader.grades;
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.grader.grades.Plan.RaftSetting;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code audit.json} in a submission's result folder: the outcome of the audit, which detects
@@ -13,12 +16,16 @@ import java.util.stream.Stream;
  * Failure reasons vary from run to run, so they are kept here and not in the result.
  *
  * @param isolation how strictly the student's code was sandboxed from the machine
+ * @param raft the plan's setting; null if an earlier kit did not record it
+ * @param unusable the tests that fail too often in simulation to show anything in an audit
  */
 public record AuditFile(
     @SerializedName("submission") String submissionHash,
     @SerializedName("kit") String kitHash,
     Isolation isolation,
-    List<Finding> findings) {
+    @Nullable RaftSetting raft,
+    List<Finding> findings,
+    @Nullable List<String> unusable) {
 
   public static final String NAME = "audit.json";
 
@@ -36,27 +43,41 @@ public record AuditFile(
 
   /**
    * Reads the audit for a result. Returns an empty audit if the stored file is missing, belongs to
-   * another version of the submission or the kit, or was run with weaker isolation.
+   * another version of the submission or the kit, or was run with weaker isolation or another Raft.
    */
-  public static AuditFile read(Path folder, SubmissionResult result, Isolation minIsolation)
-      throws IOException {
+  static AuditFile read(Path folder, SubmissionResult result, Plan plan) throws IOException {
     return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)
         .filter(stored -> stored.submissionHash.equals(result.submissionHash()))
-        .filter(stored ->
-            stored.kitHash.equals(result.kitHash()) && stored.isolation.isAtLeast(minIsolation))
-        .orElse(new AuditFile(result.submissionHash(), result.kitHash(), minIsolation, List.of()));
+        .filter(stored -> stored.kitHash.equals(result.kitHash()))
+        .filter(stored -> stored.isolation.isAtLeast(plan.isolation()))
+        .filter(stored -> stored.raft == null || stored.raft == plan.raftSetting())
+        .orElse(
+            new AuditFile(
+                result.submissionHash(),
+                result.kitHash(),
+                plan.isolation(),
+                plan.raftSetting(),
+                List.of(),
+                List.of()));
   }
 
   public Optional<Finding> findingFor(String test) {
     return findings.stream().filter(finding -> finding.test().equals(test)).findFirst();
   }
 
+  boolean isUnusable(String test) {
+    return unusable != null && unusable.contains(test);
+  }
+
   public AuditFile withFinding(Finding finding) {
-    return new AuditFile(
-        submissionHash,
-        kitHash,
-        isolation,
-        Stream.concat(findings.stream(), Stream.of(finding)).toList());
+    List<Finding> all = Stream.concat(findings.stream(), Stream.of(finding)).toList();
+    return new AuditFile(submissionHash, kitHash, isolation, raft, all, unusable);
+  }
+
+  public AuditFile withUnusable(String test) {
+    List<String> all = new ArrayList<>(unusable == null ? List.of() : unusable);
+    all.add(test);
+    return new AuditFile(submissionHash, kitHash, isolation, raft, findings, all);
   }
 
   public void write(Path folder) throws IOException {

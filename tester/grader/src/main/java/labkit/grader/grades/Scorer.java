@@ -58,6 +58,9 @@ public record Scorer(
    * @param intake the outcome of compiling and verifying the submission
    */
   public SubmissionResult score(IntakeFile intake, RunJournal journal) {
+    if (intake.status() == Status.REVIEW) {
+      return result(intake, journal, Status.REVIEW, intake.why(), List.of(), List.of());
+    }
     if (!intake.isRunnable()) {
       List<PartResult> parts =
           plan.parts().stream()
@@ -106,7 +109,7 @@ public record Scorer(
         journal.weakestIsolation().orElse(plan.isolation()),
         status,
         why,
-        status == Status.INCOMPLETE
+        status == Status.INCOMPLETE || status == Status.REVIEW
             ? OptionalDouble.empty()
             : OptionalDouble.of(Math.min(points, maxPoints)),
         maxPoints,

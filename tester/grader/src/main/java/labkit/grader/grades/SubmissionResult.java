@@ -160,7 +160,7 @@ public record SubmissionResult(
     /** The submission was not run, because it is unreadable or breaks a submission rule. */
     REFUSED,
     NOT_COMPILED,
-    /** All runs have completed, but a person must review the submission before it gets a grade. */
+    /** A person must review the submission before it gets a grade. */
     REVIEW,
     /** Runs are missing, so there is no grade yet. */
     INCOMPLETE

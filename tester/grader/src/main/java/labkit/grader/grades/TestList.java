@@ -162,6 +162,10 @@ public final class TestList {
     return entry(test).lab();
   }
 
+  String declaringPackage(String test) {
+    return StringUtils.substringBefore(entry(test).test().declaredIn(), '.');
+  }
+
   Set<String> packages() {
     return Lab.packagesOf(labs);
   }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Map;
 import labkit.FileTree;
+import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
@@ -57,7 +58,8 @@ public final class ClassReport {
           new FeedbackView(result, all.readAboutFile(result), missingParts, replays),
           all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
     }
-    render("report.ftlh", new ClassView(all, missingParts, replays), resultsFolder.resolve(NAME));
+    ClassView view = new ClassView(all, missingParts, replays, AuditGaps.find(all, testList));
+    render("report.ftlh", view, resultsFolder.resolve(NAME));
   }
 
   private static void render(String template, Object view, Path file) throws IOException {

@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
@@ -33,9 +34,15 @@ public final class ClassView {
   private final ClassResults all;
   private final MissingParts missingParts;
   private final ReplayCommands replays;
+  private final List<AuditGaps.Gap> auditGaps;
   private final Map<String, SubmissionLink> linksById;
 
-  ClassView(ClassResults all, MissingParts missingParts, ReplayCommands replays) {
+  ClassView(
+      ClassResults all,
+      MissingParts missingParts,
+      ReplayCommands replays,
+      List<AuditGaps.Gap> auditGaps) {
+    this.auditGaps = auditGaps;
     this.all = all;
     this.missingParts = missingParts;
     this.replays = replays;
@@ -97,6 +104,14 @@ public final class ClassView {
   /** The submissions that need the instructor's attention, grouped by the reason. */
   public List<Triage.Group> triage() {
     return new Triage(all, missingParts).groups();
+  }
+
+  /** The submissions with points that were not audited, keyed by a sentence that says why. */
+  public Map<String, List<SubmissionLink>> unaudited() {
+    Map<String, List<SubmissionLink>> links = new LinkedHashMap<>();
+    auditGaps.forEach(
+        gap -> links.put(gap.description(), gap.results().stream().map(this::link).toList()));
+    return links;
   }
 
   // ---- Failures

@@ -18,7 +18,7 @@ public record Triage(ClassResults all, MissingParts missingParts) {
 
   /** Why a submission needs attention, most urgent first: missing grades before low ones. */
   public enum Concern {
-    /** Failed the audit, which reruns tests with each server in its own process. */
+    /** Only a person can settle the grade, for example after a failed audit. */
     NEEDS_REVIEW,
     NO_RESULT,
     INCOMPLETE,

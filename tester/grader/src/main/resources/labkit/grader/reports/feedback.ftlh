@@ -40,7 +40,7 @@
 <#on "NOT_COMPILED">
 <@statusCard "failed" "Your submission does not compile">It was not run, so it earns no points. Check that you submitted every file that your solution needs.</@statusCard>
 <#on "REVIEW">
-<@statusCard "warning" "The course staff must review your submission">The points below are provisional.</@statusCard>
+<@statusCard "warning" "The course staff must review your submission"><#if parts?has_content>The points below are provisional.<#else>It has not been run.</#if></@statusCard>
 <#on "INCOMPLETE">
 <@statusCard "warning" "Grading has not finished">You will get a grade once the course staff have finished grading.</@statusCard>
 <#default>

@@ -3,7 +3,7 @@
 
 <#-- For each Triage.Concern: the badge's CSS class, the heading, and what to do. -->
 <#assign concerns = {
-  "NEEDS_REVIEW": ["failed", "Needs review", "Failed the audit. Read the code and decide on a grade."],
+  "NEEDS_REVIEW": ["failed", "Needs review", "Read the reason, then correct the cause or decide on a grade."],
   "NO_RESULT": ["failed", "No result", "Run the grader again."],
   "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume."],
   "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
@@ -57,7 +57,23 @@
 </@firstFew>
 </div>
 <#else>
+<#if !view.unaudited()?has_content>
 <p><#if summary.submissions == 0>There are no submissions.<#else>Nothing: every submission was graded and earned at least half of the points.</#if></p>
+</#if>
+</#list>
+<#list view.unaudited()>
+<div class="concern" id="unaudited">
+<h3><span class="badge warning">Points without a full audit</span></h3>
+<p class="faint">These points count. Check the notes about static fields in submissions.csv.</p>
+<#items as description, submissions>
+<p><bdi>${description?cap_first}.</bdi></p>
+<#if submissions?size lte 5>
+<p><@links submissions/></p>
+<#else>
+<details><summary>${submissions?size} submissions</summary><p><@links submissions/></p></details>
+</#if>
+</#items>
+</div>
 </#list>
 </div>
 </section>

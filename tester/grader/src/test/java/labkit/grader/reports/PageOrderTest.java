@@ -279,7 +279,7 @@ class PageOrderTest {
         parts,
         List.of(tests),
         List.of(),
-        Audit.NOT_RUN,
+        new Audit(Audit.Verdict.AGREES, List.of()),
         new Cost(0, 0),
         null);
   }

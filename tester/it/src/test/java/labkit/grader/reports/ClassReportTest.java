@@ -35,7 +35,8 @@ class ClassReportTest {
     return new ClassView(
         all,
         new MissingParts(all, TestList.read(CURRENT)),
-        new ReplayCommands(all, TestList.read(CURRENT)));
+        new ReplayCommands(all, TestList.read(CURRENT)),
+        List.of());
   }
 
   /** Writes all pages, and returns one of them. */

@@ -1,0 +1,135 @@
+package labkit.grader;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
+import labkit.grader.grades.AuditFile;
+import labkit.grader.grades.AuditFile.Finding;
+import labkit.grader.grades.Audits;
+import labkit.grader.grades.CompletedRun.GradingIdentity;
+import labkit.grader.grades.CompletedRun.RunKey;
+import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.Plan.RaftImplementation;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.submissions.MachineException;
+
+/**
+ * Carries out one submission's audit; {@link Audits} chooses the tests. A failure in separate
+ * processes points to shared memory only if the same test passes in a single JVM, so each test must
+ * also pass a control in simulation. Several threads may call {@link #tryOnce} at once.
+ */
+final class SubmissionAudit {
+
+  // Whatever a bug's failure rate, the chance that it passes this control and then fails all of the
+  // auditor's attempts is below 1 in 3,000, provided that the rate is the same in real time.
+  private static final int CONTROL_SEEDS = 12;
+  private static final int CONTROL_PASSES = 9;
+
+  private final GradingSettings settings;
+  private final IntakeFile intake;
+  private final Set<String> passedControls = ConcurrentHashMap.newKeySet();
+
+  // Guarded by this.
+  private Audits audits;
+
+  SubmissionAudit(GradingSettings settings, IntakeFile intake) throws IOException {
+    this.settings = settings;
+    this.intake = intake;
+    audits = settings.calculator().audits(intake);
+  }
+
+  synchronized List<String> pendingTests() {
+    return audits.pendingTests();
+  }
+
+  /**
+   * Rules out tests until all pending ones are likely to pass, since real-time failures are slow.
+   */
+  void chooseTests(SubmissionRunner runner) throws IOException, MachineException {
+    for (Optional<String> test = nextUnproven(); test.isPresent(); test = nextUnproven()) {
+      runControl(runner, test.get());
+    }
+  }
+
+  private synchronized Optional<String> nextUnproven() {
+    return pendingTests().stream()
+        .filter(test -> !audits.alwaysPassed(test) && !passedControls.contains(test))
+        .findFirst();
+  }
+
+  /**
+   * Audits a test once. A failure is not recorded, so that the test is retried later. Returns
+   * whether the test passed and was the last one left.
+   */
+  boolean tryOnce(Auditor auditor, String test) throws IOException, MachineException {
+    Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), /* attempts= */ 1);
+    return finding.hasPassed() && record(file -> file.withFinding(finding));
+  }
+
+  /** Audits the remaining tests, with retries. */
+  void complete(SubmissionRunner runner) throws IOException, MachineException {
+    for (List<String> pending = pendingTests(); !pending.isEmpty(); pending = pendingTests()) {
+      String test = pending.getFirst();
+      if (passedControls.contains(test)) {
+        Finding finding = runner.auditor().audit(settings.lab(test), test, classPaths(test));
+        record(file -> file.withFinding(finding));
+      } else {
+        runControl(runner, test);
+      }
+    }
+  }
+
+  SubmissionResult writeResult() throws IOException {
+    SubmissionResult result = settings.calculator().compute(intake);
+    settings.calculator().write(result);
+    return result;
+  }
+
+  private void runControl(SubmissionRunner runner, String test)
+      throws IOException, MachineException {
+    for (RaftImplementation raft : settings.plan().rafts(settings.lab(test))) {
+      if (passesInSimulation(runner, test, raft)) {
+        passedControls.add(test);
+        return;
+      }
+    }
+    record(file -> file.withUnusable(test));
+  }
+
+  private boolean passesInSimulation(SubmissionRunner runner, String test, RaftImplementation raft)
+      throws MachineException {
+    GradingIdentity identity = settings.scorer().gradingIdentity(intake.submissionHash());
+    int passed = 0;
+    int failed = 0;
+    while (passed < CONTROL_PASSES && failed <= CONTROL_SEEDS - CONTROL_PASSES) {
+      RunKey key = new RunKey(test, raft, passed + failed + 1);
+      long seed = settings.seedKey().seed(settings.plan().name(), test, key.seedNumber());
+      if (runner.run(classPath(raft), identity, settings.lab(test), key, seed).hasPassed()) {
+        passed++;
+      } else {
+        failed++;
+      }
+    }
+    return passed == CONTROL_PASSES;
+  }
+
+  private List<String> classPaths(String test) {
+    return settings.plan().rafts(settings.lab(test)).stream().map(this::classPath).toList();
+  }
+
+  private String classPath(RaftImplementation raft) {
+    return Objects.requireNonNull(settings.classPaths(intake.id()).get(raft));
+  }
+
+  /** Updates the audit file, and returns whether the audit has finished. */
+  private synchronized boolean record(UnaryOperator<AuditFile> change) throws IOException {
+    AuditFile file = change.apply(audits.file());
+    file.write(settings.resultsFolder().submissionFolder(intake.id()));
+    audits = new Audits(audits.plan(), audits.testList(), audits.result(), file);
+    return pendingTests().isEmpty();
+  }
+}

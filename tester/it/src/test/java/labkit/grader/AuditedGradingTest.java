@@ -1,0 +1,63 @@
+package labkit.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import labkit.grader.grades.SubmissionResult.Audit;
+import labkit.grader.grades.SubmissionResult.Status;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Points are audited even if the plan has none of the audit's tests, or else the grader says so.
+ */
+@Tag("long")
+@Tag("exclusive")
+class AuditedGradingTest extends GradingTestBase {
+
+  private static final String ONE_TEST =
+      """
+      {"name": "one", "seeds": 1, "isolation": "none", "audit": "%s", "parts": [
+        {"name": "all", "tests": [{"name": "%s", "points": 2}]}]}
+      """;
+
+  @Test
+  void aClerkThatReadsTheServersMemoryNeedsReview() throws Exception {
+    Path lab = submitPackages("ada", "kvsrv").resolve("kvsrv");
+    edit(
+        lab.resolve("KvServer.java"),
+        "implements KvHandlers {",
+        "implements KvHandlers { static KvServer shared; { shared = this; }");
+    edit(
+        lab.resolve("Clerk.java"),
+        "private final ClientEnd server;",
+        "private final ClientEnd server; final KvServer local = Optional.of(KvServer.shared).get();");
+    edit(
+        lab.resolve("Clerk.java"),
+        "return call(\"KvServer.get\", new GetArgs(key), GetReply.class).reply()",
+        "var args = new GetArgs(key); call(\"KvServer.get\", args, GetReply.class); return local.get(args)");
+
+    writePlan(ONE_TEST.formatted("none", "TestReliablePut"));
+    assertThat(run().err()).contains("not audited");
+    assertThat(result("ada").points()).hasValue(2);
+    assertThat(merge().err()).contains("not audited");
+    assertThat(grade("export", "gradescope", out.toString()).err()).contains("not audited");
+    assertThat(out.resolve("report.html")).content().contains("not audited");
+
+    writePlan(ONE_TEST.formatted("processes", "TestReliablePut"));
+    assertThat(run().status()).isEqualTo(1);
+    assertThat(result("ada").status()).isEqualTo(Status.REVIEW);
+  }
+
+  @Test
+  @Tag("soak")
+  void aSolutionThatCannotRestartYetPassesTheAudit() throws Exception {
+    Path ada = submitPackages("ada", "raft", "rsm", "kvraft");
+    edit(ada.resolve("raft/Journal.java"), "persister.readRaftState()", "new byte[0]");
+    writePlan(ONE_TEST.formatted("processes", "TestSpeed4B"));
+
+    assertThat(run().err()).doesNotContain("audited");
+    assertThat(result("ada").points()).hasValue(2);
+    assertThat(result("ada").audit().verdict()).isEqualTo(Audit.Verdict.AGREES);
+  }
+}
