@@ -98,6 +98,7 @@ class ChaosTest {
             () ->
                 replicas.all().stream()
                     .flatMap(replica -> StatusClient.ask(layout, replica).stream())
+                    .map(StatusClient.Answer::status)
                     .filter(Status::isLeader)
                     .findFirst(),
             Optional::isPresent)

@@ -3,6 +3,7 @@ package labkit.serve;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -20,7 +21,8 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class PowerFailureTest {
 
-  private static final Replica.Solution REFERENCE = new Replica.Solution(KvServer::new, Clerk::new);
+  private static final Replica.Solution REFERENCE =
+      new Replica.Solution(KvServer::new, Clerk::new, "");
   private static final int PUTS_PER_ROUND = 100;
 
   @Test
@@ -61,6 +63,10 @@ class PowerFailureTest {
           for (Replica replica : replicas) {
             replica.close();
           }
+        }
+        if (!disks.getFirst().honorsSyncs()) {
+          // Otherwise the replicas would notice the loss, and refuse to start.
+          Files.delete(layout.clusterFile());
         }
       }
       return clients.check();

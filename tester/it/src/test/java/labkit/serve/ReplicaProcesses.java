@@ -32,7 +32,7 @@ final class ReplicaProcesses implements AutoCloseable {
         String classPath = System.getProperty("java.class.path");
         running.put(
             replica,
-            ChildProcess.of(Launcher.command(classPath, layout, replica, ""))
+            ChildProcess.of(Launcher.command(classPath, layout, replica, "", ""))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start());

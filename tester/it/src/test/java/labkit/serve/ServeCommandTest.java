@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.ProjectLayout;
 import labkit.Sampled;
@@ -136,6 +137,50 @@ class ServeCommandTest {
         .containsPattern("crashed: .* at KvServer.java:\\d+")
         .contains("kvraft1");
     assertThat(FreePorts.areFree(layout)).isTrue();
+  }
+
+  @Test
+  @Tag("soak")
+  void renamedFieldPointsToTheData() throws Exception {
+    Path solution = reference();
+    String command = serve + "SERVERS=1 SOLUTION=" + solution;
+    start(command).expect(LEADER);
+    for (int version = 0; version < 10; version++) { // enough for a snapshot
+      assertThat(put(0, "x".repeat(Request.MAX_VALUE_BYTES), version).status()).isEqualTo(200);
+    }
+    terminationStopsEveryReplica();
+    Path server = solution.resolve("kvraft/KvServer.java");
+    Files.writeString(server, Files.readString(server).replaceAll("\\bvalues\\b", "renamed"));
+    assertThat(ShellCommand.run(command).text()).contains(layout.data() + " holds data");
+  }
+
+  @Test
+  @Tag("soak")
+  void survivesTheLossOfItsClassesButNotOfItsData() throws Exception {
+    Path solution = reference();
+    // Identifies the class folder of this solution among those that other tests use.
+    Files.writeString(solution.resolve("kvraft/Marker.java"), "package kvraft; class Marker {}");
+    Terminal terminal = start(serve + "SERVERS=1 SOLUTION=" + solution);
+    terminal.expect(LEADER);
+    try (Stream<Path> cached = Files.list(Path.of("target/kvraft1"))) {
+      FileTree.delete(
+          cached
+              .filter(it -> Files.exists(it.resolve("kvraft/Marker.class")))
+              .findAny()
+              .orElseThrow());
+    }
+    assertThat(put(0, "hello", 0).status()).isEqualTo(200);
+    FileTree.delete(layout.data());
+    terminal.expect("(?s)deleted or moved.*has exited");
+    assertThat(terminal.output()).content().doesNotContain("kvraft1");
+  }
+
+  private Path reference() throws IOException {
+    Path solution = folder.resolve("solution");
+    for (String name : List.of("raft", "rsm", "kvraft")) {
+      FileTree.copy(Path.of("src/main/java", name), solution.resolve(name));
+    }
+    return solution;
   }
 
   private Path skeleton() throws IOException {

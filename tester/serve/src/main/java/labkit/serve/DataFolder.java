@@ -4,25 +4,21 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.ByteBuffer;
+import java.io.InputStream;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.FileAlreadyExistsException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Optional;
 import labkit.serve.StateFormat.Contents;
-import labkit.serve.StateFormat.Owner;
 import labkit.serve.StateFormat.UnreadableException;
 
 /** One replica's folder, locked against other processes until it is closed or the process dies. */
 final class DataFolder implements Closeable {
-
-  private static final String STATE_FILE = "state";
 
   /** Holds the owner's process ID. Windows cannot read locked bytes, so the lock lies beyond it. */
   private static final String LOCK_FILE = "lock";
@@ -32,135 +28,116 @@ final class DataFolder implements Closeable {
   /** Far more than a replica can write, and small enough to read into memory. */
   private static final long MAX_FILE_BYTES = 256 << 20;
 
-  private final Layout layout;
-  private final int replica;
   private final FileChannel lock;
 
-  private DataFolder(Layout layout, int replica, FileChannel lock) {
-    this.layout = layout;
-    this.replica = replica;
+  private DataFolder(FileChannel lock) {
     this.lock = lock;
   }
 
   /** Creates the folder if necessary, and locks it. */
-  static DataFolder lock(Layout layout, int replica) throws ServeException {
+  static DataFolder lock(Layout layout, int replica, Storage storage) throws ServeException {
     Path folder = layout.folder(replica);
+    requireLockable(layout, replica);
     try {
+      storage.createFolder(folder);
       FileChannel file =
           FileChannel.open(
-              Files.createDirectories(folder).resolve(LOCK_FILE),
-              StandardOpenOption.CREATE,
-              StandardOpenOption.READ,
-              StandardOpenOption.WRITE);
-      if (!tryLock(file)) {
-        try (file) {
-          throw new ServeException(
-              "%s is in use by %s; stop it, or choose another DATA and PORT"
-                  .formatted(folder, describeHolder(file)));
-        }
+              folder.resolve(LOCK_FILE), StandardOpenOption.CREATE, StandardOpenOption.WRITE);
+      if (file.tryLock(PID_BYTES, 1, /* shared= */ false) == null) {
+        file.close();
+        throw inUse(folder);
       }
       file.truncate(0).write(US_ASCII.encode(ProcessHandle.current().pid() + "\n"));
-      return new DataFolder(layout, replica, file);
+      return new DataFolder(file);
     } catch (IOException e) {
-      throw cannotUse(folder, e);
+      throw ServeException.cannotUse(folder, e);
     }
   }
 
-  private static boolean tryLock(FileChannel file) throws IOException {
-    try {
-      return file.tryLock(PID_BYTES, 1, /* shared= */ false) != null;
+  /** Checks that the folder is free, and that locking it would overwrite no file of the user's. */
+  static void requireLockable(Layout layout, int replica) throws ServeException {
+    Path folder = layout.folder(replica);
+    Path file = folder.resolve(LOCK_FILE);
+    requireFolderOrNothing(folder);
+    requireUnlocked(layout, replica);
+    // A crash can leave the file empty, or filled with zeros.
+    if (hasPlainFile(file) && !readLockFile(folder).matches("[0-9]{1,10}\n|\0{0,11}")) {
+      throw notOurs(file);
+    }
+  }
+
+  static void requireUnlocked(Layout layout, int replica) throws ServeException {
+    Path folder = layout.folder(replica);
+    if (!Files.isRegularFile(folder.resolve(LOCK_FILE))) {
+      return;
+    }
+    try (FileChannel file = FileChannel.open(folder.resolve(LOCK_FILE))) {
+      if (file.tryLock(PID_BYTES, 1, /* shared= */ true) == null) {
+        throw inUse(folder);
+      }
     } catch (OverlappingFileLockException _) {
-      return false;
-    }
-  }
-
-  private static String describeHolder(FileChannel file) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(PID_BYTES);
-    file.read(bytes);
-    String pid = US_ASCII.decode(bytes.flip()).toString().strip();
-    return pid.matches("[0-9]+") ? "process " + pid : "another process";
-  }
-
-  static ServeException cannotUse(Path path, IOException cause) {
-    String reason =
-        switch (cause) {
-          case AccessDeniedException _ -> "permission denied";
-          case NoSuchFileException e -> e.getFile() + " does not exist";
-          case FileAlreadyExistsException e -> e.getFile() + " is not a folder";
-          case FileSystemException e when e.getReason() != null -> e.getReason();
-          default -> cause.getMessage();
-        };
-    return new ServeException("Cannot use " + path + ": " + reason);
-  }
-
-  Owner owner() {
-    return new Owner(replica, layout.servers());
-  }
-
-  Path stateFile() {
-    return layout.folder(replica).resolve(STATE_FILE);
-  }
-
-  /** What this replica has stored; empty if it has never run. */
-  Optional<Contents> read() throws ServeException {
-    Path file = stateFile();
-    try {
-      Optional<Contents> contents = decode(file);
-      if (contents.isPresent()) {
-        requireOwner(layout, replica, contents.get().owner());
-      }
-      return contents;
+      throw inUse(folder);
     } catch (IOException e) {
-      throw cannotUse(file, e);
-    } catch (UnreadableException e) {
-      // A replica that forgets its votes and entries can lose committed data (§5.2, §5.4).
-      throw new ServeException(
-          "%s %s; start only the other replicas with REPLICA=, or delete %s to start over"
-              .formatted(file, e.getMessage(), layout.data()));
+      throw ServeException.cannotUse(folder, e);
     }
   }
 
-  /**
-   * Checks the cluster size in every replica's folder, including those that other processes are
-   * using. Otherwise a replica with a new number would start empty, and change the majority.
-   */
-  static void requireSameClusterSize(Layout layout) throws ServeException {
-    for (int replica = 0; replica < Layout.MAX_SERVERS; replica++) {
-      try {
-        Optional<Contents> contents = decode(layout.folder(replica).resolve(STATE_FILE));
-        if (contents.isPresent()) {
-          requireServers(layout, contents.get().owner());
-        }
-      } catch (IOException | UnreadableException _) {
-        // This is reported when that replica starts. The others can run without it.
+  private static ServeException inUse(Path folder) throws ServeException {
+    String pid = readLockFile(folder).strip();
+    return new ServeException(
+        "%s is in use by %s; stop it, or choose another DATA and PORT"
+            .formatted(folder, pid.matches("[0-9]+") ? "process " + pid : "another process"));
+  }
+
+  private static String readLockFile(Path folder) throws ServeException {
+    try (InputStream in = Files.newInputStream(folder.resolve(LOCK_FILE))) {
+      return new String(in.readNBytes(PID_BYTES), US_ASCII);
+    } catch (IOException e) {
+      throw ServeException.cannotUse(folder, e);
+    }
+  }
+
+  static void requireFolderOrNothing(Path path) throws ServeException {
+    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(path)) {
+      throw new ServeException("Cannot use " + path + ": it is not a folder; choose another DATA");
+    }
+  }
+
+  /** Whether the file exists. Refuses a link or a folder in its place, which the user has made. */
+  static boolean hasPlainFile(Path path) throws ServeException {
+    try {
+      if (!Files.readAttributes(path, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS)
+          .isRegularFile()) {
+        throw notOurs(path);
       }
+      return true;
+    } catch (NoSuchFileException _) {
+      return false;
+    } catch (IOException e) {
+      throw ServeException.cannotUse(path, e);
     }
   }
 
-  private static Optional<Contents> decode(Path file) throws IOException, UnreadableException {
-    if (Files.notExists(file)) {
+  private static ServeException notOurs(Path path) {
+    return new ServeException(
+        path + " was not created by the service; move it away, or choose another DATA");
+  }
+
+  /** Decodes the folder's state file, whoever it belongs to. Empty if there is none. */
+  static Optional<Contents> read(Layout layout, int replica) throws ServeException {
+    Path file = layout.stateFile(replica);
+    if (!Files.isDirectory(layout.folder(replica)) || !hasPlainFile(file)) {
       return Optional.empty();
     }
-    if (Files.size(file) > MAX_FILE_BYTES) {
-      throw new UnreadableException("is larger than " + (MAX_FILE_BYTES >> 20) + " MiB");
-    }
-    return Optional.of(StateFormat.decode(Files.readAllBytes(file)));
-  }
-
-  private static void requireOwner(Layout layout, int replica, Owner found) throws ServeException {
-    requireServers(layout, found);
-    if (found.replica() != replica) {
-      throw new ServeException(
-          "%s holds the data of replica %s; move it back to %s"
-              .formatted(layout.folder(replica), found.replica(), layout.folder(found.replica())));
-    }
-  }
-
-  private static void requireServers(Layout layout, Owner found) throws ServeException {
-    if (found.servers() != layout.servers()) {
-      throw new ServeException(
-          "%s belongs to a cluster of size %s, not %s; use SERVERS=%s, or choose another DATA"
-              .formatted(layout.data(), found.servers(), layout.servers(), found.servers()));
+    try {
+      if (Files.size(file) > MAX_FILE_BYTES) {
+        throw new UnreadableException("is larger than " + (MAX_FILE_BYTES >> 20) + " MiB");
+      }
+      return Optional.of(StateFormat.decode(Files.readAllBytes(file)));
+    } catch (IOException e) {
+      throw ServeException.cannotUse(file, e);
+    } catch (UnreadableException e) {
+      throw e.toRefusal(file, Advice.forBadData(layout));
     }
   }
 

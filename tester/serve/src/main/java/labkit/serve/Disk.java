@@ -2,12 +2,12 @@ package labkit.serve;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import labkit.serve.ClusterFile.Progress;
 import labkit.serve.StateFormat.Contents;
 import org.jspecify.annotations.Nullable;
 import raft.Persister;
@@ -60,31 +60,45 @@ final class Disk implements Persister.Sink, Closeable {
   }
 
   /**
-   * Recovers a replica's state, or creates it.
+   * Recovers a replica's state, or creates it. The caller has locked the replica's folder.
    *
+   * @param notes receives a line for the user if the state is incomplete
    * @param onFailure stops the replica when a write fails
    */
-  static Disk open(DataFolder folder, Storage storage, Consumer<ServeException> onFailure)
+  static Disk open(
+      ClusterData cluster,
+      int replica,
+      Storage storage,
+      Consumer<String> notes,
+      Consumer<ServeException> onFailure)
       throws ServeException {
-    Optional<Contents> stored = folder.read();
+    ClusterData.Admission admission = cluster.admit(replica);
+    Optional<Contents> stored = admission.stored();
     byte[] raftState = stored.map(Contents::raftState).orElse(new byte[0]);
     byte[] snapshot = stored.map(Contents::snapshot).orElse(new byte[0]);
-    Path path = folder.stateFile();
-    StateFile file = new StateFile(storage, path, folder.owner());
+    int unreadableBytes = stored.map(Contents::unreadableBytes).orElse(0);
+    Path path = cluster.layout().stateFile(replica);
+    admission
+        .loss()
+        .ifPresent(
+            loss -> notes.accept("%s %s; acknowledged Puts may be lost".formatted(path, loss)));
     try {
-      if (stored.isPresent() && stored.get().intactBytes() < Files.size(path)) {
-        System.err.println("note: dropped an incomplete record from the end of " + path);
+      StateFile file = new StateFile(storage, cluster, replica);
+      try {
+        if (unreadableBytes > 0) {
+          notes.accept(
+              "dropped the last %s bytes of %s, which are unreadable; the original is kept as %s"
+                  .formatted(unreadableBytes, path, file.keepDamagedCopy().getFileName()));
+        }
+        file.start(stored.map(Progress::of).orElse(Progress.NEVER_RAN), raftState, snapshot);
+      } catch (IOException e) {
+        file.close();
+        throw e;
       }
-      // The last process may have died between a write and its sync, so what we read may not be
-      // durable yet. Rewriting it also removes a torn record.
-      file.rewrite(raftState, snapshot);
-      if (stored.isEmpty()) {
-        storage.syncFolder(file.path().resolveSibling("..")); // for the new folder's own name
-      }
+      return new Disk(file, raftState, snapshot, onFailure);
     } catch (IOException e) {
-      throw DataFolder.cannotUse(path, e);
+      throw ServeException.cannotUse(path, e);
     }
-    return new Disk(file, raftState, snapshot, onFailure);
   }
 
   Persister persister() {
@@ -174,14 +188,30 @@ final class Disk implements Persister.Sink, Closeable {
         writeInProgress = null;
       }
     } catch (IOException e) {
-      synchronized (this) {
-        failure = e;
-      }
-      onFailure.accept(new ServeException("cannot write " + file.path() + ": " + e.getMessage()));
+      fail(e);
       throw e;
     } finally {
       done.complete(true);
     }
+  }
+
+  /** Stops the replica if its file is gone or has changed. Every write checks this too. */
+  void checkFile() {
+    try {
+      file.requireUnchanged();
+    } catch (IOException e) {
+      fail(e);
+    }
+  }
+
+  private void fail(IOException cause) {
+    synchronized (this) {
+      if (failure != null) {
+        return;
+      }
+      failure = cause;
+    }
+    onFailure.accept(new ServeException("cannot write " + file.path() + ": " + cause.getMessage()));
   }
 
   @Override

@@ -1,22 +1,17 @@
 package labkit.serve;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import com.sun.net.httpserver.Headers;
-import com.sun.net.httpserver.HttpExchange;
-import com.sun.net.httpserver.HttpServer;
-import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
 import labkit.serve.Deadlines.Deadline;
 import labkit.serve.Response.Refusal;
 
 /** A replica's HTTP server. It limits the number of requests, and how long each one may take. */
-final class HttpApi implements Closeable {
+final class HttpApi implements Listener.Protocol {
 
   static final int MAX_REQUESTS = 256;
 
@@ -25,23 +20,13 @@ final class HttpApi implements Closeable {
 
   private static final int MAX_CONNECTIONS = 1024;
 
-  /** The JDK's server reads these once, when it is first used. */
-  private static final Map<String, Object> SERVER_PROPERTIES =
-      Map.of(
-          "sun.net.httpserver.nodelay",
-          true,
-          "jdk.httpserver.maxConnections",
-          MAX_CONNECTIONS,
-          "sun.net.httpserver.maxIdleConnections",
-          MAX_CONNECTIONS,
-          "sun.net.httpserver.maxReqHeaderSize",
-          32 * 1024,
-          // Seconds to send a request, so that a stalled client does not keep its connection.
-          "sun.net.httpserver.maxReqTime",
-          10,
-          // A client that is still sending an oversized value would otherwise miss the refusal.
-          "sun.net.httpserver.drainAmount",
-          64 << 20);
+  /** The header that carries {@link ClusterData#networkId}. */
+  static final String CLUSTER_HEADER = "Cluster-Id";
+
+  private static final Duration MAX_IDLE_TIME = Duration.ofSeconds(30);
+
+  /** For one request or response, so that a stalled client does not keep its connection. */
+  private static final Duration MAX_TRANSFER_TIME = Duration.ofSeconds(10);
 
   private static final Map<String, String> HEADERS =
       Map.of(
@@ -51,49 +36,81 @@ final class HttpApi implements Closeable {
           "X-Content-Type-Options", "nosniff",
           "Content-Security-Policy", "default-src 'none'; frame-ancestors 'none'");
 
-  private final HttpServer server;
+  private final Map<String, String> headers = new TreeMap<>(HEADERS);
+  private final Operations operations;
+  private final Disk disk;
+  private final Deadlines deadlines;
+  private final Consumer<Throwable> onCrash;
+  private final Semaphore connections = new Semaphore(MAX_CONNECTIONS);
   private final Semaphore slots = new Semaphore(MAX_REQUESTS);
 
-  /** Binds the port. Clients wait until {@link #start}. */
-  HttpApi(InetSocketAddress address) throws IOException {
-    SERVER_PROPERTIES.forEach((name, value) -> System.setProperty(name, value.toString()));
-    server = HttpServer.create(address, MAX_CONNECTIONS);
-    server.setExecutor(Thread.ofVirtual().name("http")::start);
+  HttpApi(
+      String networkId,
+      Operations operations,
+      Disk disk,
+      Deadlines deadlines,
+      Consumer<Throwable> onCrash) {
+    headers.put(CLUSTER_HEADER, networkId);
+    this.operations = operations;
+    this.disk = disk;
+    this.deadlines = deadlines;
+    this.onCrash = onCrash;
   }
 
-  void start(Operations operations, Disk disk, Deadlines deadlines, Consumer<Throwable> onCrash) {
-    server.createContext(
-        "/", exchange -> new Call(exchange, disk, deadlines, onCrash).handle(operations));
-    server.start();
+  @Override
+  public void serve(Socket socket) throws IOException {
+    if (!connections.tryAcquire()) {
+      return;
+    }
+    try {
+      socket.setSoTimeout((int) MAX_IDLE_TIME.toMillis());
+      HttpStream stream = new HttpStream(socket);
+      while (stream.awaitRequest()) {
+        new Call(socket, stream).handle();
+      }
+    } finally {
+      connections.release();
+    }
   }
 
   /** One request. It is answered by its own thread or by its deadline, whichever is first. */
   private final class Call {
 
-    private final HttpExchange exchange;
-    private final Disk disk;
-    private final Deadlines deadlines;
-    private final Consumer<Throwable> onCrash;
+    private final Socket socket;
+    private final HttpStream stream;
+    private final Semaphore answered = new Semaphore(0);
 
-    Call(HttpExchange exchange, Disk disk, Deadlines deadlines, Consumer<Throwable> onCrash) {
-      this.exchange = exchange;
-      this.disk = disk;
-      this.deadlines = deadlines;
-      this.onCrash = onCrash;
+    Call(Socket socket, HttpStream stream) {
+      this.socket = socket;
+      this.stream = stream;
     }
 
-    void handle(Operations operations) throws IOException {
+    /** Returns once the request has been answered, even if the solution's code never does. */
+    void handle() throws IOException {
       try {
-        Request request = Request.read(exchange);
+        Request request = read();
         // The status must stay available when clients overload the replica.
         int weight = request instanceof Request.GetStatus ? 0 : 1;
         if (!slots.tryAcquire(weight)) {
           String text = MAX_REQUESTS + " requests are in progress, so this one was not executed.";
-          throw new Refusal(Response.message(Response.UNAVAILABLE, text, "Retry-After", "1"));
+          throw new Refusal(Response.message(HttpStatus.UNAVAILABLE, text, "Retry-After", "1"));
         }
-        execute(operations.prepare(request), weight);
+        Thread.ofVirtual().name("clerk").start(() -> execute(operations.prepare(request), weight));
       } catch (Refusal e) {
         send(e.response());
+      }
+      answered.acquireUninterruptibly();
+      if (socket.isClosed()) {
+        throw new IOException("the response could not be sent"); // so execute no buffered request
+      }
+    }
+
+    private Request read() throws IOException, Refusal {
+      Deadline deadline = limitTransfer();
+      try {
+        return Request.of(stream.read());
+      } finally {
+        deadline.cancel();
       }
     }
 
@@ -108,7 +125,7 @@ final class HttpApi implements Closeable {
       } catch (RuntimeException | Error e) {
         // Past the deadline, an exception only means that the clerk was abandoned.
         if (deadline.cancel()) {
-          finish(Operations.solutionFailed("threw " + e), weight);
+          finish(operations.solutionFailed("threw " + e), weight);
           onCrash.accept(e);
         }
       }
@@ -121,28 +138,21 @@ final class HttpApi implements Closeable {
     }
 
     private void send(Response response) {
-      try (exchange) {
+      Deadline deadline = limitTransfer();
+      try {
         disk.sync();
-        Headers headers = exchange.getResponseHeaders();
-        HEADERS.forEach(headers::set);
-        response.headers().forEach(headers::set);
-        byte[] body = response.body().getBytes(UTF_8);
-        if (body.length == 0 || exchange.getRequestMethod().equals("HEAD")) {
-          exchange.sendResponseHeaders(response.status(), -1);
-        } else {
-          exchange.sendResponseHeaders(response.status(), body.length);
-          exchange.getResponseBody().write(body);
-          // Closing would first wait for the rest of the request.
-          exchange.getResponseBody().flush();
-        }
+        stream.write(response, headers);
       } catch (IOException _) {
         // The client has gone, or the disk has failed and the replica is stopping.
+        Link.closeQuietly(socket);
+      } finally {
+        deadline.cancel();
+        answered.release();
       }
     }
-  }
 
-  @Override
-  public void close() {
-    server.stop(0);
+    private Deadline limitTransfer() {
+      return deadlines.after(MAX_TRANSFER_TIME, () -> Link.closeQuietly(socket));
+    }
   }
 }

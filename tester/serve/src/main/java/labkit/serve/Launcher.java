@@ -2,18 +2,18 @@ package labkit.serve;
 
 import java.io.IOException;
 import java.lang.ProcessBuilder.Redirect;
-import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.IntFunction;
-import java.util.stream.IntStream;
+import labkit.serve.StatusClient.Answer;
 
 /**
  * Starts replicas, reports what happens to them, and stops them on Ctrl-C. The replicas do not
@@ -46,6 +46,8 @@ public final class Launcher {
 
   private final Layout layout;
   private final List<Integer> replicas;
+  private final boolean isNewCluster;
+  private final String advice;
   private final Map<Integer, Process> running = new ConcurrentSkipListMap<>();
   private final long startNanos = System.nanoTime();
 
@@ -53,26 +55,49 @@ public final class Launcher {
   private boolean isStopping;
 
   /**
-   * Checks that the replicas can start, so that a problem is reported once and starts nothing.
+   * Checks that the replicas can start, so that a problem is reported once and changes nothing.
    *
    * @param replicas the replicas to run, which may be fewer than the cluster has
    */
   public Launcher(Layout layout, List<Integer> replicas) throws ServeException, IOException {
     this.layout = layout;
     this.replicas = List.copyOf(replicas);
-    DataFolder.requireSameClusterSize(layout);
+    // Ask first, so that a cluster that another command is just creating is not taken as foreign.
+    List<Answer> answers =
+        replicas.size() < layout.servers() ? StatusClient.askAll(layout) : List.of();
+    ClusterData cluster = ClusterData.inspect(layout);
     for (int replica : replicas) {
-      try (DataFolder folder = DataFolder.lock(layout, replica)) {
-        folder.read();
+      DataFolder.requireLockable(layout, replica);
+      cluster.admit(replica);
+      new Listener(layout.httpAddress(replica)).close();
+      new Listener(layout.peerAddress(replica)).close();
+    }
+    requireOwnPorts(cluster, answers);
+    isNewCluster = cluster.isNew();
+    advice = Advice.forFailingSolution(layout);
+  }
+
+  /**
+   * Catches a mistyped DATA or PORT. Safety does not depend on this, because replicas ignore other
+   * clusters, so an existing cluster may start as long as it can form a majority.
+   */
+  private void requireOwnPorts(ClusterData cluster, List<Answer> answers) throws ServeException {
+    int available = layout.servers();
+    for (Answer answer : answers) {
+      if (cluster.isNew() || !answer.isFromMemberOf(cluster.networkId())) {
+        available--;
+        if (cluster.isNew() || available <= layout.servers() / 2) {
+          throw new ServeException(describeForeign(answer));
+        }
       }
-      requireFree(layout.httpAddress(replica));
-      requireFree(layout.peerAddress(replica));
     }
   }
 
-  private static void requireFree(InetSocketAddress address) throws ServeException, IOException {
-    Replica.bind(address, () -> new ServerSocket(address.getPort(), 1, address.getAddress()))
-        .close();
+  private String describeForeign(Answer answer) {
+    return ("Process %s at %s is not replica %s of the cluster in %s; give all replicas of a cluster"
+            + " the same DATA and PORT, and each cluster its own")
+        .formatted(
+            answer.status().pid(), layout.url(answer.replica()), answer.replica(), layout.data());
   }
 
   /**
@@ -83,15 +108,19 @@ public final class Launcher {
    * @param restartCommand the command that starts one replica again
    */
   public int run(String classPath, String traceTopics, IntFunction<String> restartCommand)
-      throws IOException, InterruptedException {
+      throws IOException, InterruptedException, ServeException {
+    String networkId = ClusterData.open(layout, new Storage()).networkId();
+    if (isNewCluster) {
+      report("Starting a new cluster in " + layout.data() + ".");
+    }
     Runtime.getRuntime().addShutdownHook(new Thread(this::stopAll));
     try {
       for (int replica : replicas) {
-        start(replica, command(classPath, layout, replica, traceTopics));
+        start(replica, command(classPath, layout, replica, traceTopics, advice));
       }
-      if (awaitStartup()) {
+      if (awaitStartup(networkId)) {
         printInstructions();
-        watch(restartCommand);
+        watch(networkId, restartCommand);
       }
       return EXIT_FAILED;
     } finally {
@@ -99,12 +128,13 @@ public final class Launcher {
     }
   }
 
-  static List<String> command(String classPath, Layout layout, int replica, String traceTopics) {
+  static List<String> command(
+      String classPath, Layout layout, int replica, String traceTopics, String advice) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
     command.addAll(List.of("-cp", classPath, ReplicaMain.class.getName()));
-    command.addAll(ReplicaMain.arguments(layout, replica, traceTopics));
+    command.addAll(ReplicaMain.arguments(layout, replica, traceTopics, advice));
     return command;
   }
 
@@ -118,18 +148,22 @@ public final class Launcher {
   }
 
   /** Returns whether every replica has started to answer. */
-  private boolean awaitStartup() throws InterruptedException {
+  private boolean awaitStartup(String networkId) throws InterruptedException {
     for (int replica : running.keySet()) {
-      while (StatusClient.ask(layout, replica).isEmpty()) {
+      while (StatusClient.ask(layout, replica)
+          .filter(it -> it.isFromMemberOf(networkId))
+          .isEmpty()) {
         Optional<Process> exited = running.values().stream().filter(p -> !p.isAlive()).findAny();
         if (exited.isPresent()) {
-          if (exited.get().exitValue() != ReplicaMain.EXIT_REFUSED) {
-            report("The service could not start. " + Operations.RUN_THE_TESTS);
+          if (exited.get().exitValue() > SIGNAL_BASE) {
+            report("The service could not start, because a replica was killed.");
+          } else if (exited.get().exitValue() != ReplicaMain.EXIT_REFUSED) {
+            report("The service could not start. " + advice);
           }
           return false;
         }
         if (elapsed().compareTo(STARTUP_LIMIT) > 0) {
-          report("Replica " + replica + " is stuck while starting. " + Operations.RUN_THE_TESTS);
+          report("Replica " + replica + " is stuck while starting. " + advice);
           return false;
         }
         Thread.sleep(POLL_INTERVAL);
@@ -155,15 +189,20 @@ public final class Launcher {
         layout.url(replicas.getFirst()), layout.url(replicas.getLast()));
   }
 
-  private void watch(IntFunction<String> restartCommand) throws InterruptedException {
+  private void watch(String networkId, IntFunction<String> restartCommand)
+      throws InterruptedException {
     LeaderWatch leaders = new LeaderWatch(layout.servers());
     Duration started = elapsed();
+    Set<Long> foreignPids = new HashSet<>();
     while (true) {
-      List<Status> statuses =
-          IntStream.range(0, layout.servers())
-              .mapToObj(replica -> StatusClient.ask(layout, replica))
-              .flatMap(Optional::stream)
-              .toList();
+      List<Status> statuses = new ArrayList<>();
+      for (Answer answer : StatusClient.askAll(layout)) {
+        if (answer.isFromMemberOf(networkId)) {
+          statuses.add(answer.status());
+        } else if (foreignPids.add(answer.status().pid())) {
+          report(describeForeign(answer) + ".");
+        }
+      }
       // Ctrl-C reaches the replicas too. This pause also lets our own shutdown begin first.
       Map<Integer, Process> exited = new TreeMap<>(running);
       exited.values().removeIf(Process::isAlive);
@@ -179,10 +218,10 @@ public final class Launcher {
     }
   }
 
-  private static String describeExit(int replica, int status, String restartCommand) {
+  private String describeExit(int replica, int status, String restartCommand) {
     String what =
         switch (status) {
-          case ReplicaMain.EXIT_CRASHED -> "has exited. " + Operations.RUN_THE_TESTS;
+          case ReplicaMain.EXIT_CRASHED -> "has exited. " + advice;
           default -> status > SIGNAL_BASE ? "was killed." : "has exited.";
         };
     return "Replica %s %s To restart it: %s".formatted(replica, what, restartCommand);

@@ -36,4 +36,12 @@ public record Layout(int servers, int port, Path data) {
   Path folder(int replica) {
     return data.resolve("replica-" + replica);
   }
+
+  Path stateFile(int replica) {
+    return folder(replica).resolve("state");
+  }
+
+  Path clusterFile() {
+    return data.resolve("raftlab.cluster");
+  }
 }

@@ -15,8 +15,8 @@ import java.net.Socket;
  */
 final class Link implements Closeable {
 
-  /** "RAFTLAB1" in ASCII. No HTTP request starts like this, so a web page cannot send RPCs. */
-  private static final long MAGIC = 0x5241_4654_4c41_4231L;
+  /** "RAFTLAB2" in ASCII. No HTTP request starts like this, so a web page cannot send RPCs. */
+  private static final long MAGIC = 0x5241_4654_4c41_4232L;
 
   private static final int MAX_MESSAGE_BYTES = 256 << 20;
 
@@ -32,15 +32,15 @@ final class Link implements Closeable {
   }
 
   /** Tells the receiver who we take it for. This goes out with the first request. */
-  void greet(Layout layout, int receiver) throws IOException {
+  void greet(String networkId, int receiver) throws IOException {
     out.writeLong(MAGIC);
-    out.writeInt(layout.servers());
+    out.writeUTF(networkId);
     out.writeInt(receiver);
   }
 
-  /** Whether the caller is a replica of a cluster like ours, and means to reach this replica. */
-  boolean readGreeting(Layout layout, int me) throws IOException {
-    return in.readLong() == MAGIC && in.readInt() == layout.servers() && in.readInt() == me;
+  /** Whether the caller is a replica of our cluster, and means to reach this replica. */
+  boolean readGreeting(String networkId, int me) throws IOException {
+    return in.readLong() == MAGIC && in.readUTF().equals(networkId) && in.readInt() == me;
   }
 
   void sendRequest(String method, byte[] request) throws IOException {

@@ -32,6 +32,7 @@ final class PeerClient implements Transport, Closeable {
   private record IdleLink(Link link, long sinceNanos) {}
 
   private final Layout layout;
+  private final String networkId;
   private final int peer;
   private final Disk disk;
   private final Deadlines deadlines;
@@ -39,8 +40,9 @@ final class PeerClient implements Transport, Closeable {
   /** The most recently used connection comes first. */
   private final Deque<IdleLink> idle = new ConcurrentLinkedDeque<>();
 
-  PeerClient(Layout layout, int peer, Disk disk, Deadlines deadlines) {
+  PeerClient(Layout layout, String networkId, int peer, Disk disk, Deadlines deadlines) {
     this.layout = layout;
+    this.networkId = networkId;
     this.peer = peer;
     this.disk = disk;
     this.deadlines = deadlines;
@@ -98,7 +100,7 @@ final class PeerClient implements Transport, Closeable {
         throw new IOException("connected to itself");
       }
       Link link = new Link(socket);
-      link.greet(layout, peer);
+      link.greet(networkId, peer);
       return link;
     } catch (IOException e) {
       socket.close();

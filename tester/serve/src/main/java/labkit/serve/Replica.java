@@ -2,7 +2,7 @@ package labkit.serve;
 
 import java.io.Closeable;
 import java.io.IOException;
-import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -23,8 +23,14 @@ final class Replica implements Closeable {
    */
   static final int MAX_RAFT_STATE = 256 * 1024;
 
-  /** The solution's two constructors. */
-  record Solution(KvService.Factory servers, KvClerk.Factory clerks) {}
+  /**
+   * The solution's two constructors.
+   *
+   * @param advice what to tell the user if the solution fails
+   */
+  record Solution(KvService.Factory servers, KvClerk.Factory clerks, String advice) {}
+
+  private static final Duration FILE_CHECK_INTERVAL = Duration.ofSeconds(1);
 
   /** What to close, the most recently opened first. */
   private final Deque<Closeable> opened = new ArrayDeque<>();
@@ -41,19 +47,23 @@ final class Replica implements Closeable {
       Layout layout, int me, Solution solution, Storage storage, Consumer<Throwable> onFailure)
       throws ServeException {
     Replica replica = new Replica();
-    DataFolder folder = replica.keep(DataFolder.lock(layout, me));
-    PeerServer peerServer =
-        replica.keep(bind(layout.peerAddress(me), () -> new PeerServer(layout, me)));
-    HttpApi http =
-        replica.keep(bind(layout.httpAddress(me), () -> new HttpApi(layout.httpAddress(me))));
-    Disk disk = replica.keep(Disk.open(folder, storage, onFailure::accept));
+    ClusterData cluster = ClusterData.open(layout, storage);
+    String networkId = cluster.networkId();
+    replica.keep(DataFolder.lock(layout, me, storage));
+    Listener rpcPort = replica.keep(new Listener(layout.peerAddress(me)));
+    Listener httpPort = replica.keep(new Listener(layout.httpAddress(me)));
+    Consumer<String> notes = note -> System.err.println("note: " + note);
+    Disk disk = replica.keep(Disk.open(cluster, me, storage, notes, onFailure::accept));
     Deadlines deadlines = replica.keep(new Deadlines());
+    watchFile(disk, deadlines);
 
     Handlers handlers = new Handlers(onFailure);
     List<Transport> transports = new ArrayList<>();
     for (int peer = 0; peer < layout.servers(); peer++) {
       transports.add(
-          peer == me ? handlers : replica.keep(new PeerClient(layout, peer, disk, deadlines)));
+          peer == me
+              ? handlers
+              : replica.keep(new PeerClient(layout, networkId, peer, disk, deadlines)));
     }
     List<ClientEnd> peers = transports.stream().map(ClientEnd::over).toList();
     KvService server = solution.servers().make(peers, me, disk.persister(), MAX_RAFT_STATE);
@@ -65,28 +75,22 @@ final class Replica implements Closeable {
     handlers.connect(server);
 
     Clerks clerks = new Clerks(solution.clerks(), transports, () -> raft.getState().term());
-    peerServer.start(handlers, disk);
-    http.start(new Operations(me, raft, disk.persister(), clerks), disk, deadlines, onFailure);
+    Operations operations =
+        new Operations(me, raft, new StoreLimit(disk.persister()), clerks, solution.advice());
+    rpcPort.start("rpc", new PeerServer(networkId, me, handlers, disk));
+    httpPort.start("http", new HttpApi(networkId, operations, disk, deadlines, onFailure));
     return replica;
+  }
+
+  /** Lets an idle replica notice too that its data is gone. Ends when the deadlines are closed. */
+  private static void watchFile(Disk disk, Deadlines deadlines) {
+    disk.checkFile();
+    deadlines.after(FILE_CHECK_INTERVAL, () -> watchFile(disk, deadlines));
   }
 
   private <T extends Closeable> T keep(T resource) {
     opened.push(resource);
     return resource;
-  }
-
-  interface Binding<T> {
-    T bind() throws IOException;
-  }
-
-  static <T> T bind(InetSocketAddress address, Binding<T> binding) throws ServeException {
-    try {
-      return binding.bind();
-    } catch (IOException e) {
-      throw new ServeException(
-          "Cannot listen on port %s (%s); choose another PORT"
-              .formatted(address.getPort(), e.getMessage()));
-    }
   }
 
   /** Stops the replica without syncing. A replica in a process of its own is simply killed. */

@@ -1,14 +1,18 @@
 package labkit.serve;
 
+import java.io.File;
+import java.io.IOException;
 import java.lang.ref.Reference;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 import kvraft.KvClerk;
 import kvraft.KvService;
+import labkit.FileTree;
 import labkit.UserCode;
 import labrpc.NetworkClosedException;
 import org.apache.commons.lang3.exception.ExceptionUtils;
@@ -29,9 +33,10 @@ final class ReplicaMain {
    * The arguments of {@link #main}.
    *
    * @param traceTopics the topics of the solution's log lines to print, separated by commas
+   * @param advice what to tell a client if the solution fails
    */
-  static List<String> arguments(Layout layout, int me, String traceTopics) {
-    return Stream.of(me, layout.servers(), layout.port(), layout.data(), traceTopics)
+  static List<String> arguments(Layout layout, int me, String traceTopics, String advice) {
+    return Stream.of(me, layout.servers(), layout.port(), layout.data(), traceTopics, advice)
         .map(String::valueOf)
         .toList();
   }
@@ -47,8 +52,10 @@ final class ReplicaMain {
         new Replica.Solution(
             (peers, index, persister, maxRaftState) ->
                 (KvService) construct("kvraft.KvServer", peers, index, persister, maxRaftState),
-            servers -> (KvClerk) construct("kvraft.Clerk", servers));
+            servers -> (KvClerk) construct("kvraft.Clerk", servers),
+            arguments[5]);
     try {
+      loadSolution();
       Replica replica =
           Replica.start(layout, me, solution, new Storage(), thrown -> stop(me, thrown));
       try {
@@ -59,6 +66,34 @@ final class ReplicaMain {
       }
     } catch (ServeException e) {
       stop(me, e);
+    }
+  }
+
+  /**
+   * Loads all of the solution's classes now. The JVM would wait until each is needed, and by then
+   * {@code make clean} may have deleted it. A jar stays open, so it needs no such care.
+   */
+  private static void loadSolution() throws ServeException {
+    ClassLoader loader = ClassLoader.getSystemClassLoader();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      Path folder = Path.of(entry);
+      if (Files.exists(folder.resolve("kvraft/KvServer.class"))) {
+        try {
+          FileTree.files(folder).forEach(file -> load(folder.relativize(file).toString(), loader));
+        } catch (IOException e) {
+          throw ServeException.cannotUse(folder, e);
+        }
+      }
+    }
+  }
+
+  private static void load(String file, ClassLoader loader) {
+    try {
+      if (file.endsWith(".class")) {
+        loader.loadClass(file.substring(0, file.lastIndexOf('.')).replace(File.separatorChar, '.'));
+      }
+    } catch (ClassNotFoundException | LinkageError _) {
+      // The service may never need this class. If it does, the error is reported then.
     }
   }
 

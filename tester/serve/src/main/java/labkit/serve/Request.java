@@ -3,13 +3,10 @@ package labkit.serve;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.sun.net.httpserver.HttpExchange;
-import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
-import java.util.List;
-import java.util.regex.Matcher;
+import java.util.Map;
 import java.util.regex.Pattern;
 import labkit.RequestOrigin;
 import labkit.serve.Response.Refusal;
@@ -22,74 +19,80 @@ sealed interface Request {
 
   String KEY_PREFIX = "/kv/";
 
-  /** The quotes are optional, because they are easy to lose in a shell. */
-  Pattern VERSION = Pattern.compile("(\"?)([0-9]{1,18})\\1");
+  Pattern BAD_ESCAPE = Pattern.compile("%(?!\\p{XDigit}{2})");
 
-  record GetStatus() implements Request {}
+  record GetStatus(Preconditions conditions) implements Request {}
 
-  record Get(String key) implements Request {}
+  record Get(String key, Preconditions conditions) implements Request {}
 
-  record Put(String key, String value, long version) implements Request {}
+  record Put(String key, String value, Preconditions conditions) implements Request {}
 
-  static Request read(HttpExchange exchange) throws Refusal, IOException {
-    if (!RequestOrigin.isLocal(exchange.getRequestHeaders()::getFirst)
-        || RequestOrigin.isFromAnotherSite(exchange.getRequestHeaders()::getFirst)) {
+  static Request of(HttpStream.Message message) throws Refusal {
+    Map<String, String> headers = message.headers();
+    if (!RequestOrigin.isLocal(headers::get) || RequestOrigin.isFromAnotherSite(headers::get)) {
       throw new Refusal(
-          Response.FORBIDDEN, "This service answers only at localhost, and not to web pages.");
+          HttpStatus.FORBIDDEN, "This service answers only at localhost, and not to web pages.");
     }
-    String path = String.valueOf(exchange.getRequestURI().getRawPath());
-    String method = exchange.getRequestMethod();
+    String path = message.target();
+    String method = message.method();
     boolean reads = method.equals("GET") || method.equals("HEAD");
-    if (path.equals("/status")) {
+    if (path.equals("/status") || path.startsWith("/status?")) {
       if (!reads) {
         throw onlyAllows("GET, HEAD");
       }
-      return new GetStatus();
+      return new GetStatus(Preconditions.of(headers));
     }
     if (!path.startsWith(KEY_PREFIX)) {
-      throw new Refusal(Response.NOT_FOUND, "No such path. Use /kv/KEY or /status.");
+      throw new Refusal(HttpStatus.NOT_FOUND, "No such path. Use /kv/KEY or /status.");
     }
     if (!reads && !method.equals("PUT")) {
       throw onlyAllows("GET, HEAD, PUT");
     }
-    if (exchange.getRequestURI().getRawQuery() != null) {
-      throw new Refusal(Response.BAD_REQUEST, "Write a question mark in a key as %3F.");
-    }
     String key = key(path.substring(KEY_PREFIX.length()));
-    return reads ? new Get(key) : new Put(key, value(exchange), version(exchange));
+    Preconditions conditions = Preconditions.of(headers);
+    return reads ? new Get(key, conditions) : new Put(key, value(message), conditions);
   }
 
   private static Refusal onlyAllows(String methods) {
     return new Refusal(
         Response.message(
-            Response.METHOD_NOT_ALLOWED, "This path allows " + methods + ".", "Allow", methods));
+            HttpStatus.METHOD_NOT_ALLOWED, "This path allows " + methods + ".", "Allow", methods));
   }
 
   /** The server has read each byte of the URL as one character, escaped or not. */
   private static String key(String escaped) throws Refusal {
+    if (escaped.contains("?") || escaped.contains("#") || BAD_ESCAPE.matcher(escaped).find()) {
+      throw new Refusal(
+          HttpStatus.BAD_REQUEST, "In a key, write ? as %3F, # as %23, and % as %25.");
+    }
     // A plus sign stands for a space only in forms.
     byte[] bytes = URLDecoder.decode(escaped.replace("+", "%2B"), ISO_8859_1).getBytes(ISO_8859_1);
     if (bytes.length == 0) {
-      throw new Refusal(Response.BAD_REQUEST, "The key is missing. Use /kv/KEY.");
+      throw new Refusal(HttpStatus.BAD_REQUEST, "The key is missing. Use /kv/KEY.");
     }
     if (bytes.length > MAX_KEY_BYTES) {
-      throw new Refusal(Response.URI_TOO_LONG, "A key is limited to " + MAX_KEY_BYTES + " bytes.");
+      throw new Refusal(
+          HttpStatus.URI_TOO_LONG, "A key is limited to " + MAX_KEY_BYTES + " bytes.");
     }
     return text(bytes, "key");
   }
 
-  private static String value(HttpExchange exchange) throws Refusal, IOException {
-    // The server has already rejected a length that is not a number.
-    String declared = exchange.getRequestHeaders().getFirst("Content-Length");
-    long length = declared == null ? MAX_VALUE_BYTES : Long.parseLong(declared);
-    if (length <= MAX_VALUE_BYTES) {
-      byte[] bytes = exchange.getRequestBody().readNBytes((int) length + 1);
-      if (bytes.length <= MAX_VALUE_BYTES) {
-        return text(bytes, "value");
-      }
+  /** Refuses a body that is not the whole value as it is (RFC 9110, sections 14.5 and 15.5.16). */
+  private static String value(HttpStream.Message message) throws Refusal {
+    if (message.headers().containsKey("Content-Range")) {
+      throw new Refusal(
+          HttpStatus.BAD_REQUEST, "A PUT replaces the whole value, so omit Content-Range.");
     }
-    throw new Refusal(
-        Response.CONTENT_TOO_LARGE, "A value is limited to " + MAX_VALUE_BYTES + " bytes.");
+    String coding = message.headers().getOrDefault("Content-Encoding", "");
+    if (!coding.isEmpty() && !coding.equalsIgnoreCase("identity")) {
+      throw new Refusal(
+          Response.message(
+              HttpStatus.UNSUPPORTED_MEDIA_TYPE,
+              "Send the value as plain text, without Content-Encoding.",
+              "Accept-Encoding",
+              "identity"));
+    }
+    return text(message.body(), "value");
   }
 
   /** Refuses invalid UTF-8, because replacement characters would silently change the data. */
@@ -97,20 +100,7 @@ sealed interface Request {
     try {
       return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
     } catch (CharacterCodingException _) {
-      throw new Refusal(Response.BAD_REQUEST, "The " + what + " is not valid UTF-8 text.");
+      throw new Refusal(HttpStatus.BAD_REQUEST, "The " + what + " is not valid UTF-8 text.");
     }
-  }
-
-  private static long version(HttpExchange exchange) throws Refusal {
-    List<String> headers = exchange.getRequestHeaders().get("If-Match");
-    if (headers == null) {
-      return 0;
-    }
-    Matcher version = VERSION.matcher(String.join(",", headers).strip());
-    if (!version.matches()) {
-      throw new Refusal(
-          Response.BAD_REQUEST, "If-Match must be one version number, as in If-Match: \"3\".");
-    }
-    return Long.parseLong(version.group(2));
   }
 }

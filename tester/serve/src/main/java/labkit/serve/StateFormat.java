@@ -4,57 +4,97 @@ import static java.nio.charset.StandardCharsets.US_ASCII;
 
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.UUID;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The format of a replica's state file. All numbers are big-endian 32-bit integers.
+ * The format of a replica's state file. Numbers are big-endian, and have 32 bits unless marked.
  *
  * <pre>
  * file    = "RAFTLAB\n"  format  record(base)  record(change)...
  * record  = length  crc(position in the file, length)  crc(payload)  payload
- * base    = replica  servers  snapshotLength  snapshot  raftState
+ * base    = replica  servers  cluster:128  incarnation:64  writes:64  snapshotLength  snapshot  raftState
  * change  = keptLength  bytes       the Raft state is cut to keptLength, then extended
  * </pre>
  *
  * <p>Each record is synced before the next one is written, so a crash can tear only the last. The
  * length has a checksum of its own, or a damaged length would make the rest of the file look like
  * one torn record.
+ *
+ * <p>Format 1 lacks the cluster, the incarnation and the number of writes.
  */
 final class StateFormat {
 
-  static final int NUMBER = 1;
+  static final int NUMBER = 2;
+
+  private static final UUID NO_CLUSTER = new UUID(0, 0);
 
   private static final byte[] MAGIC = "RAFTLAB\n".getBytes(US_ASCII);
   private static final int PREFIX_BYTES = MAGIC.length + Integer.BYTES;
   private static final int HEADER_BYTES = 3 * Integer.BYTES;
 
-  /** The replica that a file belongs to. */
-  record Owner(int replica, int servers) {}
+  /**
+   * The replica that wrote a file.
+   *
+   * @param incarnation chosen at random each time the replica starts. For format 1, it is derived
+   *     from the file's contents.
+   */
+  record Owner(UUID cluster, int replica, int servers, long incarnation) {
+
+    boolean hasClusterId() {
+      return !cluster.equals(NO_CLUSTER);
+    }
+  }
 
   /**
    * A decoded file.
    *
-   * @param intactBytes the length of the file without a torn last record
+   * @param writes how many records the replica has written, including those in earlier files
+   * @param unreadableBytes the length of what follows the last intact record
    */
-  record Contents(Owner owner, byte[] raftState, byte[] snapshot, int intactBytes) {}
+  record Contents(
+      Owner owner, long writes, byte[] raftState, byte[] snapshot, int unreadableBytes) {}
 
   /** The file cannot be decoded. The message completes a sentence that starts with its name. */
-  static final class UnreadableException extends Exception {
+  static class UnreadableException extends Exception {
     UnreadableException(String message) {
       super(message);
+    }
+
+    ServeException toRefusal(Path file, String adviceIfDamaged) {
+      return new ServeException(file + " " + getMessage() + "; " + adviceIfDamaged);
+    }
+  }
+
+  private static final class NewerFormatException extends UnreadableException {
+    NewerFormatException(int format, int newest) {
+      super(
+          "has format "
+              + format
+              + ", but this version of the kit reads only up to format "
+              + newest);
+    }
+
+    @Override
+    ServeException toRefusal(Path file, String adviceIfDamaged) {
+      return super.toRefusal(file, "use a newer version of the kit, or choose another DATA");
     }
   }
 
   private StateFormat() {}
 
   /** A whole file without changes. */
-  static byte[] base(Owner owner, byte[] raftState, byte[] snapshot) {
-    int length = 3 * Integer.BYTES + snapshot.length + raftState.length;
+  static byte[] base(Owner owner, long writes, byte[] raftState, byte[] snapshot) {
+    int length = 3 * Integer.BYTES + 4 * Long.BYTES + snapshot.length + raftState.length;
     ByteBuffer file = ByteBuffer.allocate(PREFIX_BYTES + HEADER_BYTES + length);
     file.put(MAGIC).putInt(NUMBER).position(PREFIX_BYTES + HEADER_BYTES);
     file.putInt(owner.replica()).putInt(owner.servers());
+    file.putLong(owner.cluster().getMostSignificantBits());
+    file.putLong(owner.cluster().getLeastSignificantBits());
+    file.putLong(owner.incarnation()).putLong(writes);
     file.putInt(snapshot.length).put(snapshot).put(raftState);
     return withHeader(file.array(), PREFIX_BYTES, PREFIX_BYTES);
   }
@@ -76,7 +116,7 @@ final class StateFormat {
   }
 
   static Contents decode(byte[] bytes) throws UnreadableException {
-    requireKnownFormat(bytes);
+    int format = readFormat(bytes, MAGIC, NUMBER);
     ByteBuffer file = ByteBuffer.wrap(bytes);
     int position = PREFIX_BYTES;
     try {
@@ -85,35 +125,51 @@ final class StateFormat {
       if (base == null) {
         throw damagedAt(position);
       }
-      Owner owner = new Owner(base.getInt(), base.getInt());
+      int replica = base.getInt();
+      int servers = base.getInt();
+      Owner owner =
+          format == 1
+              ? new Owner(
+                  NO_CLUSTER,
+                  replica,
+                  servers,
+                  UUID.nameUUIDFromBytes(bytes).getLeastSignificantBits())
+              : new Owner(
+                  new UUID(base.getLong(), base.getLong()), replica, servers, base.getLong());
+      long writes = format == 1 ? 1 : base.getLong();
       byte[] snapshot = take(base, base.getInt());
       RaftStateBuffer raftState = new RaftStateBuffer(take(base, base.remaining()));
       position += HEADER_BYTES + base.capacity();
       for (ByteBuffer change; (change = payloadAt(file, position)) != null; ) {
         raftState.replaceFrom(change.getInt(), take(change, change.remaining()));
         position += HEADER_BYTES + change.capacity();
+        writes++;
       }
       if (!isLastRecord(file, position)) {
         throw damagedAt(position);
       }
-      return new Contents(owner, raftState.copyFrom(0), snapshot, position);
+      return new Contents(owner, writes, raftState.copyFrom(0), snapshot, bytes.length - position);
     } catch (BufferUnderflowException | IndexOutOfBoundsException _) {
       throw damagedAt(position);
     }
   }
 
-  private static void requireKnownFormat(byte[] file) throws UnreadableException {
-    if (file.length < PREFIX_BYTES || !Arrays.equals(Arrays.copyOf(file, MAGIC.length), MAGIC)) {
-      throw new UnreadableException("is damaged, or is not a replica's state file");
+  /** Returns the format number that follows a file's magic bytes. */
+  static int readFormat(byte[] file, byte[] magic, int newest) throws UnreadableException {
+    boolean hasPrefix =
+        file.length >= magic.length + Integer.BYTES
+            && Arrays.equals(Arrays.copyOf(file, magic.length), magic);
+    int format = hasPrefix ? ByteBuffer.wrap(file).getInt(magic.length) : 0;
+    if (format < 1) {
+      throw new UnreadableException("is damaged, or was not created by the service");
     }
-    int format = ByteBuffer.wrap(file).getInt(MAGIC.length);
-    if (format != NUMBER) {
-      throw new UnreadableException(
-          "has format " + format + ", but this version of the kit reads only format " + NUMBER);
+    if (format > newest) {
+      throw new NewerFormatException(format, newest);
     }
+    return format;
   }
 
-  private static UnreadableException damagedAt(int position) {
+  static UnreadableException damagedAt(int position) {
     return new UnreadableException("is damaged in the record at byte " + position);
   }
 
@@ -160,7 +216,7 @@ final class StateFormat {
     return crc(ByteBuffer.allocate(2 * Integer.BYTES).putInt(position).putInt(length).flip());
   }
 
-  private static int crc(ByteBuffer bytes) {
+  static int crc(ByteBuffer bytes) {
     CRC32C crc = new CRC32C();
     crc.update(bytes);
     return (int) crc.getValue();

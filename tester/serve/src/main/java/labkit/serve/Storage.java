@@ -22,34 +22,43 @@ class Storage {
     void append(byte[] bytes) throws IOException;
 
     void sync() throws IOException;
+
+    /** Throws if another program has deleted, moved, replaced or overwritten the file. */
+    void requireUnchanged() throws IOException;
   }
 
-  /** Opens or creates a file, and cuts it off after {@code length} bytes. */
-  Appender open(Path path, long length) throws IOException {
-    RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw");
-    try {
-      file.setLength(length);
-      file.seek(length);
-    } catch (IOException e) {
-      file.close();
-      throw e;
+  /** Creates or overwrites a file, and syncs its contents. */
+  void write(Path path, byte[] contents) throws IOException {
+    try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
+      file.setLength(0);
+      file.write(contents);
+      sync(file);
     }
-    return new Appender() {
-      @Override
-      public void append(byte[] bytes) throws IOException {
-        file.write(bytes);
-      }
+  }
 
-      @Override
-      public void sync() throws IOException {
-        file.getFD().sync();
-      }
+  /** Opens a file that has these contents. */
+  Appender open(Path path, byte[] contents) throws IOException {
+    return new FileAppender(path, contents);
+  }
 
-      @Override
-      public void close() throws IOException {
-        file.close();
-      }
-    };
+  void sync(RandomAccessFile file) throws IOException {
+    file.getFD().sync();
+  }
+
+  /** Creates a folder and any missing parents, and syncs each one's name in its own parent. */
+  void createFolder(Path folder) throws IOException {
+    Path parent = folder.toAbsolutePath().getParent();
+    if (parent == null) {
+      return;
+    }
+    if (!Files.isDirectory(parent)) {
+      createFolder(parent);
+    }
+    Files.createDirectories(folder);
+    // Even an existing folder may be new. A read-only file system may not support syncing.
+    if (Files.isWritable(parent)) {
+      syncFolder(parent);
+    }
   }
 
   /** Replaces a file atomically. The change may be lost until its folder is synced. */

@@ -11,7 +11,8 @@
  * </pre>
  *
  * <p>One rule makes the service durable: {@code HttpApi}, {@code PeerClient} and {@code PeerServer}
- * call {@link labkit.serve.Disk#sync} before they send anything.
+ * call {@link labkit.serve.Disk#sync} before they send anything. {@link labkit.serve.ClusterData}
+ * makes sure that a replica restarts with what it synced.
  */
 @NullMarked
 package labkit.serve;

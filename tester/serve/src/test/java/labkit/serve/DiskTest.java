@@ -7,6 +7,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -14,8 +16,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
+import labkit.FileTree;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import raft.Persister;
 
 class DiskTest {
@@ -32,8 +37,9 @@ class DiskTest {
   }
 
   private void run(Storage storage, Use use) throws IOException, ServeException {
-    try (DataFolder folder = DataFolder.lock(layout, 0);
-        Disk disk = Disk.open(folder, storage, failures::add)) {
+    ClusterData cluster = ClusterData.open(layout, storage);
+    try (DataFolder _ = DataFolder.lock(layout, 0, storage);
+        Disk disk = Disk.open(cluster, 0, storage, _ -> {}, failures::add)) {
       use.of(disk);
     }
   }
@@ -50,7 +56,7 @@ class DiskTest {
     List<String> acceptable = new ArrayList<>(List.of("/"));
     for (int round = 0; round < 500; round++) {
       VolatileStorage storage = new VolatileStorage();
-      storage.failAfter(random.nextInt(60));
+      storage.failAfter(random.nextInt(70));
       assertThatThrownBy(() ->
               run(
                   storage,
@@ -172,35 +178,81 @@ class DiskTest {
     assertThat(failures).singleElement().asString().contains("state: No space left");
   }
 
-  @Test
-  void refusesAnotherClusterSize() throws IOException, ServeException {
-    run(new Storage(), _ -> {});
-    assertThatThrownBy(() -> new Launcher(new Layout(5, 1, layout.data()), List.of(4)))
-        .hasMessageContaining("SERVERS=3");
-    assertThat(layout.folder(4)).doesNotExist();
+  private enum Interference {
+    DELETE_ALL,
+    MOVE_FOLDER,
+    REPLACE,
+    TRUNCATE,
+    OVERWRITE
+  }
+
+  private enum NextStep {
+    APPEND,
+    SNAPSHOT,
+    IDLE
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "DELETE_ALL, deleted",
+    "MOVE_FOLDER, moved",
+    "REPLACE, replaced",
+    "TRUNCATE, overwritten",
+    "OVERWRITE, overwritten"
+  })
+  void stopsIfAnotherProgramInterferes(Interference how, String cause) throws Exception {
+    for (NextStep step : NextStep.values()) {
+      run(
+          new Storage(),
+          disk -> {
+            interfere(how);
+            long length = layout.stateFile(0).toFile().length();
+            switch (step) {
+              case APPEND -> disk.persister().append(new byte[] {1});
+              case SNAPSHOT -> disk.persister().save(new byte[] {1}, new byte[] {2});
+              case IDLE -> disk.checkFile();
+            }
+            if (step != NextStep.IDLE) {
+              assertThatThrownBy(disk::sync).isInstanceOf(IOException.class);
+            }
+            assertThat(layout.stateFile(0).toFile().length()).isEqualTo(length);
+          });
+      assertThat(failures)
+          .singleElement()
+          .asString()
+          .contains(layout.stateFile(0).toString(), cause);
+      failures.clear();
+      FileTree.delete(layout.data());
+    }
+  }
+
+  private void interfere(Interference how) throws IOException {
+    Path file = layout.stateFile(0);
+    Path other = layout.data().resolve("other");
+    switch (how) {
+      case DELETE_ALL -> FileTree.delete(layout.data());
+      case MOVE_FOLDER -> Files.move(layout.folder(0), other);
+      case REPLACE -> Files.move(Files.copy(file, other), file, StandardCopyOption.ATOMIC_MOVE);
+      case TRUNCATE -> Files.write(file, new byte[0]);
+      case OVERWRITE -> touch(Files.write(file, new byte[(int) Files.size(file)]));
+    }
+  }
+
+  private static void touch(Path file) throws IOException {
+    Files.setLastModifiedTime(file, FileTime.fromMillis(0));
   }
 
   @Test
-  void refusesAnotherReplicasFolder() throws IOException, ServeException {
-    run(new Storage(), _ -> {});
-    Files.move(layout.folder(0), layout.folder(1));
-    assertThatThrownBy(() -> new Launcher(layout, List.of(1)))
-        .hasMessageContaining("data of replica 0");
-  }
-
-  @Test
-  void refusesADamagedFileAndLeavesItAlone() throws IOException, ServeException {
-    run(new Storage(), _ -> {});
-    Path file = Files.writeString(layout.folder(0).resolve("state"), "my notes, by mistake");
-    assertThatThrownBy(() -> run(new Storage(), _ -> {})).hasMessageContaining("damaged");
-    assertThat(file).hasContent("my notes, by mistake");
-  }
-
-  @Test
-  void refusesAFileAsTheDataFolder() throws IOException {
-    Path file = Files.createFile(layout.data().resolve("file"));
-    assertThatThrownBy(() -> new Launcher(new Layout(3, 1, file), List.of(0)))
-        .isInstanceOf(ServeException.class)
-        .hasMessageStartingWith("Cannot use " + file);
+  void keepsRunningIfItsFileIsOnlyTouched() throws Exception {
+    run(
+        new Storage(),
+        disk -> {
+          for (byte i = 1; i <= 2; i++) {
+            touch(layout.stateFile(0));
+            disk.persister().append(new byte[] {i});
+            disk.sync();
+          }
+        });
+    run(new Storage(), disk -> assertThat(contents(disk.persister())).isEqualTo("0102/"));
   }
 }

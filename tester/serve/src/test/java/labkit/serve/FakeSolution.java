@@ -29,6 +29,9 @@ final class FakeSolution {
   static final String UNFINISHED = "unfinished";
   static final String MAYBE = "maybe";
 
+  /** Another client overwrites version 1 of this key just before our Put arrives. */
+  static final String CONTENDED = "contended";
+
   private FakeSolution() {}
 
   static final class Server implements KvService {
@@ -118,6 +121,9 @@ final class FakeSolution {
 
     @Override
     public Err put(String key, String value, long version) {
+      if (key.equals(CONTENDED) && version == 1) {
+        call("KvServer.put", new PutArgs(key, "rival", version), PutReply.class);
+      }
       return key.equals(MAYBE)
           ? Err.ErrMaybe
           : call("KvServer.put", new PutArgs(key, value, version), PutReply.class)

@@ -70,10 +70,17 @@ final class HttpConnection implements Closeable {
     request.writeBytes(head.append("\r\n").toString().getBytes(UTF_8));
     request.writeBytes(body);
     request.writeTo(socket.getOutputStream());
-    return readReply();
+    return readReply(method);
   }
 
-  private Reply readReply() throws IOException {
+  /** Sends exactly this text, ends the stream, and returns all that the server sends back. */
+  String sendRaw(String text) throws IOException {
+    socket.getOutputStream().write(text.getBytes(UTF_8));
+    socket.shutdownOutput();
+    return new String(in.readAllBytes(), UTF_8);
+  }
+
+  private Reply readReply(String method) throws IOException {
     int status = Integer.parseInt(readLine().substring("HTTP/1.1 ".length()).substring(0, 3));
     Map<String, String> headers = new HashMap<>();
     for (String line = readLine(); !line.isEmpty(); line = readLine()) {
@@ -81,7 +88,8 @@ final class HttpConnection implements Closeable {
       headers.put(
           line.substring(0, colon).toLowerCase(Locale.ROOT), line.substring(colon + 1).strip());
     }
-    int length = Integer.parseInt(headers.getOrDefault("content-length", "0"));
+    int length =
+        method.equals("HEAD") ? 0 : Integer.parseInt(headers.getOrDefault("content-length", "0"));
     byte[] body = in.readNBytes(length);
     if (body.length < length) {
       throw new EOFException();

@@ -24,6 +24,7 @@ import java.util.concurrent.locks.LockSupport;
 import kvraft.rpc.GetArgs;
 import kvraft.rpc.PutArgs;
 import kvraft.rpc.PutReply;
+import labkit.FileTree;
 import labkit.serve.HttpConnection.Reply;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -39,6 +40,7 @@ class ReplicaTest {
   private static final byte[] EMPTY = {};
 
   private final Layout layout;
+  private final Replica.Solution solution;
   private final List<Replica> replicas = new ArrayList<>();
   private final List<FakeSolution.Server> servers = new ArrayList<>();
   private final List<VolatileStorage> disks = List.of(new VolatileStorage(), new VolatileStorage());
@@ -48,13 +50,14 @@ class ReplicaTest {
 
   ReplicaTest(@TempDir Path data) throws IOException, ServeException {
     layout = FreePorts.layout(3, data);
-    Replica.Solution solution =
+    solution =
         new Replica.Solution(
             (peers, _, persister, _) -> {
               servers.add(new FakeSolution.Server(peers, persister));
               return servers.getLast();
             },
-            ends -> new FakeSolution.Clerk(ends, hanging));
+            ends -> new FakeSolution.Clerk(ends, hanging),
+            Advice.forFailingSolution(layout));
     for (int me = 0; me < disks.size(); me++) {
       replicas.add(Replica.start(layout, me, solution, disks.get(me), failures::add));
     }
@@ -70,17 +73,28 @@ class ReplicaTest {
   }
 
   @Test
-  void closingTheRpcServerFreesItsPortAtOnce() throws IOException, ServeException {
-    try (DataFolder folder = DataFolder.lock(layout, 2);
-        Disk disk = Disk.open(folder, new VolatileStorage(), failures::add)) {
-      for (int round = 0; round < 100; round++) {
-        try (PeerServer server = new PeerServer(layout, 2)) {
-          server.start(new Handlers(failures::add), disk);
-          LockSupport.parkNanos(1_000_000); // lets its thread block in accept()
-        }
-        assertThat(FreePorts.isFree(layout.peerAddress(2))).as("round %d", round).isTrue();
+  void closingAListenerFreesItsPortAtOnce() throws IOException, ServeException {
+    for (int round = 0; round < 100; round++) {
+      try (Listener listener = new Listener(layout.peerAddress(2))) {
+        listener.start("rpc", _ -> {});
+        LockSupport.parkNanos(1_000_000); // lets its thread block in accept()
       }
+      assertThat(FreePorts.isFree(layout.peerAddress(2))).as("round %d", round).isTrue();
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void replicaWithAnotherDataFolderCannotJoin(boolean isCopy, @TempDir Path data) throws Exception {
+    if (isCopy) {
+      FileTree.copy(layout.data(), data);
+    }
+    Layout foreign = new Layout(3, layout.port(), data);
+    await().until(() -> StatusClient.askAll(layout).size() == 2);
+    assertThatThrownBy(() -> new Launcher(foreign, List.of(2))).hasMessageContaining("same DATA");
+    replicas.add(Replica.start(foreign, 2, solution, new VolatileStorage(), failures::add));
+    assertThat(echo(2, 0)).isEmpty();
+    assertThat(echo(0, 2)).isEmpty();
   }
 
   // ---- Nothing leaves before a sync. There are three ways out.
@@ -184,7 +198,7 @@ class ReplicaTest {
 
   @Test
   void reportsItsStatus() {
-    assertThat(StatusClient.ask(layout, 1))
+    assertThat(StatusClient.ask(layout, 1).map(StatusClient.Answer::status))
         .contains(new Status(1, ProcessHandle.current().pid(), 7, true));
   }
 
@@ -197,9 +211,16 @@ class ReplicaTest {
           PUT    | /kv/k    | Origin: http://example.com  | 403
           GET    | /kv/k    | Sec-Fetch-Site: cross-site  | 403
           GET    | /status  | Sec-Fetch-Site: same-site   | 403
-          PUT    | /kv/k    | If-Match: *                 | 400
+          PUT    | /kv/k    | If-Match: *, "0"            | 400
           PUT    | /kv/k    | If-Match: -1                | 400
-          PUT    | /kv/k    | If-Match: "0", "1"          | 400
+          PUT    | /kv/k    | If-None-Match: "0" "1"      | 400
+          PUT    | /kv/k    | Content-Range: bytes 3-4/5  | 400
+          PUT    | /kv/k    | Content-Encoding: gzip      | 415
+          PUT    | /kv/k    | Content-Length: +0          | 400
+          PUT    | /kv/k    | Transfer-Encoding: chunked  | 400
+          PUT    | /kv/k    | If-Match : "0"              | 400
+          PUT    | /kv/k#x  | Accept: */*                 | 400
+          PUT    | /kv/k%2  | Accept: */*                 | 400
           PUT    | /kv/k    | If-Match: 99999999999999999999 | 400
           PUT    | /kv/k?v=1 | Accept: */*                | 400
           PUT    | /kv/%FF  | Accept: */*                 | 400
@@ -222,12 +243,24 @@ class ReplicaTest {
     String key = "k".repeat(Request.MAX_KEY_BYTES);
     String value = "é".repeat(Request.MAX_VALUE_BYTES / 2);
     assertThat(http.put(key + "k", "v", 0).status()).isEqualTo(414);
-    assertThat(http.put(key, value + "v", 0).status()).isEqualTo(413);
+
     assertThat(http.send("PUT", "/kv/" + key, new byte[] {-1}).status()).isEqualTo(400);
     assertThat(http.put(key, value, 0).status()).isEqualTo(200);
-    servers.get(0).persister.save(EMPTY, new byte[Operations.MAX_STORE_BYTES + 1]);
-    assertThat(http.put(key, "v", 1).status()).isEqualTo(507);
     assertThat(http.get(key).body()).isEqualTo(value);
+    assertThat(http.put(key, value + "v", 1).status()).isEqualTo(413);
+  }
+
+  @Test
+  void fullStoreCanShrinkAndThenGrowAgain() throws IOException {
+    http.put("k", "long value", 0);
+    servers.get(0).persister.save(EMPTY, new byte[StoreLimit.MAX_BYTES + 1]);
+    assertThat(http.put("k", "longer value", 1).status()).isEqualTo(507);
+    assertThat(http.put("new", "", 0).status()).isEqualTo(507);
+    assertThat(http.put("k", "equal size", 1).status()).isEqualTo(200);
+    assertThat(http.put("k", "", 1).status()).isEqualTo(412);
+    assertThat(http.put("k", "", 2).status()).isEqualTo(200);
+    assertThat(http.put("new", "fills it again", 0).status()).isEqualTo(200);
+    assertThat(http.put("k", "v", 3).status()).isEqualTo(507);
   }
 
   @Test

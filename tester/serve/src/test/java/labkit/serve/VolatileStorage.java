@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -15,7 +16,8 @@ import java.util.random.RandomGenerator;
 
 /**
  * A file system that loses what was not synced. Files stay in memory until {@link #cutPower} writes
- * what survives to the real disk.
+ * what survives to the real disk. The cluster file is always on the real disk, so it is as far
+ * ahead of the others as it can be.
  */
 class VolatileStorage extends Storage {
 
@@ -79,11 +81,23 @@ class VolatileStorage extends Storage {
   }
 
   @Override
-  synchronized Appender open(Path path, long length) throws IOException {
+  synchronized void write(Path path, byte[] contents) throws IOException {
     begin();
-    if (length == 0) {
-      files.put(path, new File());
-    }
+    File file = new File();
+    files.put(path, file);
+    file.bytes.writeBytes(contents);
+    begin();
+    file.syncedLength = contents.length;
+  }
+
+  @Override
+  synchronized void sync(RandomAccessFile file) throws IOException {
+    begin();
+  }
+
+  @Override
+  synchronized Appender open(Path path, byte[] contents) throws IOException {
+    begin();
     File file = Objects.requireNonNull(files.get(path));
     return new Appender() {
       @Override
@@ -99,11 +113,14 @@ class VolatileStorage extends Storage {
         synchronized (VolatileStorage.this) {
           begin();
           syncs++;
-          if (honorsSyncs() || length == 0) {
+          if (honorsSyncs()) {
             file.syncedLength = file.bytes.size();
           }
         }
       }
+
+      @Override
+      public void requireUnchanged() {}
 
       @Override
       public void close() {}
