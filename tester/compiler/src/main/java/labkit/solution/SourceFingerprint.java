@@ -6,6 +6,7 @@ import java.util.UUID;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Identifies the code in a Java source file, regardless of its comments and formatting. */
 public final class SourceFingerprint {
@@ -31,13 +32,16 @@ public final class SourceFingerprint {
 
   /** A hash of the source's tokens. It is not meant to resist deliberate collisions. */
   public static String of(String source) {
-    String tokens =
-        TOKEN
-            .matcher(source.replaceAll("\\r\\n?", "\n"))
-            .results()
-            .map(MatchResult::group)
-            .filter(token -> !token.startsWith("//") && !token.startsWith("/*"))
-            .collect(Collectors.joining(" "));
+    String tokens = tokens(source.replaceAll("\\r\\n?", "\n")).collect(Collectors.joining(" "));
     return UUID.nameUUIDFromBytes(tokens.getBytes(UTF_8)).toString();
+  }
+
+  /** The source's tokens, without its comments. */
+  public static Stream<String> tokens(String source) {
+    return TOKEN
+        .matcher(source)
+        .results()
+        .map(MatchResult::group)
+        .filter(token -> !token.startsWith("//") && !token.startsWith("/*"));
   }
 }

@@ -3,6 +3,7 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,11 +93,22 @@ final class CheckCommand extends GraderCommand.Subcommand {
       }
     }
     if (all.size() > 1) {
+      plan.ifPresent(each -> noteUnmatchedWaivers(each, all.values()));
       System.out.printf(
           "%d submissions: %d accepted, %d not accepted%n",
           all.size(), all.size() - rejectedCount, rejectedCount);
     }
     return rejectedCount == 0 ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
+  }
+
+  private static void noteUnmatchedWaivers(Plan plan, Collection<Submission> submissions) {
+    for (String id : plan.allowed().keySet()) {
+      if (submissions.stream().noneMatch(submission -> submission.id().equals(id))) {
+        System.out.printf(
+            "note: the plan lists \"%s\" under \"allowed\", but none of these submissions has that ID%n",
+            id);
+      }
+    }
   }
 
   /** Prints the submission's notes after the prefix, and returns the reasons to reject it. */

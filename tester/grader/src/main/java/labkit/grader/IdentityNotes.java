@@ -56,11 +56,14 @@ record IdentityNotes(ResultsFolder resultsFolder) {
             ? PlainText.formatScore(earlier.points().getAsDouble(), earlier.maxPoints())
             : "awaiting review";
     String source = IntakeFile.read(folder).map(it -> ", from " + it.source()).orElse("");
+    String reason =
+        submission.needsReview()
+            ? "the submission now needs review"
+            : FileNames.displayPath(submission.origin()) + " holds a different submission";
     return Optional.of(
         PlainText.sanitizeLine(
-            "%s: replacing the earlier grade (%s%s), because %s holds a different submission"
-                .formatted(
-                    submission.id(), grade, source, FileNames.displayPath(submission.origin())),
+            "%s: replacing the earlier grade (%s%s), because %s"
+                .formatted(submission.id(), grade, source, reason),
             MAX_NOTE_LENGTH));
   }
 

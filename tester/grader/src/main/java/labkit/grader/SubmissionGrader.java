@@ -133,6 +133,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
     List<String> previouslyAllowed = about.map(AboutFile::allowedCode).orElse(List.of());
     return IntakeFile.read(folder)
         .filter(stored -> stored.submissionHash().equals(submission.hash()))
+        .filter(stored -> submission.uploadHash().equals(stored.upload())) // or the notes differ
         .filter(_ -> about.map(submission::isDescribedBy).orElse(true))
         .filter(stored ->
             stored.kitHash().equals(settings.kit().hash())

@@ -5,10 +5,8 @@ import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.stream.Collectors;
 import labkit.ProjectLayout;
+import labkit.grader.submissions.BatchReader;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.grader.submissions.Submission;
@@ -50,10 +48,14 @@ final class SubmissionsOption {
   List<Submission> read(Batch batch, List<String> ids, GradingSettings settings)
       throws IOException {
     KitClasses kit = settings.kit();
-    Map<String, Submission> all =
-        batch.place(Submission.readAll(kit.project(), folder, settings.labs())).stream()
-            .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
-            .collect(Collectors.toMap(Submission::id, submission -> submission));
-    return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
+    ResultsFolder results = settings.resultsFolder();
+    BatchReader reader = new BatchReader(folder, results.path(), settings.plan(), settings.labs());
+    List<Submission> all = reader.read(kit.project(), results.roster(), batch, ids);
+    for (String message : reader.messages()) {
+      results.announce(message);
+    }
+    return all.stream()
+        .map(submission -> kit.addGivenPackages(submission, settings.plan().givenPackages()))
+        .toList();
   }
 }

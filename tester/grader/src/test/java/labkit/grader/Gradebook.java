@@ -19,6 +19,7 @@ import labkit.grader.grades.StudentsFile;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
+import labkit.grader.submissions.BatchReader;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.TestArchives;
@@ -29,16 +30,23 @@ import labkit.grader.submissions.TestArchives;
  */
 final class Gradebook {
 
+  /** Stands for the points of a row that needs review. */
+  static final int IN_REVIEW = 99;
+
   private static final String KIT = "kit";
 
   private final ResultsFolder out;
   private final TestList testList;
-  private final Plan plan;
+  private Plan plan;
 
   Gradebook(Path folder, TestList testList) {
     out = new ResultsFolder(folder);
     this.testList = testList;
     plan = DefaultPlan.of(testList, List.of("3A"), 1);
+  }
+
+  void allow(Map<String, List<String>> waivers) {
+    plan = Samples.allowing(plan, waivers);
   }
 
   static byte[] solutionWorth(int points) {
@@ -52,10 +60,12 @@ final class Gradebook {
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();
-    for (Submission submission : batch.place(read(source))) {
+    BatchReader reader = new BatchReader(source, out.path(), plan, plan.labs(testList));
+    for (Submission submission : reader.read(CURRENT, out.roster(), batch, batch.rows())) {
       notes.replacedGrade(submission, plan, KIT).ifPresent(printed::add);
       store(submission.id(), submission);
     }
+    printed.addAll(reader.messages());
     printed.addAll(notes.possibleDuplicates(batch.rows()));
     return printed;
   }
@@ -75,6 +85,9 @@ final class Gradebook {
   }
 
   static int pointsOf(Submission submission) {
+    if (submission.needsReview()) {
+      return IN_REVIEW;
+    }
     String code =
         new String(Objects.requireNonNull(submission.files().get("raft/Raft.java")), UTF_8);
     return Integer.parseInt(code.substring(code.lastIndexOf(' ') + 1));

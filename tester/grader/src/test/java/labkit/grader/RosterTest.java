@@ -4,15 +4,21 @@ import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import labkit.ProjectLayout;
+import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
+import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.grades.TestList;
 import labkit.grader.submissions.Roster;
 import labkit.grader.submissions.Submission;
@@ -56,6 +62,7 @@ class RosterTest {
   @TempDir private Path folder;
 
   private Gradebook gradebook;
+  private int exportCount;
 
   @BeforeEach
   void createGradebook() throws IOException {
@@ -130,7 +137,94 @@ class RosterTest {
             row -> assertThat(row).isEqualTo("Ada"), row -> assertThat(row).startsWith("ada-"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "Participant, Group A, group 11",
+    "Doe Jane, Arbeitsgruppe 3, group 11",
+    "Doe Jane, The Rafters, 11",
+    "Participant, Rafters, 11",
+  })
+  void aMoodleGroupDoesNotReplaceTheParticipantWithItsNumber(
+      String person, String group, String number) throws IOException {
+    String suffix = "_11_assignsubmission_file/lab3.zip";
+    gradebook.grade(export("class", Map.of(person + suffix, 9)));
+    Path groups = export("groups", Map.of(group + suffix, 1));
+    gradebook.grade(groups);
+
+    assertThat(gradebook.points().values()).containsExactlyInAnyOrder(9, 1);
+    assertThat(Gradebook.read(groups).getFirst().students())
+        .containsExactly(new Student(group, number, "", group + "_11_assignsubmission_file"));
+    assertThat(Gradebook.read(export("both", Map.of(person + suffix, 9, group + suffix, 1))))
+        .hasSize(2);
+  }
+
+  @Test
+  void regradingTheClassKeepsAResubmissionUntilItIsForgotten() throws IOException {
+    Path original = export("class", Map.of("ada.zip", 1));
+    gradebook.grade(original);
+    gradebook.grade(export("late", Map.of("ada.zip", 9)));
+    Path history = folder.resolve("out/.uploads/ada.json");
+
+    assertThat(gradebook.grade(original)).singleElement().asString().contains(history.toString());
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+
+    Files.writeString(history, "{");
+    gradebook.grade(original);
+    assertThat(gradebook.points()).containsOnly(entry("ada", Gradebook.IN_REVIEW));
+
+    Files.delete(history);
+    gradebook.grade(original);
+    assertThat(gradebook.points()).containsOnly(entry("ada", 1));
+  }
+
+  @Test
+  void removingAnUploadSettlesAReview() throws IOException {
+    Path export = export("class", Map.of("ada.zip", 1, "ada/Raft.java", 9));
+    gradebook.grade(export);
+    assertThat(gradebook.points()).containsOnly(entry("ada", Gradebook.IN_REVIEW));
+
+    Files.delete(export.resolve("ada.zip"));
+    gradebook.grade(export);
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+  }
+
   // ---- Results from earlier kits
+
+  @ParameterizedTest
+  @CsvSource({
+    "Lab3_j_doe" + ATTEMPT + ", doe, j_doe",
+    "Lab3_j_doe" + ATTEMPT + ", doe-a6b31bcf, j_doe",
+    "doe_123_500001_65840_lab3.zip, doe_123_500001, doe_123",
+  })
+  void aWaiverUnderAFormerIdWithholdsTheGrade(String upload, String formerId, String id)
+      throws IOException {
+    Path export = export("class", Map.of(upload, 9, "ada.zip", 1));
+    List<String> waiver = List.of("TestReElection3A");
+    gradebook.allow(Map.of(formerId, waiver));
+    gradebook.grade(export);
+    assertThat(gradebook.points()).containsOnly(entry(id, Gradebook.IN_REVIEW), entry("ada", 1));
+
+    gradebook.allow(Map.of(formerId, waiver, id, List.of()));
+    gradebook.grade(export);
+    assertThat(gradebook.points()).containsEntry(id, 9);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "class, doe_123_500001_65840_lab3.zip, doe_123_500001",
+    "class.zip, doe_123_20450112_lab3.zip, doe_123_20450112_lab3",
+  })
+  void keepsARecordedRowWhoseNameWasMisread(String source, String upload, String row)
+      throws IOException {
+    Path export = export(source, Map.of(upload, 9));
+    storeUnrecorded(export, Map.of(row, 9));
+    new RosterFile(Map.of(row, new Owner(row, ""))).write(folder.resolve("out"));
+
+    gradebook.grade(export);
+    gradebook.grade(export("late", Map.of("doe_LATE_123_30000000_lab3.zip", 5)));
+
+    assertThat(gradebook.points()).containsOnly(entry(row, 5));
+  }
 
   @ParameterizedTest
   @ValueSource(strings = {"class", "class.zip"})
@@ -212,7 +306,15 @@ class RosterTest {
       files.put(
           upload.getKey(), isZip ? TestArchives.zip(Map.of("raft/Raft.java", solution)) : solution);
     }
-    return TestArchives.put(folder, name, files);
+    Path export = TestArchives.put(folder, name, files);
+    // Each export is newer than the last, however coarse the file system's clock is.
+    FileTime time = FileTime.from(++exportCount, TimeUnit.DAYS);
+    try (Stream<Path> all = Files.walk(export)) {
+      for (Path file : all.toList()) {
+        Files.setLastModifiedTime(file, time);
+      }
+    }
+    return export;
   }
 
   /** Stores each submission in the row that has its points, as an earlier kit would have. */

@@ -41,7 +41,11 @@ public record RosterFile(Map<String, Owner> rows) {
   public RosterFile with(Map<String, Owner> owners) {
     Map<String, Owner> all = new TreeMap<>(rows);
     owners.forEach((row, owner) ->
-        all.merge(row, owner, (before, now) -> now.account().isEmpty() ? before : now));
+        all.merge(
+            row,
+            owner,
+            (before, now) ->
+                now.account().isEmpty() && !before.account().isEmpty() ? before : now));
     return new RosterFile(all);
   }
 

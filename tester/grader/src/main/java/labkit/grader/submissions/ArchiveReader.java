@@ -18,6 +18,7 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
@@ -74,7 +75,7 @@ final class ArchiveReader {
       if (isZip(name)) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
           for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
-            addZipEntry(content, prefix + name(entry), zip, entry);
+            addZipEntry(content, prefix + name(entry), entry.getTime(), zip, entry);
           }
         }
       } else {
@@ -92,10 +93,26 @@ final class ArchiveReader {
 
   // ---- Zip
 
-  static void addZipEntry(
-      SubmissionContent content, String path, ZipFile zip, ZipArchiveEntry entry)
+  /** Reads an archive that is itself an entry of a zip. */
+  static void readNested(String name, ZipFile zip, ZipArchiveEntry entry, SubmissionContent content)
       throws IOException {
-    content.add(path, kind(entry), entry.getTime(), () -> open(zip, entry));
+    try (InputStream in = open(zip, entry)) {
+      read(
+          name,
+          () -> new SeekableInMemoryByteChannel(in.readNBytes((int) MAX_BYTES + 1)),
+          content,
+          "");
+    }
+  }
+
+  static void addZipEntry(
+      SubmissionContent content,
+      String path,
+      long modifiedMillis,
+      ZipFile zip,
+      ZipArchiveEntry entry)
+      throws IOException {
+    content.add(path, kind(entry), modifiedMillis, () -> open(zip, entry));
   }
 
   /** The entry's name, decoded with the legacy charset if it is not valid UTF-8. */

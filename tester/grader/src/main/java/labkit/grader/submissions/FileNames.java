@@ -55,6 +55,15 @@ public final class FileNames {
     return files.subMap(folder + '/', folder + (char) ('/' + 1));
   }
 
+  /** The part of a path before its last slash; empty if it has none. */
+  static String parent(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+  }
+
+  static String lastPart(String path) {
+    return path.substring(path.lastIndexOf('/') + 1);
+  }
+
   static boolean isAscii(String text) {
     return text.chars().allMatch(c -> c < 0x80);
   }

@@ -1,148 +1,174 @@
 package labkit.grader.submissions;
 
-import java.nio.charset.StandardCharsets;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.toList;
+
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
+import labkit.KitJar;
 import labkit.SourceText;
-import labkit.grader.submissions.SubmissionContent.SourceFile;
-import labkit.solution.KitFiles;
-import labkit.solution.SourceNames;
 import labkit.solution.UsedPackages;
 
 /**
- * Selects the files to grade: the labs' packages and any other packages that those refer to, minus
- * copies of the kit's files.
+ * Selects the files to grade from everything that a student uploaded: the newest version of each
+ * file in the labs' packages and in any others that those refer to. Every version gets a {@link
+ * Fate}.
  */
 final class FileSelection {
 
-  private static final int MAX_FILES = 200;
-  private static final long MAX_BYTES = 4L << 20;
-  private static final int MAX_PATH_BYTES = 200;
+  /** Two different versions of a file, neither of which is known to be the newest. */
+  record Conflict(Version one, Version other) {}
 
-  private final SubmissionContent content;
-  private final SortedMap<String, byte[]> selected = new TreeMap<>();
+  private final SortedMap<String, List<Version>> versionsByPath;
+  private final SortedMap<String, Version> selected = new TreeMap<>();
+  private final Set<String> leftOverPaths = new HashSet<>();
+  private final Map<Version, SourceOutline> outlines = new HashMap<>();
 
-  /** Problems with single files. Any one keeps the whole submission from being graded. */
-  private final List<String> rejectionReasons = new ArrayList<>();
-
-  private final List<String> notes = new ArrayList<>();
-
-  FileSelection(SubmissionContent content) {
-    this.content = content.openNestedArchives();
+  FileSelection(List<Version> versions, Set<String> labPackages) {
+    versionsByPath = versions.stream().collect(groupingBy(Version::path, TreeMap::new, toList()));
+    versionsByPath.forEach((path, all) -> selected.put(path, newest(all)));
+    dropLeftovers(versions);
+    dropUnusedPackages(labPackages);
   }
 
-  /** Throws if there is nothing or too much to grade, or if it is ambiguous which files count. */
-  Submission toSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
-    SortedMap<String, SourceFile> files = new SourceRoots(content, notes).selectFiles();
-    notes.addAll(content.problems());
-    removeKitCopies(files);
-    Set<String> needed = neededPackages(files);
-    List<String> unused = new ArrayList<>();
-    files.forEach((path, source) -> {
-      if (needed.contains(packageOf(path))) {
-        select(path, source);
-      } else if (SourceNames.isSafePath(path)) {
-        unused.add(path);
-      }
-    });
-    addNote(unused, "ignored these files, because no lab package refers to them");
-    checkSelection();
-    return new Submission(id, name, origin, selected, rejectionReasons, notes);
+  Collection<Version> selected() {
+    return selected.values();
   }
 
-  private void removeKitCopies(SortedMap<String, SourceFile> files) {
-    List<String> edited = new ArrayList<>();
-    // Kit files have plain ASCII names, and Path.of may reject others.
-    List<Path> candidates =
-        files.keySet().stream()
-            .filter(path -> FileNames.isAscii(path) && SourceNames.isSafePath(path))
-            .map(Path::of)
-            .toList();
-    Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(candidates, file -> text(files, file)));
-    copies.addAll(candidates.stream().filter(this::isKitFileInLabPackage).toList());
-    for (Path copy : copies) {
-      // A contract is an interface or message type that the kit provides.
-      if (KitFiles.isEditedContract(copy, text(files, copy))) {
-        edited.add(copy.toString());
-      }
-      files.remove(copy.toString());
+  /** The selection is valid only if there are none. */
+  List<Conflict> conflicts() {
+    return selected.values().stream()
+        .flatMap(one -> rivalOf(one).map(other -> new Conflict(one, other)).stream())
+        .toList();
+  }
+
+  Fate fateOf(Version version) {
+    Version graded = selected.get(version.path());
+    if (graded == null) {
+      return leftOverPaths.contains(version.path()) ? Fate.LEFT_OVER : Fate.UNUSED;
     }
-    addNote(
-        edited, "ignored your changes to these files, because grading uses the kit's originals");
-  }
-
-  /** Only in a lab's package does the path alone prove that a file is a copy of the kit's. */
-  private boolean isKitFileInLabPackage(Path file) {
-    return content.labPackages().contains(file.getName(0).toString()) && KitFiles.isKitFile(file);
-  }
-
-  private static String text(SortedMap<String, SourceFile> files, Path file) {
-    return SourceText.of(Objects.requireNonNull(files.get(file.toString())).bytes()).text();
-  }
-
-  private void addNote(List<String> paths, String message) {
-    if (!paths.isEmpty()) {
-      notes.add(message + ": " + SourceNames.abbreviate(paths));
+    if (graded.equals(version)) {
+      return Fate.GRADED;
     }
+    return graded.hasSameText(version) ? Fate.DUPLICATE : Fate.REPLACED;
   }
 
-  private Set<String> neededPackages(SortedMap<String, SourceFile> files) {
-    Map<String, List<byte[]>> byPackage = new HashMap<>();
-    files.forEach((path, file) ->
-        byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
+  // ---- Several versions of a file
+
+  /** Any version if there is a conflict, which matters only if the file turns out to be needed. */
+  private Version newest(List<Version> versions) {
+    return versions.stream()
+        .filter(version -> rivalOf(version).isEmpty())
+        .reduce((best, next) -> next.isNewerThan(best) ? next : best)
+        .orElse(versions.getLast());
+  }
+
+  private Optional<Version> rivalOf(Version version) {
+    return versionsOf(version).stream()
+        .filter(other -> !version.hasSameText(other) && !version.isNewerThan(other))
+        .findFirst();
+  }
+
+  private List<Version> versionsOf(Version version) {
+    return versionsByPath.getOrDefault(version.path(), List.of());
+  }
+
+  // ---- Files that only some versions of a package have
+
+  /**
+   * A file that a newer upload lacks was either deleted or simply not sent again. It is kept if the
+   * tests or the other files need it, since the package could not work without it.
+   */
+  private void dropLeftovers(List<Version> versions) {
+    Map<String, List<Version>> byFolder =
+        versions.stream().collect(groupingBy(version -> version.source().folder()));
+    List<Version> optional = new ArrayList<>();
+    Queue<Version> kept = new ArrayDeque<>();
+    for (Version version : selected.values()) {
+      List<Version> siblings = byFolder.getOrDefault(version.source().folder(), List.of());
+      boolean isOptional = versionsOf(version).stream().allMatch(it -> isOmitted(it, siblings));
+      (isOptional && !isUsedByTests(version) ? optional : kept).add(version);
+    }
+    if (optional.isEmpty()) {
+      return;
+    }
+    optional.forEach(version -> leftOverPaths.add(version.path()));
+    Set<String> keptTypes = new HashSet<>();
+    kept.forEach(version -> keptTypes.addAll(typePaths(version)));
+    optional.removeIf(
+        version -> keptTypes.containsAll(typePaths(version))); // moved to another file
+    while (!kept.isEmpty()) {
+      Version user = kept.remove();
+      for (Version version : optional) {
+        if (uses(user, version) && leftOverPaths.remove(version.path())) {
+          kept.add(version);
+        }
+      }
+    }
+    selected.keySet().removeAll(leftOverPaths);
+  }
+
+  /** Whether these files of its package include some that may be complete without this copy. */
+  private static boolean isOmitted(Version version, List<Version> siblings) {
+    return siblings.stream()
+        .anyMatch(other ->
+            other.source().loose()
+                ? other.isResubmissionOf(version)
+                : version.source().loose()
+                    || (!other.isInSameArchive(version) && other.isNewerThan(version)));
+  }
+
+  /** Tests use the starter code's classes. Without starter code, they may use any public one. */
+  private boolean isUsedByTests(Version version) {
+    Path starterCode = KitJar.HOME.skeletons();
+    if (!KitCopies.isPlainPath(version.path())) {
+      return false;
+    }
+    return Files.isDirectory(starterCode.resolve(Path.of(version.path()).getName(0)))
+        ? Files.exists(starterCode.resolve(version.path()))
+        : outline(version).publicType().isPresent();
+  }
+
+  private boolean uses(Version user, Version used) {
+    return outline(used).topLevelTypes().stream()
+        .anyMatch(type -> outline(user).uses(type, used.source().folder(), user.source().folder()));
+  }
+
+  private List<String> typePaths(Version version) {
+    String folder = version.source().folder();
+    return outline(version).topLevelTypes().stream().map(type -> folder + "/" + type).toList();
+  }
+
+  private SourceOutline outline(Version version) {
+    return outlines.computeIfAbsent(version, _ -> new SourceOutline(version.source().text()));
+  }
+
+  // ---- Packages
+
+  private void dropUnusedPackages(Set<String> labPackages) {
     // The search may stop at the size limit, because larger submissions are rejected anyway.
-    return UsedPackages.reachableFrom(content.labPackages(), byPackage, SourceText::of, MAX_BYTES);
+    Set<String> used =
+        UsedPackages.reachableFrom(
+            labPackages,
+            selected.values().stream().collect(groupingBy(FileSelection::packageOf)),
+            version -> SourceText.of(version.source().bytes()),
+            SubmissionReader.MAX_BYTES);
+    selected.values().removeIf(version -> !used.contains(packageOf(version)));
   }
 
-  private static String packageOf(String path) {
-    return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
-  }
-
-  /** Adds the file to those that are graded, or records why it cannot be. */
-  private void select(String path, SourceFile source) {
-    if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
-      reject(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));
-    } else if (!SourceNames.isSafePath(path)) {
-      reject(path, "file names may contain only letters, digits, _ and $");
-    } else if (source.isTooLarge()) {
-      reject(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
-    } else {
-      SourceText decoded = SourceText.of(source.bytes());
-      if (!decoded.hasKnownEncoding()) {
-        notes.add(
-            path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
-      }
-      // Convert the file to UTF-8 unless javac can read it as it is.
-      selected.put(
-          path,
-          decoded.isUtf8WithoutBom()
-              ? source.bytes()
-              : decoded.text().getBytes(StandardCharsets.UTF_8));
-    }
-  }
-
-  private void reject(String path, String why) {
-    rejectionReasons.add(SubmissionNames.quoted(path) + ": " + why);
-  }
-
-  private void checkSelection() throws SubmissionRejectedException {
-    if (selected.size() > MAX_FILES) {
-      throw new SubmissionRejectedException("has more than " + MAX_FILES + " source files");
-    }
-    if (selected.values().stream().mapToLong(bytes -> bytes.length).sum() > MAX_BYTES) {
-      throw new SubmissionRejectedException(
-          "has more than " + (MAX_BYTES >> 20) + " MB of source files");
-    }
-    if (selected.isEmpty() && rejectionReasons.isEmpty()) {
-      throw new SubmissionRejectedException("contains only the kit's own files");
-    }
+  private static String packageOf(Version version) {
+    return version.source().folder().replace('/', '.');
   }
 }

@@ -24,6 +24,13 @@ record FormerIds(List<String> exclusive, List<String> shared, List<String> fragm
   private static final Pattern CANVAS =
       Pattern.compile("(.+?)_(?:LATE_)?(?!20\\d\\d_\\d{1,4}_)(\\d{2,})_\\d{3,}_.+", Pattern.DOTALL);
 
+  /** Later ones skipped more pairs of numbers, some of which were real. */
+  private static final Pattern CANVAS_WITHOUT_DATES =
+      Pattern.compile(
+          "(?s)(.+?)_(?:LATE_)?(?!20\\d\\d_\\d{1,4}_|20\\d\\d[01]\\d[0-3]\\d_\\d{4,6}_"
+              + "|\\d{1,5}_20\\d\\d_|\\d{1,4}_20\\d\\d[01]\\d[0-3]\\d_"
+              + "|\\d{1,3}_(?:LATE_)?\\d{4,}_\\d{4,}_)(\\d{2,})_\\d{3,}_.+");
+
   static FormerIds of(Submitter submitter) {
     FormerIds ids = new FormerIds(new ArrayList<>(), new ArrayList<>(), new ArrayList<>());
     for (Upload upload : submitter.uploads().reversed()) {
@@ -67,9 +74,11 @@ record FormerIds(List<String> exclusive, List<String> shared, List<String> fragm
       exclusive.add(SubmissionNames.distinctId(id, form.studentKey().toLowerCase(Locale.ROOT)));
       (isBlackboard ? shared : exclusive).add(id);
     }
-    Matcher canvas = CANVAS.matcher(fileName);
-    if (canvas.matches() && (parsed.lms() == Lms.CANVAS || parsed.lms() == Lms.NONE)) {
-      shared.add(SubmissionNames.id(canvas.group(1), canvas.group(2)));
+    for (Pattern pattern : List.of(CANVAS_WITHOUT_DATES, CANVAS)) {
+      Matcher canvas = pattern.matcher(fileName);
+      if (canvas.matches() && (parsed.lms() == Lms.CANVAS || parsed.lms() == Lms.NONE)) {
+        shared.add(SubmissionNames.id(canvas.group(1), canvas.group(2)));
+      }
     }
   }
 

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  * @param number the number or anonymous code by which the LMS knows the student; may be empty
  * @param attempt a string that sorts the student's attempts chronologically; empty if the name does
  *     not tell
+ * @param attachment Canvas's number for the file, which grows with every upload; otherwise 0
  * @param file the file's original name; empty for a folder
  * @param isReceipt true for an LMS receipt or a text entry, rather than an uploaded file
  */
@@ -26,6 +27,7 @@ record LmsFileName(
     String name,
     String number,
     String attempt,
+    long attachment,
     String file,
     boolean isReceipt,
     boolean isLate) {
@@ -49,29 +51,6 @@ record LmsFileName(
           "(?<name>.+?)(?:_(?<number>\\d+))?_assignsubmission_(?<type>[a-z]+)_?(?<file>.*)",
           Pattern.DOTALL);
 
-  /** Pairs of numbers that are far more likely to be something else than a user and a file. */
-  private static final String NOT_CANVAS_NUMBERS =
-      String.join(
-          "|",
-          "20\\d\\d_\\d{1,4}_", // a year and a day: lab4_2026_1102_ada
-          "20\\d\\d[01]\\d[0-3]\\d_\\d{4,6}_", // a date and a time: lab4_20261102_1011_ada
-          "\\d{1,5}_20\\d\\d_", // a course and a year: cs_101_2026_ada
-          "\\d{1,4}_20\\d\\d[01]\\d[0-3]\\d_", // a course and a date: cs_101_20261102_ada
-          "\\d{1,3}_(?:LATE_)?\\d{4,}_\\d{4,}_"); // the end of a name: team_12_12345_67890_lab4
-
-  /**
-   * {@code doejane_LATE_12345_67890_lab4-1.zip}, or {@code LATE_anon_x2Ya9_67890_lab4.zip} with
-   * anonymous grading. The second number is the file's, so the members of a group share it.
-   */
-  private static final Pattern CANVAS =
-      Pattern.compile(
-          "(?:(?<late>LATE_)?(?<anonymous>anon)_(?<code>[A-Za-z0-9]{5})"
-              + "|(?<name>.+?)_(?<lateName>LATE_)?(?!"
-              + NOT_CANVAS_NUMBERS
-              + ")(?<number>\\d{2,}))"
-              + "_(?:(?<upload>\\d{3,})_(?<file>.+)|(?:text|link)\\.html)",
-          Pattern.DOTALL);
-
   /**
    * {@code Lab4_jdoe_attempt_2026-11-02-10-11-12_lab4.zip}, and a receipt that ends in .txt. Both
    * the assignment's title and the username may contain underscores.
@@ -93,23 +72,31 @@ record LmsFileName(
 
   /** For a student who is identified without parsing a file name, so {@link #file} is empty. */
   static LmsFileName of(Lms lms, String studentKey, String name, String number, String attempt) {
-    return new LmsFileName(lms, studentKey, name, number, attempt, "", false, false);
+    return new LmsFileName(lms, studentKey, name, number, attempt, 0, "", false, false);
   }
 
   /** A name that follows no LMS's pattern, without an archive's extension. */
-  static LmsFileName plain(String name, String attempt) {
-    return of(Lms.NONE, name, name, "", attempt);
+  static LmsFileName plain(String name) {
+    return of(Lms.NONE, name, name, "", "");
   }
 
   LmsFileName withName(String newName) {
-    return new LmsFileName(lms, studentKey, newName, number, attempt, file, isReceipt, isLate);
+    return new LmsFileName(
+        lms, studentKey, newName, number, attempt, attachment, file, isReceipt, isLate);
   }
 
   /** Normalizes the student's name, because macOS stores ü as two code points. */
   LmsFileName normalized(Normalizer.Form form) {
     String newKey = Normalizer.normalize(studentKey, form);
     String newName = Normalizer.normalize(name, form);
-    return new LmsFileName(lms, newKey, newName, number, attempt, file, isReceipt, isLate);
+    return new LmsFileName(
+        lms, newKey, newName, number, attempt, attachment, file, isReceipt, isLate);
+  }
+
+  /** The number, marked if it is a Moodle group's, since a participant may have the same one. */
+  String qualifiedNumber() {
+    boolean isGroup = lms == Lms.MOODLE && !number.isEmpty() && NameHints.isGroup(name);
+    return isGroup ? "group " + number : number;
   }
 
   /** The submission ID that this name yields. */
@@ -123,7 +110,7 @@ record LmsFileName(
     return Stream.of(parseMoodle(name), parseBlackboard(name), parseBrightspace(name))
         .flatMap(Optional::stream)
         .max(Comparator.comparingInt(parsed -> parsed.file.length()))
-        .or(() -> parseCanvas(name));
+        .or(() -> CanvasFileName.parse(name));
   }
 
   private static Optional<LmsFileName> parseMoodle(String entry) {
@@ -134,7 +121,7 @@ record LmsFileName(
           String key = "moodle " + (number.isEmpty() ? name : number);
           boolean isReceipt = !match.group("type").equals("file");
           return new LmsFileName(
-              Lms.MOODLE, key, name, number, "", match.group("file"), isReceipt, false);
+              Lms.MOODLE, key, name, number, "", 0, match.group("file"), isReceipt, false);
         });
   }
 
@@ -149,7 +136,15 @@ record LmsFileName(
           String user = key.substring(key.indexOf('_') + 1);
           String file = groupOrEmpty(match, "file");
           return new LmsFileName(
-              Lms.BLACKBOARD, key, user, "", match.group("attempt"), file, file.isEmpty(), false);
+              Lms.BLACKBOARD,
+              key,
+              user,
+              "",
+              match.group("attempt"),
+              0,
+              file,
+              file.isEmpty(),
+              false);
         });
   }
 
@@ -162,24 +157,8 @@ record LmsFileName(
           // Uploads whose dates cannot be parsed count as a single attempt.
           String attempt = BrightspaceDate.sortKey(match.group("date")).orElse("");
           String file = groupOrEmpty(match, "file");
-          return new LmsFileName(Lms.BRIGHTSPACE, key, name, number, attempt, file, false, false);
-        });
-  }
-
-  private static Optional<LmsFileName> parseCanvas(String entry) {
-    return match(CANVAS, entry)
-        .map(match -> {
-          boolean isAnonymous = match.group("anonymous") != null;
-          String name = isAnonymous ? "anon" : match.group("name");
-          String number = match.group(isAnonymous ? "code" : "number");
-          // Anonymous codes are case-sensitive, so the key marks each capital letter.
-          String key = "canvas " + number.replaceAll("[A-Z]", "^$0");
-          boolean isReceipt = match.group("upload") == null;
-          boolean isLate = match.group("late") != null || match.group("lateName") != null;
-          // An export has one attempt per student, so late files beside others are a newer one.
-          String attempt = isLate ? "late" : "";
-          String file = groupOrEmpty(match, "file");
-          return new LmsFileName(Lms.CANVAS, key, name, number, attempt, file, isReceipt, isLate);
+          return new LmsFileName(
+              Lms.BRIGHTSPACE, key, name, number, attempt, 0, file, false, false);
         });
   }
 

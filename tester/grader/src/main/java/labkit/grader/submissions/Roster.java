@@ -18,6 +18,8 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile.Owner;
+import labkit.grader.grades.StudentsFile;
+import labkit.grader.grades.StudentsFile.Student;
 
 /**
  * Decides which row of the results each student in an export gets. A row is normally named after
@@ -45,17 +47,6 @@ public record Roster(
 
     public List<String> rows() {
       return List.copyOf(owners.keySet());
-    }
-
-    /** Renames submissions, which were read under their own IDs, after their rows. */
-    public List<Submission> place(List<Submission> submissions) {
-      Map<String, String> rowById = new HashMap<>();
-      owners.forEach((row, owner) -> rowById.put(owner.id(), row));
-      return submissions.stream()
-          .filter(each -> rowById.containsKey(each.id())) // others arrived after the assignment
-          .map(each -> each.withId(Objects.requireNonNull(rowById.get(each.id()))))
-          .sorted(Comparator.comparing(Submission::id))
-          .toList();
     }
   }
 
@@ -106,20 +97,62 @@ public record Roster(
       }
     }
 
-    void restoreRecordedRows() {
+    void restoreRecordedRows() throws IOException {
       Map<String, String> rowById = new HashMap<>();
-      Map<String, String> rowByAccount = new HashMap<>();
+      Map<String, List<String>> rowsByAccount = new HashMap<>();
       roster.owners.forEach((row, owner) -> {
         rowById.put(owner.id(), row);
-        rowByAccount.put(owner.account(), row);
+        rowsByAccount.computeIfAbsent(owner.account(), _ -> new ArrayList<>()).add(row);
       });
-      rowByAccount.remove("");
+      rowsByAccount.remove("");
       for (Submitter each : everyone) {
         Optional.ofNullable(rowById.get(each.id())).ifPresent(row -> give(row, each));
       }
-      for (Submitter each : everyone) {
-        Optional.ofNullable(rowByAccount.get(each.account())).ifPresent(row -> give(row, each));
+      for (Submitter each : List.copyOf(unassigned.values())) {
+        for (String row : rowsByAccount.getOrDefault(each.account(), List.of())) {
+          if (each.name().lms() != LmsFileName.Lms.MOODLE || isSameMoodleUser(row, each)) {
+            give(row, each);
+          }
+        }
       }
+      // An earlier kit may have parsed the same upload's name differently.
+      for (Submitter each : List.copyOf(unassigned.values())) {
+        for (String id : FormerIds.of(each).all().distinct().toList()) {
+          String row = rowById.get(id);
+          if (row != null && wasGradedFrom(row, each)) {
+            give(row, each);
+          }
+        }
+      }
+    }
+
+    /** A Moodle number alone proves nothing, because a group may have a participant's number. */
+    private boolean isSameMoodleUser(String row, Submitter submitter) throws IOException {
+      Path folder = roster.folders.get(row);
+      if (folder == null) {
+        return false;
+      }
+      String name =
+          StudentsFile.read(folder).students().stream().map(Student::name).findFirst().orElse("");
+      // A single word may be "Participant" in a language that we do not know.
+      return NameHints.mayBeSameStudent(name, submitter.name().name())
+          || (!name.contains(" ") && holdsFilesOf(folder, submitter));
+    }
+
+    private boolean wasGradedFrom(String row, Submitter submitter) throws IOException {
+      Path folder = roster.folders.get(row);
+      if (folder == null) {
+        return false;
+      }
+      Optional<IntakeFile> fromEarlierKit =
+          IntakeFile.read(folder).filter(it -> it.upload() == null);
+      String source = fromEarlierKit.map(it -> FileNames.lastPart(it.source())).orElse("");
+      return submitter.uploads().stream().anyMatch(it -> it.entry().name().equals(source))
+          || (isInsideZip(submitter, source) && holdsFilesOf(folder, submitter));
+    }
+
+    private boolean holdsFilesOf(Path folder, Submitter submitter) throws IOException {
+      return SubmissionReader.read(submitter, labPackages).agreesWith(folder);
     }
 
     void createRows() {
@@ -183,7 +216,7 @@ public record Roster(
           IntakeFile.read(folder).map(it -> it.source().replaceFirst("(?s).*/", "")).orElse("");
       LmsFileName graded =
           LmsFileName.parse(source)
-              .orElse(LmsFileName.plain(ArchiveReader.withoutSuffix(source), ""))
+              .orElse(LmsFileName.plain(ArchiveReader.withoutSuffix(source)))
               .normalized(Normalizer.Form.NFC);
       // For an upload that came in the zip of a whole class, only the zip's name is stored.
       boolean isClassZip =
@@ -198,7 +231,7 @@ public record Roster(
         if (isUncontested && (isWholeClass || claim.isCertain(row))) {
           return Optional.of(claim);
         }
-        if (SubmissionReader.read(claim.submitter, labPackages).agreesWith(folder)) {
+        if (holdsFilesOf(folder, claim.submitter)) {
           withSameFiles.add(claim);
         }
       }

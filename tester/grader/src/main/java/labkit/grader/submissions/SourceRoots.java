@@ -1,194 +1,183 @@
 package labkit.grader.submissions;
 
-import static labkit.grader.submissions.SubmissionNames.quoted;
-
-import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Base64;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import labkit.SourceText;
+import javax.lang.model.SourceVersion;
 import labkit.grader.submissions.SubmissionContent.SourceFile;
-import org.apache.commons.lang3.StringUtils;
+import labkit.grader.submissions.UploadContents.Source;
+import org.apache.commons.lang3.Strings;
 
 /**
- * Finds a submission's source roots: the folders that contain lab packages. A single Maven source
- * root wins, then a root that encloses all others. Otherwise each package comes from the most
- * recent root that has it, considering only Maven roots if there are any.
- *
- * @param notes receives an explanation of each choice between several candidates
+ * Works out where each file of one folder or archive belongs. A source root is a folder that
+ * contains lab packages. The solution is in the Maven source roots if there are any, and otherwise
+ * in the outermost roots. Files outside it are placed by their declarations.
  */
-record SourceRoots(SubmissionContent content, List<String> notes) {
+final class SourceRoots {
 
   private static final String MAVEN_ROOT = "src/main/java/";
-  private static final Pattern NUMBER = Pattern.compile("\\d+");
-  private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
-  /** What browsers and learning management systems append to a duplicate file name. */
-  private static final Pattern DUPLICATE_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
+  /** A project's tests, starter code and build output are never a correction to the solution. */
+  private static final Pattern PROJECT_FOLDER =
+      Pattern.compile("(?s)(?:src/(?!main/)[^/]+/[^/]+|target|tester)/.*");
 
-  /** A source root, its files by relative path, and its lab packages. */
-  private record Root(String path, SortedMap<String, SourceFile> files, List<String> packages) {
+  private final String archive;
+  private final Map<String, SourceFile> files;
+  private final Set<String> labPackages;
+  private final List<String> roots; // innermost first
 
-    long lastModified() {
-      return files.values().stream().mapToLong(SourceFile::modifiedMillis).max().orElse(0);
-    }
+  private final List<Source> sources = new ArrayList<>();
+  private final Map<String, Fate> skipped = new TreeMap<>();
 
-    /** A package's files, including subpackages, in a form that supports equals. */
-    Map<String, ByteBuffer> contentsOf(String labPackage) {
-      return FileNames.filesUnder(labPackage, files).entrySet().stream()
-          .collect(
-              Collectors.toMap(Map.Entry::getKey, it -> ByteBuffer.wrap(it.getValue().bytes())));
-    }
-
-    /** Whether this root encloses the other one and has all of its lab packages. */
-    boolean covers(Root other) {
-      return other.path.startsWith(path) && packages.containsAll(other.packages);
-    }
+  /** {@code files} are the files directly in this archive, by their paths in the upload. */
+  SourceRoots(String archive, Map<String, SourceFile> files, Set<String> labPackages) {
+    this.archive = archive;
+    this.files = files;
+    this.labPackages = labPackages;
+    roots = solutionRoots();
+    files.forEach(this::place);
   }
 
-  /** The files to grade, by their paths relative to the source root. */
-  SortedMap<String, SourceFile> selectFiles() throws SubmissionRejectedException {
-    List<Root> roots = content.sourceRoots().stream().map(this::root).toList();
-    if (roots.isEmpty()) {
-      return placeByPackage();
-    }
-    List<Root> mavenRoots =
-        roots.stream().filter(root -> ("/" + root.path()).endsWith("/" + MAVEN_ROOT)).toList();
-    if (mavenRoots.size() == 1) {
-      return mavenRoots.getFirst().files();
-    }
-    for (Root root : roots) {
-      if (roots.stream().allMatch(root::covers)) {
-        if (roots.size() > 1) {
-          Stream<String> others =
-              roots.stream().map(Root::path).filter(it -> !it.equals(root.path));
-          notes.add(
-              "ignored these folders, because an enclosing folder has the same lab packages: "
-                  + quoted(others));
-        }
-        return root.files();
+  List<Source> sources() {
+    return sources;
+  }
+
+  Map<String, Fate> skipped() {
+    return skipped;
+  }
+
+  static boolean isMavenRoot(String root) {
+    return ("/" + root).endsWith("/" + MAVEN_ROOT);
+  }
+
+  // ---- Roots
+
+  private List<String> solutionRoots() {
+    Map<String, Set<String>> packages = new HashMap<>();
+    for (String location : files.keySet()) {
+      String folder = FileNames.parent(location);
+      String name = FileNames.lastPart(folder);
+      if (labPackages.contains(name)) {
+        packages
+            .computeIfAbsent(Strings.CS.removeEnd(folder, name), _ -> new HashSet<>())
+            .add(name);
       }
     }
-    return merge(mavenRoots.isEmpty() ? roots : mavenRoots);
+    List<String> maven = packages.keySet().stream().filter(SourceRoots::isMavenRoot).toList();
+    List<String> projects = maven.stream().map(SourceRoots::projectOf).toList();
+    List<String> found = new ArrayList<>(maven.isEmpty() ? packages.keySet() : maven);
+    found.removeIf(root ->
+        maven.isEmpty()
+            ? isEnclosed(root, packages)
+            : projects.stream().anyMatch(project -> isInProjectFolder(root, project)));
+    found.sort(Comparator.reverseOrder());
+    return found;
   }
 
-  private Root root(String path) {
-    SortedMap<String, SourceFile> files = new TreeMap<>();
-    for (Map.Entry<String, SourceFile> source : content.sources().entrySet()) {
-      if (source.getKey().startsWith(path)) {
-        files.put(source.getKey().substring(path.length()), source.getValue());
-      }
-    }
-    Stream<String> labs = content.labPackages().stream();
-    return new Root(
-        path, files, labs.filter(it -> !FileNames.filesUnder(it, files).isEmpty()).toList());
+  /** Whether a root around this one has all of its lab packages. */
+  private static boolean isEnclosed(String root, Map<String, Set<String>> packages) {
+    return packages.entrySet().stream()
+        .filter(outer -> root.startsWith(outer.getKey()) && !root.equals(outer.getKey()))
+        .anyMatch(outer -> outer.getValue().containsAll(packages.getOrDefault(root, Set.of())));
   }
 
-  // ---- Several source roots
+  private static String projectOf(String root) {
+    return isMavenRoot(root) ? Strings.CS.removeEnd(root, MAVEN_ROOT) : root;
+  }
 
-  private SortedMap<String, SourceFile> merge(List<Root> roots) throws SubmissionRejectedException {
-    List<Root> oldestFirst =
-        roots.stream()
-            .sorted(
-                Comparator.comparingLong(Root::lastModified)
-                    .thenComparing(root -> naturalSortKey(root.path())))
-            .toList();
-    SortedMap<String, SourceFile> merged = new TreeMap<>();
-    for (Root root : oldestFirst) {
-      root.packages().forEach(labPackage -> FileNames.filesUnder(labPackage, merged).clear());
-      merged.putAll(root.files());
+  private static boolean isInProjectFolder(String location, String project) {
+    return location.startsWith(project)
+        && PROJECT_FOLDER.matcher(location.substring(project.length())).matches();
+  }
+
+  // ---- Files
+
+  private void place(String location, SourceFile file) {
+    Optional<String> root = roots.stream().filter(location::startsWith).findFirst();
+    if (root.isPresent() && isInItsPackage(location, root.get(), file)) {
+      String folder = FileNames.parent(location.substring(root.get().length()));
+      add(location, folder + "/" + nameInPackage(location, file), file, /* isLoose= */ false);
+      return;
     }
-    for (String labPackage : content.labPackages().stream().sorted().toList()) {
-      noteGradedVersion(labPackage, oldestFirst);
+    Optional<String> folder = SourceOutline.packageFolder(file.text());
+    if (folder.isEmpty()) {
+      skipped.put(location, Fate.NO_PACKAGE);
+      return;
     }
-    return merged;
+    String path = folder.get() + "/" + FileNames.lastPart(location);
+    if (isSetAside(location, path, file)) {
+      skipped.put(location, KitCopies.isKitPath(path) ? Fate.KIT_FILE : Fate.ELSEWHERE);
+    } else {
+      add(location, folder.get() + "/" + looseName(location, file), file, /* isLoose= */ true);
+    }
+  }
+
+  private void add(String location, String path, SourceFile file, boolean isLoose) {
+    String content = Base64.getEncoder().encodeToString(file.bytes());
+    sources.add(new Source(location, archive, path, isLoose, file.modifiedMillis(), content));
+  }
+
+  /** False for a file directly in the root, and for a copy such as {@code old/raft/Raft.java}. */
+  private boolean isInItsPackage(String location, String root, SourceFile file) {
+    String folder = FileNames.parent(location.substring(root.length()));
+    if (folder.isEmpty() || labPackages.contains(folder)) {
+      return !folder.isEmpty();
+    }
+    String declared = SourceOutline.packageFolder(file.text()).orElse(folder);
+    return declared.equals(folder)
+        || !files.containsKey(root + declared + "/" + FileNames.lastPart(location));
   }
 
   /**
-   * Notes which version of a package is graded. Throws if one archive or folder contains several
-   * versions, because it is then unclear which is the latest.
+   * Whether the file is in some other subfolder of the project, as a backup would be. One that was
+   * edited after the solution's copy may be a correction instead.
    */
-  private void noteGradedVersion(String labPackage, List<Root> oldestFirst)
-      throws SubmissionRejectedException {
-    List<Root> candidates =
-        oldestFirst.stream().filter(root -> root.packages().contains(labPackage)).toList();
-    if (candidates.stream().map(root -> root.contentsOf(labPackage)).distinct().count() < 2) {
-      return;
-    }
-    if (candidates.stream().map(root -> content.archiveOf(root.path)).distinct().count()
-        < candidates.size()) {
-      throw new SubmissionRejectedException(
-          "has lab packages in several folders (%s); submit only one of them"
-              .formatted(quoted(candidates.stream().map(Root::path).sorted())));
-    }
-    String latest = quoted(candidates.getLast().path());
-    notes.add(
-        "found %d versions of package %s; grading the latest, in %s"
-            .formatted(candidates.size(), labPackage, latest));
-  }
-
-  /** Sorts {@code lab4} before {@code lab4-9}, and that before {@code lab4-10}. */
-  private static String naturalSortKey(String path) {
-    String withoutExtensions =
-        Stream.of(path.split("/"))
-            .map(ArchiveReader::withoutSuffix)
-            .collect(Collectors.joining("/"));
-    return NUMBER
-        .matcher(withoutExtensions)
-        .replaceAll(number -> StringUtils.leftPad(number.group(), 20, '0'));
-  }
-
-  // ---- Files without folders
-
-  /** Places files by their package declarations, for files uploaded without folders. */
-  private SortedMap<String, SourceFile> placeByPackage() throws SubmissionRejectedException {
-    SortedMap<String, SourceFile> placed = new TreeMap<>();
-    Map<String, String> origins = new HashMap<>();
-    for (Map.Entry<String, SourceFile> file : content.sources().entrySet()) {
-      Optional<String> declared = declaredPackage(file.getValue());
-      if (declared.isPresent()) {
-        String name = file.getKey().substring(file.getKey().lastIndexOf('/') + 1);
-        String folder = declared.get().replace('.', '/');
-        String path = folder + "/" + DUPLICATE_SUFFIX.matcher(name).replaceFirst(".java");
-        placed.put(path, file.getValue());
-        String other = origins.put(path, file.getKey());
-        if (other != null) {
-          throw new SubmissionRejectedException(
-              "has two copies of %s: %s and %s; submit only one"
-                  .formatted(quoted(path), quoted(other), quoted(file.getKey())));
-        }
+  private boolean isSetAside(String location, String path, SourceFile file) {
+    for (String root : roots) {
+      String project = projectOf(root);
+      if (location.startsWith(project)) {
+        String relative = location.substring(project.length());
+        SourceFile original = files.get(root + path);
+        boolean isBesideSolution = !relative.contains("/") || relative.equals(path);
+        boolean isNewer =
+            original != null
+                && Version.isClearlyLater(file.modifiedMillis(), original.modifiedMillis())
+                && !Arrays.equals(file.bytes(), original.bytes());
+        return isInProjectFolder(location, project) || !(isBesideSolution || isNewer);
       }
     }
-    Set<String> labs = content.labPackages();
-    if (placed.keySet().stream().noneMatch(path -> labs.contains(path.replaceFirst("/.*", "")))) {
-      throw new SubmissionRejectedException(
-          "contains no file named "
-              + joinWords(labs.stream().map(labPackage -> labPackage + "/NAME.java").toList(), "or")
-              + content.problems().stream().map(each -> "; " + each).collect(Collectors.joining()));
-    }
-    notes.add(
-        "the files were not in the package folders (%s), so they were placed according to their package declarations"
-            .formatted(joinWords(List.copyOf(labs), "and")));
-    return placed;
+    return false;
   }
 
-  static Optional<String> declaredPackage(SourceFile file) {
-    Matcher declared = PACKAGE.matcher(SourceText.of(file.bytes()).text());
-    return declared.find() ? Optional.of(declared.group(1)) : Optional.empty();
+  // ---- Names
+
+  /** Undoes what a browser or file manager did to the name, as in {@code Clerk (1).java}. */
+  private static String nameInPackage(String location, SourceFile file) {
+    String stem = stem(location);
+    return SourceVersion.isIdentifier(stem)
+        ? stem + ".java"
+        : new SourceOutline(file.text()).typeNamedIn(stem).orElse(stem) + ".java";
   }
 
-  /** Joins words as in {@code a, b or c}. */
-  private static String joinWords(List<String> words, String conjunction) {
-    String others = String.join(", ", words.subList(0, words.size() - 1));
-    return (others.isEmpty() ? "" : others + " " + conjunction + " ") + words.getLast();
+  /** An LMS may rename a file in any way, so the class that it declares is the better guide. */
+  private static String looseName(String location, SourceFile file) {
+    String stem = stem(location);
+    SourceOutline outline = new SourceOutline(file.text());
+    String withoutSuffix =
+        stem.replaceFirst("^(package-info|\\p{javaJavaIdentifierPart}+).*", "$1");
+    return outline.publicType().or(() -> outline.typeNamedIn(stem)).orElse(withoutSuffix) + ".java";
+  }
+
+  private static String stem(String location) {
+    return Strings.CS.removeEnd(FileNames.lastPart(location), ".java");
   }
 }

@@ -28,8 +28,11 @@ import labkit.grader.grades.StudentsFile.Student;
  * @param origin the folder or archive that it came from, which may hold other submissions too
  * @param files contents by relative path, such as {@code raft/Raft.java}
  * @param refusals the reasons why the submission cannot be graded; empty if it can
+ * @param needsReview whether those reasons are for the instructor to settle, rather than broken
+ *     rules
  * @param notes remarks for the student and instructor that do not affect the grade
  * @param students its authors, if the learning management system (LMS) identifies them
+ * @param uploadHash a hash of all uploaded sources, including those that are not graded
  */
 public record Submission(
     String id,
@@ -37,8 +40,10 @@ public record Submission(
     Path origin,
     SortedMap<String, byte[]> files,
     List<String> refusals,
+    boolean needsReview,
     List<String> notes,
-    List<Student> students) {
+    List<Student> students,
+    String uploadHash) {
 
   static final String LATE_NOTE = "the LMS marked this submission as late";
 
@@ -56,7 +61,7 @@ public record Submission(
       SortedMap<String, byte[]> files,
       List<String> refusals,
       List<String> notes) {
-    this(id, name, origin, files, refusals, notes, List.of());
+    this(id, name, origin, files, refusals, /* needsReview= */ false, notes, List.of(), "");
   }
 
   /** A submission without files, which cannot be graded. */
@@ -96,17 +101,20 @@ public record Submission(
   }
 
   Submission withId(String otherId) {
-    return new Submission(otherId, name, origin, files, refusals, notes, students);
+    return new Submission(
+        otherId, name, origin, files, refusals, needsReview, notes, students, uploadHash);
   }
 
-  Submission withNote(String note) {
-    List<String> all = new ArrayList<>(notes);
-    all.add(note);
-    return new Submission(id, name, origin, files, refusals, all, students);
+  Submission forReview(String why) {
+    List<String> reasons = new ArrayList<>(refusals);
+    reasons.addFirst(why);
+    return new Submission(
+        id, name, origin, files, reasons, /* needsReview= */ true, notes, students, uploadHash);
   }
 
   Submission withFiles(SortedMap<String, byte[]> otherFiles) {
-    return new Submission(id, name, origin, otherFiles, refusals, notes, students);
+    return new Submission(
+        id, name, origin, otherFiles, refusals, needsReview, notes, students, uploadHash);
   }
 
   public Submission withoutPackages(Collection<String> packages) {
@@ -115,13 +123,12 @@ public record Submission(
     return withFiles(rest);
   }
 
-  Submission withStudents(List<Student> all) {
-    return new Submission(id, name, origin, files, refusals, notes, all);
-  }
-
-  /** Whether stored details still give this submission's name, and whether it was late. */
+  /**
+   * Whether stored details still give this submission's name and notes, and whether it was late.
+   */
   public boolean isDescribedBy(AboutFile about) {
     return about.name().equals(name)
+        && about.notes().containsAll(new AboutFile(id, name, List.of(), notes).notes())
         && about.notes().contains(LATE_NOTE) == notes.contains(LATE_NOTE);
   }
 

@@ -9,7 +9,6 @@ import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -17,16 +16,17 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.SourceText;
 import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * The Java sources found in a folder or archive, held in memory. Nested archives are opened only if
- * no lab package is found outside them; their sources then have paths such as {@code
- * lab4.zip/raft/Raft.java}.
+ * The Java sources found in a folder or archive, held in memory. Those in nested archives have
+ * paths such as {@code lab4.zip/raft/Raft.java}.
  */
 final class SubmissionContent {
 
@@ -40,7 +40,7 @@ final class SubmissionContent {
   private static final int MAX_ARCHIVE_DEPTH = 3;
 
   /** Some editors append .txt to a source file's name, and Windows hides the extension. */
-  private static final Pattern JAVA_TXT = Pattern.compile("(?is)(?:.*/)?[^./][^/]*\\.java\\.txt");
+  private static final Pattern MISNAMED_SOURCE = Pattern.compile("(?is)[^.].*\\.java(?:[-. (].*)?");
 
   private static final Pattern FILE_IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
@@ -50,10 +50,11 @@ final class SubmissionContent {
   private final SortedMap<String, byte[]> unopenedArchives = new TreeMap<>();
   private final Set<String> openedArchives = new TreeSet<>();
   private final Map<String, String> archiveProblems = new TreeMap<>();
-  private final SortedSet<String> javaTxtFiles = new TreeSet<>();
+  private final SortedSet<String> misnamedSources = new TreeSet<>();
   private long sourceBytes;
   private long archiveBytes;
   private int entryCount;
+  private int archiveDepth;
 
   /** Messages list the labs' packages in the order of this set. */
   SubmissionContent(Set<String> labPackages) {
@@ -66,8 +67,8 @@ final class SubmissionContent {
    *     checkout would have changed it
    */
   record SourceFile(byte[] bytes, long modifiedMillis) {
-    boolean isTooLarge() {
-      return bytes.length > MAX_FILE_BYTES;
+    String text() {
+      return SourceText.of(bytes).text();
     }
   }
 
@@ -115,11 +116,12 @@ final class SubmissionContent {
           "has more than %d entries; submit only the source files".formatted(MAX_ENTRIES));
     }
     boolean isSource = path.endsWith(".java");
-    if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
+    boolean isOwnJar = path.endsWith(".jar") && !path.contains("/"); // others are libraries
+    if (kind == Kind.FILE && (ArchiveReader.isUnsupportedArchive(path) || isOwnJar)) {
       archiveProblems.put(path, "was ignored, because only zip and tar archives are supported");
     }
-    if (kind == Kind.FILE && JAVA_TXT.matcher(path).matches()) {
-      javaTxtFiles.add(path);
+    if (kind == Kind.FILE && isMisnamedSource(path)) {
+      misnamedSources.add(path);
     }
     if (kind == Kind.FOLDER
         || !(isSource || ArchiveReader.isSupportedArchive(path) || isLabPackage(path))) {
@@ -143,6 +145,12 @@ final class SubmissionContent {
     }
   }
 
+  static boolean isMisnamedSource(String path) {
+    return !path.endsWith(".java")
+        && !ArchiveReader.isSupportedArchive(path)
+        && MISNAMED_SOURCE.matcher(FileNames.lastPart(path)).matches();
+  }
+
   /** Whether the entry is named like a lab package, so that a link in its place is rejected. */
   private boolean isLabPackage(String path) {
     return labPackages.contains(path.substring(path.lastIndexOf('/') + 1));
@@ -162,7 +170,7 @@ final class SubmissionContent {
     if (sourceBytes > MAX_BYTES) {
       throw tooLarge();
     }
-    sources.put(path, new SourceFile(read, modifiedMillis));
+    sources.put(path, new SourceFile(read, Math.max(0, modifiedMillis)));
   }
 
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
@@ -188,14 +196,27 @@ final class SubmissionContent {
 
   // ---- Nested archives
 
-  /** Opens nested archives, level by level, until a lab package turns up. */
+  /** Opens nested archives, except those that were packed together with a lab package. */
   SubmissionContent openNestedArchives() {
-    for (int depth = 0; depth < MAX_ARCHIVE_DEPTH && sourceRoots().isEmpty(); depth++) {
-      Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
-      unopenedArchives.clear();
-      found.forEach(this::open);
+    while (archiveDepth < MAX_ARCHIVE_DEPTH && !unopenedArchives.isEmpty()) {
+      openArchives(isBesidePackages().negate());
     }
     return this;
+  }
+
+  /** Opens one more level of archives. */
+  void openArchives(Predicate<String> byPath) {
+    archiveDepth++;
+    Map<String, byte[]> found = new TreeMap<>(unopenedArchives);
+    found.keySet().removeIf(byPath.negate());
+    unopenedArchives.keySet().removeAll(found.keySet());
+    found.forEach(this::open);
+  }
+
+  private Predicate<String> isBesidePackages() {
+    Set<String> withPackages =
+        sourceRoots().stream().map(this::archiveOf).collect(Collectors.toSet());
+    return path -> withPackages.contains(archiveOf(path));
   }
 
   /** An unreadable archive does not get the submission rejected, as another one may be fine. */
@@ -239,29 +260,37 @@ final class SubmissionContent {
 
   /** The innermost archive that contains a path, with a trailing slash; empty if none does. */
   String archiveOf(String path) {
-    return openedArchives.stream()
-        .filter(path::startsWith)
-        .max(Comparator.comparingInt(String::length))
-        .orElse("");
+    String folder = FileNames.parent(path);
+    while (!folder.isEmpty() && !openedArchives.contains(folder + "/")) {
+      folder = FileNames.parent(folder);
+    }
+    return folder.isEmpty() ? "" : folder + "/";
   }
 
-  /** Messages about archives that were not read and sources that end in .txt. */
+  /** Messages about archives that were not read and sources with the wrong extension. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
-    if (!javaTxtFiles.isEmpty()) {
-      int more = javaTxtFiles.size() - 1;
-      String verb = more == 0 ? " was" : " and %d more like it were".formatted(more);
-      problems.add(quoted(javaTxtFiles.first()) + verb + " ignored; remove the .txt extension");
-    }
+    addProblem(
+        problems,
+        "ignored these files, because their names do not end in .java",
+        misnamedSources.stream());
     archiveProblems.forEach((path, why) -> problems.add(quoted(path) + " " + why));
-    if (!unopenedArchives.isEmpty()) {
-      String archive = quoted(unopenedArchives.firstKey());
-      String reason =
-          sourceRoots().isEmpty()
-              ? "it is nested inside too many other archives"
-              : "the lab packages were found outside it";
-      problems.add(archive + " was not opened, because " + reason);
-    }
+    Predicate<String> isBesidePackages = isBesidePackages();
+    addProblem(
+        problems,
+        "did not open these archives, because the lab packages were found outside them",
+        unopenedArchives.keySet().stream().filter(isBesidePackages));
+    addProblem(
+        problems,
+        "did not open these archives, because they are nested inside too many others",
+        unopenedArchives.keySet().stream().filter(isBesidePackages.negate()));
     return problems;
+  }
+
+  private static void addProblem(List<String> problems, String message, Stream<String> paths) {
+    List<String> names = paths.map(SubmissionNames::quoted).toList();
+    if (!names.isEmpty()) {
+      problems.add(message + ": " + Ledger.list(names));
+    }
   }
 }

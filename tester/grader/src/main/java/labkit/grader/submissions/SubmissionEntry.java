@@ -5,29 +5,42 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import labkit.grader.submissions.SubmissionContent.Kind;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * A top-level file or folder in a {@link SubmissionsFolder}, typically one student's upload.
+ * A file or folder in a {@link SubmissionsFolder}, typically one student's upload.
  *
- * @param name as the instructor or the learning management system (LMS) wrote it
+ * @param path within the batch, as the instructor or the learning management system (LMS) wrote it
  * @param isFolder also true for a link or special file, so that it is rejected, not ignored
  * @param origin the file on disk, which is the enclosing zip for an entry inside one
- * @param sortableTime the modification time, zero-padded so that it sorts as a string; empty inside
- *     a zip. It orders a student's attempts if the file names contain no time.
+ * @param modifiedMicros the origin's modification time
  * @param bytes opens the entry, unless it is a folder
+ * @param children lists a folder's entries, sorted by name
  */
 record SubmissionEntry(
-    String name,
+    String path,
     boolean isFolder,
+    boolean isInsideZip,
     Path origin,
-    String sortableTime,
+    long modifiedMicros,
     Reader reader,
-    IOSupplier<InputStream> bytes) {
+    IOSupplier<InputStream> bytes,
+    IOSupplier<List<SubmissionEntry>> children) {
+
+  /** What our Gradescope and PrairieLearn scripts call the single submission that they grade. */
+  private static final Set<String> HOSTED_NAMES = Set.of("submission", "submission.zip");
 
   interface Reader {
 
@@ -51,50 +64,115 @@ record SubmissionEntry(
             content.add(path, kind, /* modifiedMillis= */ 0, () -> Files.newInputStream(file));
           }
         };
-    long time = Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toMillis();
     return new SubmissionEntry(
         name,
         kind != Kind.FILE,
+        /* isInsideZip= */ false,
         file,
-        "%020d".formatted(time),
+        modifiedMicros(file),
         reader,
-        () -> Files.newInputStream(file));
+        () -> Files.newInputStream(file),
+        () -> kind == Kind.FOLDER ? allIn(file) : List.of());
   }
 
   /** An entry in a zip. {@code files} is the entry or the files below it, by path in the zip. */
   static SubmissionEntry of(
-      String name, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files) {
+      String name, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files)
+      throws IOException {
     boolean isFolder = !files.containsKey(name);
     Reader reader =
         (content, path) -> {
+          if (!isFolder && path.isEmpty()) {
+            ArchiveReader.readNested(name, zip, Objects.requireNonNull(files.get(name)), content);
+            return;
+          }
           for (Map.Entry<String, ZipArchiveEntry> file : files.entrySet()) {
-            String relative = file.getKey().replaceFirst("(?s)^[^/]*/?", "");
-            String target = isFolder ? (path.isEmpty() ? relative : path + "/" + relative) : path;
+            String target =
+                path + file.getKey().substring(name.length() + (path.isEmpty() ? 1 : 0));
+            // The times in an export say when it was made, not when the student edited a file.
             ArchiveReader.addZipEntry(
-                content, target.isEmpty() ? file.getKey() : target, zip, file.getValue());
+                content, target, /* modifiedMillis= */ 0, zip, file.getValue());
           }
         };
     return new SubmissionEntry(
-        name, isFolder, zipPath, "", reader, () -> zip.getInputStream(files.get(name)));
+        name,
+        isFolder,
+        /* isInsideZip= */ true,
+        zipPath,
+        modifiedMicros(zipPath),
+        reader,
+        () -> zip.getInputStream(files.get(name)),
+        () -> isFolder ? allIn(name + "/", zipPath, zip, files) : List.of());
   }
 
-  boolean isInsideZip() {
-    return sortableTime.isEmpty();
+  static List<SubmissionEntry> allIn(Path folder) throws IOException {
+    List<SubmissionEntry> all = new ArrayList<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file :
+          files.filter(it -> !SubmissionNames.isHidden(FileNames.fileName(it))).toList()) {
+        all.add(of(file));
+      }
+    }
+    all.sort(Comparator.comparing(SubmissionEntry::name));
+    return all;
+  }
+
+  /** The entries of a folder in a zip. The paths of all {@code files} start with the prefix. */
+  static List<SubmissionEntry> allIn(
+      String prefix, Path zipPath, ZipFile zip, Map<String, ZipArchiveEntry> files)
+      throws IOException {
+    Map<String, Map<String, ZipArchiveEntry>> byName = new TreeMap<>();
+    files.forEach((fullPath, entry) -> {
+      String path = fullPath.substring(prefix.length());
+      String name = path.replaceFirst("(?s)/.*", "");
+      byName.computeIfAbsent(name, _ -> new TreeMap<>()).put(path, entry);
+    });
+    List<SubmissionEntry> all = new ArrayList<>();
+    for (Map.Entry<String, Map<String, ZipArchiveEntry>> each : byName.entrySet()) {
+      all.add(of(each.getKey(), zipPath, zip, each.getValue()));
+    }
+    return all;
+  }
+
+  private static long modifiedMicros(Path file) throws IOException {
+    return Math.max(
+        0, Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.MICROSECONDS));
+  }
+
+  /** This entry, as seen from the batch that contains its parent. */
+  SubmissionEntry under(SubmissionEntry parent) {
+    return new SubmissionEntry(
+        parent.path + "/" + path,
+        isFolder,
+        isInsideZip,
+        origin,
+        modifiedMicros,
+        reader,
+        bytes,
+        children);
+  }
+
+  String name() {
+    return FileNames.lastPart(path);
   }
 
   String nameWithoutArchiveExtension() {
-    return isFolder ? name : ArchiveReader.withoutSuffix(name);
+    return isFolder ? name() : ArchiveReader.withoutSuffix(name());
+  }
+
+  boolean isHosted() {
+    return HOSTED_NAMES.contains(path);
   }
 
   /** Whether this could be a submission on its own, unlike an LMS receipt, a roster or a report. */
   boolean isSubmission() {
-    return isFolderOrArchive() || name.endsWith(".java");
+    return isFolderOrArchive() || path.endsWith(".java");
   }
 
   /** Includes archive types that the grader cannot read. */
   boolean isFolderOrArchive() {
     return isFolder
-        || ArchiveReader.isSupportedArchive(name)
-        || ArchiveReader.isUnsupportedArchive(name);
+        || ArchiveReader.isSupportedArchive(path)
+        || ArchiveReader.isUnsupportedArchive(path);
   }
 }

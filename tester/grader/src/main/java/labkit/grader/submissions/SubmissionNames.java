@@ -3,7 +3,6 @@ package labkit.grader.submissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Sha256;
 import org.apache.commons.lang3.StringUtils;
@@ -22,7 +21,6 @@ final class SubmissionNames {
   private static final Pattern WINDOWS_DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
   private static final int MAX_PATH_LENGTH = 1_000;
   private static final int MAX_SHOWN_LENGTH = 80;
-  private static final int MAX_SHOWN_NAMES = 5;
   private static final int MAX_NAME_PART_LENGTH = 40;
   private static final int HASH_LENGTH = 8;
 
@@ -101,14 +99,6 @@ final class SubmissionNames {
   static boolean isHidden(String path) {
     return Stream.of(path.split("/"))
         .anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
-  }
-
-  /** Quotes the first few names for a message. */
-  static String quoted(Stream<String> names) {
-    return names
-        .limit(MAX_SHOWN_NAMES)
-        .map(SubmissionNames::quoted)
-        .collect(Collectors.joining(", "));
   }
 
   /** Quotes a name for a message, escaping control characters and truncating it if necessary. */

@@ -63,7 +63,10 @@ public final class SubmissionPreparation {
     Job job = new Job(submission, folder, allowed, labs, new LinkedHashSet<>(submission.notes()));
     IntakeFile intake =
         submission.isRefused()
-            ? intake(submission, Status.REFUSED, submission.refusals())
+            ? intake(
+                submission,
+                submission.needsReview() ? Status.REVIEW : Status.REFUSED,
+                submission.refusals())
             : compileAndVerify(job);
     new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)).write(folder);
     return intake;
@@ -165,7 +168,8 @@ public final class SubmissionPreparation {
         submission.hash(),
         kit.hash(),
         status,
-        why);
+        why,
+        submission.uploadHash());
   }
 
   private static List<String> truncated(Collection<String> messages) {

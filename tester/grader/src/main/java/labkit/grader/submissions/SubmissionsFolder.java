@@ -6,11 +6,8 @@ import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,7 +15,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.grader.grades.StudentsFile.Student;
@@ -32,21 +28,17 @@ import org.apache.commons.lang3.StringUtils;
  * folder, the inner one is opened instead.
  *
  * @param labPackages the packages of all labs, which mark a folder as a solution
- * @param entries sorted by name
  * @param submitters maps each submission folder to its students, in a Gradescope export
  * @param wrapper the folder in the zip that contains all entries, if there is one
- * @param zip empty for a folder; must stay open until the entries have been read
+ * @param zips must stay open until the entries have been read
  */
 record SubmissionsFolder(
     Set<String> labPackages,
     List<SubmissionEntry> entries,
     Map<String, List<Student>> submitters,
     Optional<SubmissionEntry> wrapper,
-    Optional<ZipFile> zip)
+    List<ZipFile> zips)
     implements Closeable {
-
-  /** What our Gradescope and PrairieLearn scripts call the single submission that they grade. */
-  private static final Set<String> HOSTED_SUBMISSION_NAMES = Set.of("submission", "submission.zip");
 
   private static final Set<String> PROJECT_FILES =
       Set.of("src", "main", "test", "java", "pom.xml", "Makefile");
@@ -72,53 +64,66 @@ record SubmissionsFolder(
     }
     return only.isPresent()
         ? new SubmissionsFolder(
-            labPackages, List.of(only.get()), found.submitters, Optional.empty(), found.zip)
-        : found;
+            labPackages, List.of(only.get()), found.submitters, Optional.empty(), found.zips)
+        : NestedBatches.flatten(found);
   }
 
   private static SubmissionsFolder inFolder(Path folder, Set<String> labPackages)
       throws IOException {
-    List<SubmissionEntry> all = new ArrayList<>();
-    try (Stream<Path> files = Files.list(folder)) {
-      for (Path file :
-          files.filter(it -> !SubmissionNames.isHidden(FileNames.fileName(it))).toList()) {
-        all.add(SubmissionEntry.of(file));
-      }
-    }
-    all.sort(Comparator.comparing(SubmissionEntry::name));
-    Path metadata = folder.resolve(GradescopeStudents.FILE);
-    SubmissionsFolder found;
-    try (InputStream in =
-        Files.exists(metadata) ? Files.newInputStream(metadata) : InputStream.nullInputStream()) {
-      found =
-          new SubmissionsFolder(
-              labPackages, all, GradescopeStudents.parse(in), Optional.empty(), Optional.empty());
-    }
-    List<SubmissionEntry> submissions = found.submissions();
-    return submissions.size() == 1 ? found.unwrap(submissions.getFirst()).orElse(found) : found;
+    return of(SubmissionEntry.allIn(folder), labPackages).unwrap();
   }
 
-  /** Opens a folder's only submission, if it actually holds the whole course's. */
-  private Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
-    boolean isStudentUpload =
-        LmsFileName.parse(only.name()).isPresent() || HOSTED_SUBMISSION_NAMES.contains(only.name());
-    if (isStudentUpload || !(only.isFolder() || ArchiveReader.isZip(only.name()))) {
+  private static SubmissionsFolder of(List<SubmissionEntry> entries, Set<String> labPackages)
+      throws IOException {
+    return new SubmissionsFolder(
+        labPackages, entries, readSubmitters(entries), Optional.empty(), List.of());
+  }
+
+  private static Map<String, List<Student>> readSubmitters(List<SubmissionEntry> entries)
+      throws IOException {
+    // Without the folders that it describes, the file is just something that a student included.
+    boolean hasFolders = entries.stream().anyMatch(it -> Upload.isGradescopeFolder(it.name()));
+    for (SubmissionEntry entry : entries) {
+      if (hasFolders && entry.name().equals(GradescopeStudents.FILE)) {
+        try (InputStream in = entry.bytes().get()) {
+          return GradescopeStudents.parse(in);
+        }
+      }
+    }
+    return Map.of();
+  }
+
+  /** Opens a folder's only submission instead, if that actually holds the whole course's. */
+  private SubmissionsFolder unwrap() throws IOException {
+    List<SubmissionEntry> submissions = submissions();
+    Optional<SubmissionsFolder> opened =
+        submissions.size() == 1 ? openEntry(submissions.getFirst()) : Optional.empty();
+    if (opened.isEmpty()) {
+      return this;
+    }
+    SubmissionsFolder inside = opened.get().zips.isEmpty() ? opened.get().unwrap() : opened.get();
+    if (inside.looksLikeWholeCourse()) {
+      return inside;
+    }
+    inside.close();
+    return this;
+  }
+
+  /** Lists a folder or zip among the entries, unless it is known to be one student's upload. */
+  Optional<SubmissionsFolder> openEntry(SubmissionEntry entry) {
+    if (Upload.of(entry, submitters).rawName().lms() != LmsFileName.Lms.NONE || entry.isHosted()) {
       return Optional.empty();
     }
-    SubmissionsFolder inside;
     try {
-      inside =
-          only.isFolder()
-              ? inFolder(only.origin(), labPackages)
-              : inZip(only.origin(), labPackages);
+      if (entry.isFolder()) {
+        return Optional.of(of(entry.children().get(), labPackages));
+      }
+      return ArchiveReader.isZip(entry.name()) && !entry.isInsideZip()
+          ? Optional.of(inZip(entry.origin(), labPackages))
+          : Optional.empty();
     } catch (IOException _) {
       return Optional.empty(); // reported when the submission is read
     }
-    if (inside.looksLikeWholeCourse()) {
-      return Optional.of(inside);
-    }
-    inside.close();
-    return Optional.empty();
   }
 
   private static SubmissionsFolder inZip(Path source, Set<String> labPackages) throws IOException {
@@ -131,23 +136,13 @@ record SubmissionsFolder(
       }
     }
     String common = commonFolder(files, labPackages);
-    Map<String, Map<String, ZipArchiveEntry>> byName = new LinkedHashMap<>();
-    files.forEach((fullPath, entry) -> {
-      String path = fullPath.substring(common.length());
-      String name = path.replaceFirst("(?s)/.*", "");
-      byName.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(path, entry);
-    });
-    List<SubmissionEntry> all = new ArrayList<>();
-    byName.forEach((name, below) -> all.add(SubmissionEntry.of(name, source, zip, below)));
-    Optional<SubmissionEntry> wrapper =
-        common.isEmpty()
-            ? Optional.empty()
-            : Optional.of(SubmissionEntry.of(StringUtils.chop(common), source, zip, files));
-    ZipArchiveEntry metadata = files.get(common + GradescopeStudents.FILE);
-    try (InputStream in =
-        metadata == null ? InputStream.nullInputStream() : zip.getInputStream(metadata)) {
-      return new SubmissionsFolder(
-          labPackages, all, GradescopeStudents.parse(in), wrapper, Optional.of(zip));
+    try {
+      List<SubmissionEntry> all = SubmissionEntry.allIn(common, source, zip, files);
+      Optional<SubmissionEntry> wrapper =
+          common.isEmpty()
+              ? Optional.empty()
+              : Optional.of(SubmissionEntry.of(StringUtils.chop(common), source, zip, files));
+      return new SubmissionsFolder(labPackages, all, readSubmitters(all), wrapper, List.of(zip));
     } catch (IOException | RuntimeException e) {
       zip.close();
       throw e;
@@ -217,7 +212,8 @@ record SubmissionsFolder(
   private static boolean holdsPackage(String name, SubmissionContent content) {
     return content.sources().entrySet().stream()
         .filter(file -> file.getKey().lastIndexOf('/') == name.length())
-        .anyMatch(file -> SourceRoots.declaredPackage(file.getValue()).orElse(name).equals(name));
+        .anyMatch(
+            file -> SourceOutline.packageFolder(file.getValue().text()).orElse(name).equals(name));
   }
 
   private Set<String> labPackagesIn(SubmissionEntry entry) {
@@ -237,14 +233,14 @@ record SubmissionsFolder(
   boolean hasSeveralSubmissions() {
     long foldersAndArchives = entries.stream().filter(SubmissionEntry::isFolderOrArchive).count();
     return looksLikeWholeCourse()
-        || (zip.isEmpty() && foldersAndArchives > 1 && !isSingleProject());
+        || (zips.isEmpty() && foldersAndArchives > 1 && !isSingleProject());
   }
 
   private boolean looksLikeWholeCourse() {
     return isLmsExport() || (!isSingleProject() && hasDuplicateLabPackage());
   }
 
-  private boolean isSingleProject() {
+  boolean isSingleProject() {
     return isOneSolution() || entries.stream().anyMatch(it -> PROJECT_FILES.contains(it.name()));
   }
 
@@ -253,7 +249,7 @@ record SubmissionsFolder(
     Set<String> found = new HashSet<>();
     for (SubmissionEntry entry : submissions()) {
       // Skip archives in a plain folder, because they may be one student's successive versions.
-      if ((entry.isFolder() || zip.isPresent())
+      if ((entry.isFolder() || entry.isInsideZip())
           && !labPackagesIn(entry).stream().allMatch(found::add)) {
         return true;
       }
@@ -278,8 +274,8 @@ record SubmissionsFolder(
 
   @Override
   public void close() throws IOException {
-    if (zip.isPresent()) {
-      zip.get().close();
+    for (ZipFile zip : zips) {
+      zip.close();
     }
   }
 }

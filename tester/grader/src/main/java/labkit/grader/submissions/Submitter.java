@@ -5,9 +5,11 @@ import static java.util.stream.Collectors.mapping;
 import static java.util.stream.Collectors.toSet;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -47,7 +49,7 @@ record Submitter(LmsFileName name, List<Upload> uploads) {
     List<Upload> all =
         export.entries().stream().map(entry -> Upload.of(entry, export.submitters())).toList();
     // Canvas never gives one number to two of a student's files. Names that do so only resemble its
-    // pattern, and the student's name is probably at the end: lab4_65840_123456_ada.zip.
+    // pattern, and the student's name is probably at the end: dist_65840_123456_ada.zip.
     Map<String, Set<String>> filesByPrefix =
         all.stream().collect(groupingBy(Submitter::prefix, mapping(Submitter::fileStem, toSet())));
     return all.stream()
@@ -66,27 +68,36 @@ record Submitter(LmsFileName name, List<Upload> uploads) {
     return name.substring(0, name.length() - upload.rawName().file().length());
   }
 
-  /** The same for an archive and for the folder that it was unpacked into. */
+  /** The same for an archive, a second download of it, and the folder that it was unpacked into. */
   private static String fileStem(Upload upload) {
-    return ArchiveReader.withoutSuffix(upload.rawName().file());
+    return ArchiveReader.withoutSuffix(upload.rawName().file()).replaceFirst(" ?\\(\\d+\\)", "");
   }
 
   /** An upload without an account forms a group of its own. */
   private static List<List<Upload>> groupByAccount(List<Upload> uploads) {
     List<List<Upload>> groups = new ArrayList<>();
-    Map<String, List<Upload>> byAccount = new HashMap<>();
+    Map<String, List<List<Upload>>> byAccount = new HashMap<>();
     for (Upload upload : uploads) {
-      // Gradescope exports one folder per submission, so two folders are never merged.
-      String account = upload.rawName().lms() == Lms.GRADESCOPE ? "" : upload.account();
-      List<Upload> group = account.isEmpty() ? null : byAccount.get(account);
-      if (group == null) {
-        group = new ArrayList<>();
+      List<List<Upload>> candidates =
+          byAccount.computeIfAbsent(upload.account(), _ -> new ArrayList<>());
+      List<Upload> group =
+          candidates.stream()
+              .filter(it -> haveSameAuthor(it.getFirst(), upload))
+              .findFirst()
+              .orElseGet(ArrayList::new);
+      if (group.isEmpty()) {
         groups.add(group);
-        byAccount.put(account, group);
+        if (!upload.account().isEmpty()) {
+          candidates.add(group);
+        }
       }
       group.add(upload);
     }
     return groups;
+  }
+
+  private static boolean haveSameAuthor(Upload one, Upload other) {
+    return NameHints.mayBeSameStudent(one.name().name(), other.name().name());
   }
 
   /** Prefers a name from an LMS, which is more informative than a folder named after the ID. */
@@ -110,6 +121,38 @@ record Submitter(LmsFileName name, List<Upload> uploads) {
         .map(Upload::listedStudents)
         .filter(listed -> !listed.isEmpty())
         .findFirst()
-        .orElse(List.of(new Student(name.name(), name.number(), "")));
+        .orElse(
+            List.of(
+                new Student(
+                    name.name(), name.qualifiedNumber(), "", latestLmsName().orElse(null))));
+  }
+
+  private Optional<String> latestLmsName() {
+    return uploads.stream()
+        .filter(upload -> upload.rawName().lms() != Lms.NONE)
+        .max(
+            Comparator.comparing(Upload::isStudentFile)
+                .thenComparing(upload -> upload.rawName().attempt())
+                .thenComparing(upload -> upload.entry().isFolderOrArchive())
+                .thenComparingLong(upload -> upload.rawName().attachment()))
+        .map(upload -> upload.entry().name());
+  }
+
+  boolean isHosted() {
+    return uploads.getFirst().entry().isHosted();
+  }
+
+  /** Skips receipts, and write-ups that came together with code. */
+  List<UploadContents> readUploads(Set<String> labPackages) {
+    List<Upload> files = uploads.stream().filter(it -> !it.rawName().isReceipt()).toList();
+    Set<String> attemptsWithCode =
+        files.stream()
+            .filter(it -> !it.isWriteUp())
+            .map(it -> it.rawName().attempt())
+            .collect(toSet());
+    return files.stream()
+        .filter(it -> !it.isWriteUp() || !attemptsWithCode.contains(it.rawName().attempt()))
+        .map(upload -> UploadReader.read(upload, labPackages))
+        .toList();
   }
 }

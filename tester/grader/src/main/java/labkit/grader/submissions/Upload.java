@@ -12,6 +12,7 @@ import java.util.stream.Collectors;
 import labkit.SourceText;
 import labkit.grader.grades.StudentsFile.Student;
 import labkit.grader.submissions.LmsFileName.Lms;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * A file or folder of an export, with its parsed name.
@@ -26,24 +27,35 @@ record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> listedSt
   /** A Blackboard receipt starts with {@code Name: Jo Doe (jdoe)}, in the course's language. */
   private static final Pattern RECEIPT_USERNAME = Pattern.compile(".*\\(([^()]+)\\)\\s*");
 
+  private static final Pattern WRITE_UP =
+      Pattern.compile("(?is).*\\.(?:pdf|docx?|odt|md|txt|png|jpe?g)");
+
   private static final int MAX_RECEIPT_BYTES = 1_000;
+  private static final int MAX_DIGITS = 20;
 
   static Upload of(SubmissionEntry entry, Map<String, List<Student>> gradescopeAuthors) {
     List<Student> group = gradescopeAuthors.get(entry.name());
     Matcher folder = GRADESCOPE_FOLDER.matcher(entry.name());
     if (group != null && folder.matches()) {
       String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
+      String attempt = StringUtils.leftPad(folder.group(1), MAX_DIGITS, '0');
       return new Upload(
-          entry, LmsFileName.of(Lms.GRADESCOPE, entry.name(), names, folder.group(1), ""), group);
+          entry,
+          LmsFileName.of(Lms.GRADESCOPE, entry.name(), names, folder.group(1), attempt),
+          group);
     }
     return LmsFileName.parse(entry.name())
         .map(name -> new Upload(entry, name, List.of()))
         .orElseGet(() -> plain(entry));
   }
 
+  static boolean isGradescopeFolder(String name) {
+    return GRADESCOPE_FOLDER.matcher(name).matches();
+  }
+
   /** Takes the entry's whole name for the student's. */
   static Upload plain(SubmissionEntry entry) {
-    LmsFileName name = LmsFileName.plain(entry.nameWithoutArchiveExtension(), entry.sortableTime());
+    LmsFileName name = LmsFileName.plain(entry.nameWithoutArchiveExtension());
     return new Upload(entry, name, List.of());
   }
 
@@ -57,7 +69,8 @@ record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> listedSt
    */
   String account() {
     return switch (rawName.lms()) {
-      case MOODLE -> name().studentKey();
+      case MOODLE ->
+          rawName.number().isEmpty() ? name().studentKey() : "moodle " + name().qualifiedNumber();
       case BLACKBOARD -> "blackboard " + name().studentKey();
       case GRADESCOPE ->
           listedStudents.stream().allMatch(Student::isIdentified)
@@ -94,7 +107,17 @@ record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> listedSt
    * text entries do not count.
    */
   boolean isStudentFile() {
-    return !rawName.isReceipt() && (entry.isSubmission() || !rawName.file().isEmpty());
+    boolean mayHoldCode =
+        entry.isSubmission()
+            || path().endsWith(".jar")
+            || SubmissionContent.isMisnamedSource(path());
+    return !rawName.isReceipt() && (mayHoldCode || !rawName.file().isEmpty());
+  }
+
+  boolean isWriteUp() {
+    return !entry.isFolder()
+        && WRITE_UP.matcher(path()).matches()
+        && !SubmissionContent.isMisnamedSource(path());
   }
 
   /** Whether this is a Java file that was uploaded on its own, rather than in an archive. */
@@ -102,8 +125,8 @@ record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> listedSt
     return entry.name().endsWith(".java") && !rawName.file().isEmpty();
   }
 
-  /** The path to read the file under. A source file gets its original name back. */
+  /** The name that the student gave the file. */
   String path() {
-    return isLooseSource() ? rawName.file() : entry.name();
+    return rawName.file().isEmpty() ? entry.name() : rawName.file();
   }
 }

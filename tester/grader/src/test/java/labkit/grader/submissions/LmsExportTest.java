@@ -237,6 +237,49 @@ class LmsExportTest {
         .containsExactly("ada");
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "ada_11_501_a.zip late/bob_LATE_12_502_a.zip late/cy_13_503_a.zip, ada_11 bob_12 cy_13",
+    "ada_11_501_a.zip monday/bob_12_502_Raft.java, ada_11 bob_12",
+    "ada_11_501_a.zip late/ada_LATE_11_502_a.zip, ada_11",
+    "ada.zip late/bob.zip late/cy/raft/Raft.java, ada bob cy",
+    "ada.zip late/week2/Bo_1_assignsubmission_file/a.zip late/week2/Cy_2_assignsubmission_file/a.zip, Bo_1 Cy_2 ada",
+    "ada.zip Late_John/mine.zip, Late_John ada",
+    "ada/doe_11_501_a.zip bob-late/mine.zip late/raft/Raft.java, ada bob-late late",
+  })
+  void findsTheStudentsInASubfolder(String paths, String ids) throws IOException {
+    for (String source : List.of("class", "class.zip")) {
+      assertThat(SampleUploads.readAll(TestArchives.put(folder, source, files(paths.split(" ")))))
+          .noneMatch(Submission::isRefused)
+          .extracting(Submission::id)
+          .containsExactly(ids.split(" "));
+    }
+  }
+
+  @Test
+  void readsASecondExportBesideTheFirst() throws IOException {
+    put("ada_11_501_a.zip");
+    TestArchives.put(folder, "submissions (1).zip", files("bob_12_502_a.zip", "cy_13_503_a.zip"));
+    assertThat(ids(folder)).containsExactly("ada_11", "bob_12", "cy_13");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "monday, bob.zip cy.zip",
+    "monday, bob/raft/Raft.java cy/src/main/java/raft/Raft.java",
+    "eve.zip, ada_11_999_a.zip bob_12_502_a.zip",
+    "late.tgz, bob_12_502_Raft.java cy_13_503_Log.java",
+    "., Raft.java",
+  })
+  void asksForReviewIfItIsUnclearWhoseFilesTheseAre(String name, String paths) throws IOException {
+    put("ada_11_501_a.zip");
+    TestArchives.put(folder, name, files(paths.split(" ")));
+    assertThat(byId(Submission::needsReview))
+        .hasSize(2)
+        .containsEntry("ada_11", false)
+        .containsValue(true);
+  }
+
   @Test
   void readsAFolderOfGitClones() throws IOException {
     for (String clone : List.of("lab3-submissions/lab3-ada", "lab3-submissions/lab3-bob")) {
@@ -293,6 +336,9 @@ class LmsExportTest {
     "cs_101_2026_ada, cs_101_2026_bob",
     "cs_101_20261102_ada, cs_101_20261103_bob",
     "lab4_65840_123456_ada, lab4_65840_123456_bob",
+    "dist_65840_123456_ada, dist_65840_123456_bob",
+    "lab4_65840_123456_ada, lab4_65840_234567_bob",
+    "sec_4_123456_lab3, sec_4_234567_lab3",
     "team_1, team_2",
   })
   void doesNotMergeNamesThatOnlyResembleCanvas(String one, String other) throws IOException {
@@ -323,7 +369,9 @@ class LmsExportTest {
   }
 
   private static void assertWording(String key, @Nullable List<String> sentences) {
-    assertThat(sentences).singleElement().satisfies(one -> WORDING.assertMatches(key, one));
+    assertThat(sentences)
+        .isNotEmpty()
+        .satisfies(all -> WORDING.assertMatches(key, String.join("\n", all)));
   }
 
   private void put(String... paths) throws IOException {

@@ -74,6 +74,16 @@ class LmsFileNameTest {
           team_12_10101_67890_lab.zip                                               | team_12_10101
           team_12_LATE_10101_67890_lab.zip                                          | team_12_10101
           doejane_LATE_101_67890_lab.zip                                            | doejane_101
+          doejane_123_500001_65840_lab2.zip                                         | doejane_123
+          doejane_LATE_123_500001_65840_lab2.zip                                    | doejane_123
+          doejane_42_4567_65840_lab2.zip                                            | doejane_42
+          doejane_7_500001_65840_lab2.zip                                           | doejane_7
+          doejane_123_4567_991234567_lab2.zip                                       | doejane_123
+          doejane_123_20450112_mine.zip                                             | doejane_123
+          doejane_123_20261102_lab2.zip                                             | doejane_123
+          doejane_123_2026_Clerk.java                                               | doejane_123
+          team_1_10101_67890_lab.zip                                                | team_1_10101
+          project1_10101_67890_ours.zip                                             | project1_10101
           """)
   void findsTheStudentAmongDigitsAndUnderscores(String entry, String id) {
     assertThat(parse(entry).id()).isEqualTo(id);

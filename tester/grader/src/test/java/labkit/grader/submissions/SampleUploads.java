@@ -103,7 +103,7 @@ public final class SampleUploads {
         "Doe Jane_1234501_assignsubmission_onlinetext_/onlinetext.html",
         TestArchives.bytes("Hello"));
     put("Roe John_1234502_assignsubmission_file_/lab3.zip", unfinished());
-    put("Roe John_1234502_assignsubmission_file_/lab3-final.zip", files);
+    put("Roe John_1234502_assignsubmission_file_/lab3-final.zip", TestArchives.zip(files, _ -> 2));
     put(
         "李伟_1234503_assignsubmission_file_/lab3.zip",
         Map.of(

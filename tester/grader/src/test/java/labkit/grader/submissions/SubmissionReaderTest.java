@@ -336,7 +336,7 @@ class SubmissionReaderTest {
   void namesTheFilesThatMustBeRenamedOrRemoved() throws IOException {
     assertRefusal(put("ada", files("Log.java.txt", "Raft.java.txt", "._Raft.java.txt")))
         .satisfies(wording("sources that end in .txt"));
-    assertRefusal(put("bob", files("Raft.java", "Raft (2).java")))
+    assertRefusal(put("bob", files("Raft.java", "Raft (2).java = package raft;")))
         .satisfies(wording("two copies of a class"));
   }
 

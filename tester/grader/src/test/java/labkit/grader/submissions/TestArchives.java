@@ -6,8 +6,10 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.ToIntFunction;
 import java.util.zip.GZIPOutputStream;
 import labkit.FileTree;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -57,11 +59,24 @@ public final class TestArchives {
 
   /** A zip whose entries have this Unix mode. */
   static byte[] zip(Map<String, byte[]> files, int mode) throws IOException {
+    return zip(files, mode, _ -> 1);
+  }
+
+  /** A zip whose files were last edited on the given days of one month. */
+  public static byte[] zip(Map<String, byte[]> files, ToIntFunction<String> day)
+      throws IOException {
+    return zip(files, 0100644, day);
+  }
+
+  private static byte[] zip(Map<String, byte[]> files, int mode, ToIntFunction<String> day)
+      throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(bytes)) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         ZipArchiveEntry entry = new ZipArchiveEntry(file.getKey());
-        entry.setTime(0); // equal times, so that names decide which archive is the latest
+        entry.setTime(
+            Instant.parse("2026-11-%02dT12:00:00Z".formatted(day.applyAsInt(file.getKey())))
+                .toEpochMilli());
         entry.setUnixMode(mode);
         out.putArchiveEntry(entry);
         out.write(file.getValue());

@@ -1,0 +1,32 @@
+package labkit.grader.submissions;
+
+import java.util.Optional;
+
+/** What became of an uploaded source file. The constants' names are stored. */
+enum Fate {
+  GRADED(""),
+  /** The same as a file that was graded. */
+  DUPLICATE(""),
+  /** A copy of one of the kit's contracts or tests, which every whole project has. */
+  KIT_FILE(""),
+  /** The whole submission was refused or needs review, and its result says why. */
+  NOT_RUN(""),
+  REPLACED("ignored these files, because newer versions replace them"),
+  LEFT_OVER(
+      "ignored these files, because the graded version of their package neither includes nor uses them"),
+  UNUSED("ignored these files, because no lab package refers to them"),
+  ELSEWHERE("ignored these files, because the solution is in another folder"),
+  NO_PACKAGE("ignored these files, because they have no package declaration"),
+  EDITED_KIT_FILE("ignored your changes to these files, because grading uses the kit's originals");
+
+  private final String note;
+
+  Fate(String note) {
+    this.note = note;
+  }
+
+  /** What to tell the student; empty if none of their work is lost. */
+  Optional<String> note() {
+    return Optional.of(note).filter(text -> !text.isEmpty());
+  }
+}

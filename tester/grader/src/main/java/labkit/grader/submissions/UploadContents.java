@@ -1,0 +1,74 @@
+package labkit.grader.submissions;
+
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import labkit.SourceText;
+import labkit.grader.submissions.LmsFileName.Lms;
+
+/**
+ * One upload after it has been read. Each of its Java files is either in {@code sources} or in
+ * {@code skipped}. The {@link UploadHistory} stores these records.
+ *
+ * @param name its path within the batch
+ * @param origin the file on disk
+ * @param hash of its contents alone
+ * @param skipped the files that cannot count, whatever else the student uploads
+ * @param refusal why it cannot be used at all, as a predicate ("is empty"); otherwise empty
+ * @param problems sentences about the files in it that were not read
+ */
+record UploadContents(
+    String name,
+    String origin,
+    Timing timing,
+    String hash,
+    List<Source> sources,
+    Map<String, Fate> skipped,
+    String refusal,
+    List<String> problems) {
+
+  /**
+   * The evidence for when the upload was made. See {@link LmsFileName} for the LMS's part.
+   *
+   * @param receivedMicros the modification time of the file on disk
+   */
+  record Timing(Lms lms, String attempt, long attachment, Boolean late, long receivedMicros) {}
+
+  /**
+   * A file that may be graded.
+   *
+   * @param location its path in the upload
+   * @param archive the nested archive that holds it, with a slash; empty if there is none
+   * @param path where it belongs, such as {@code raft/Raft.java}
+   * @param loose whether it came on its own, rather than as part of the solution's folder
+   * @param modifiedMillis according to the student's archive; 0 if it was not in one
+   * @param content in Base64
+   */
+  record Source(
+      String location,
+      String archive,
+      String path,
+      Boolean loose,
+      long modifiedMillis,
+      String content) {
+
+    byte[] bytes() {
+      return Base64.getDecoder().decode(content);
+    }
+
+    String text() {
+      return SourceText.of(bytes()).text();
+    }
+
+    String folder() {
+      return FileNames.parent(path);
+    }
+  }
+
+  /** Whether this is the same upload in another export, which may disagree on its being late. */
+  boolean isSameAs(UploadContents other) {
+    boolean isSameAttachment =
+        timing.attachment > 0 && timing.attachment == other.timing.attachment;
+    return hash.equals(other.hash) && (isSameAttachment || name.equals(other.name));
+  }
+}

@@ -1,0 +1,57 @@
+package labkit.grader.submissions;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import labkit.grader.grades.JsonFile;
+
+/**
+ * One student's uploads from every batch so far. Grading always considers all of them, so the
+ * result does not depend on how they were split into batches.
+ *
+ * @param assignment identifies the assignment, because a results folder may be reused for the next
+ * @param files what became of each Java file, for the instructor to look up
+ */
+record UploadHistory(String assignment, Map<String, Fate> files, List<Arrival> uploads) {
+
+  /**
+   * An upload, and how it reached the grader.
+   *
+   * @param batch the absolute path of the folder or zip
+   * @param round higher for an upload that the grader first saw in a later grading run
+   */
+  record Arrival(String batch, int round, UploadContents contents) {}
+
+  /** The stored uploads, or none if they are for another assignment. */
+  static List<Arrival> read(Path file, String assignment) throws IOException {
+    UploadHistory stored = JsonFile.read(file, UploadHistory.class);
+    return stored.assignment.equals(assignment) ? stored.uploads : List.of();
+  }
+
+  /**
+   * Adds a batch. If it was graded before, its present contents replace the stored ones, so that
+   * the instructor can withdraw an upload by removing it.
+   */
+  static List<Arrival> add(List<Arrival> earlier, String batch, List<UploadContents> uploads) {
+    int nextRound = 1 + earlier.stream().mapToInt(Arrival::round).max().orElse(0);
+    List<Arrival> all = new ArrayList<>(earlier);
+    all.removeIf(
+        old -> old.batch.equals(batch) || uploads.stream().anyMatch(old.contents::isSameAs));
+    for (UploadContents upload : uploads) {
+      int round =
+          earlier.stream()
+              .filter(old -> old.batch.equals(batch) && old.contents.isSameAs(upload))
+              .mapToInt(Arrival::round)
+              .findFirst()
+              .orElse(nextRound);
+      all.add(new Arrival(batch, round, upload));
+    }
+    return all;
+  }
+
+  void write(Path file) throws IOException {
+    JsonFile.writeCompact(file, this);
+  }
+}
