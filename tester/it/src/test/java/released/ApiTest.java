@@ -17,13 +17,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import labkit.FileTree;
+import org.apache.commons.lang3.ClassUtils;
 import org.junit.jupiter.api.Test;
 
 /** The API for solutions and for lab authors is compatible with the last release's. */
 class ApiTest {
 
+  /** Group 1 is the imported type, which may be nested, and group 2 is its top-level type. */
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)^import (?:static )?(labkit[a-z.]*\\.[A-Z]\\w*)");
+      Pattern.compile(
+          "(?m)^import (?:static )?((labkit[a-z.]*\\.[A-Z]\\w*)(?:\\.[A-Z][a-z]\\w*)*)");
 
   @Test
   void isCompatibleWithTheLastRelease() throws IOException {
@@ -89,8 +92,9 @@ class ApiTest {
           IMPORT
               .matcher(Files.readString(source))
               .results()
+              .filter(
+                  found -> !Files.exists(files.getPath(found.group(2).replace('.', '/') + ".java")))
               .map(found -> found.group(1))
-              .filter(name -> !Files.exists(files.getPath(name.replace('.', '/') + ".java")))
               .forEach(imported::add);
         }
       }
@@ -99,7 +103,7 @@ class ApiTest {
     assertThat(imported)
         .contains("labkit.cluster.raft.RaftCluster")
         .allSatisfy(name ->
-            assertThat(ApiStatus.of(Class.forName(name, false, getClass().getClassLoader())))
+            assertThat(ApiStatus.of(ClassUtils.getClass(name, /* initialize= */ false)))
                 .as(name)
                 .isIn(ApiStatus.PROMISED));
   }
