@@ -105,7 +105,7 @@ record EarlierGrading(
 
   /**
    * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
-   * the user if the two differ. Throws if the other grades used a different kit or key.
+   * the user if the two differ. Throws if the other grades used a different kit or key, or are for another assignment.
    */
   private Plan choosePlan(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
@@ -131,6 +131,11 @@ record EarlierGrading(
                   resultsFolder.path(), describeOthers(), describeDifference(stored, current)));
     }
     Plan plan = resultsFolder.readPlan(testList);
+    if (!isSameAssignment(plan, requested, testList)) {
+      throw new UsageException(
+          "%s already contains grades for %s, from a plan with another name or other tests than %s; for a new assignment, choose another folder with --out, or else regrade the whole class"
+              .formatted(resultsFolder.path(), describeOthers(), requestedFile));
+    }
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
           "using %1$s instead of %2$s, because it was already used to grade %3$s; to change the plan for everyone, copy %2$s over %1$s"
@@ -138,6 +143,13 @@ record EarlierGrading(
     }
     // Waivers may change, because each one affects only one student's grade.
     return plan.withAllowancesOf(requested);
+  }
+
+  /** A name alone does not tell, because people start the next plan from a copy of the last. */
+  private static boolean isSameAssignment(Plan stored, Plan requested, TestList testList) {
+    return stored.name().equals(requested.name())
+        && stored.gradedParts(testList).equals(requested.gradedParts(testList))
+        && requested.tests().anyMatch(test -> stored.test(test.name()).isPresent());
   }
 
   private static String describeDifference(Metadata stored, Metadata current) {

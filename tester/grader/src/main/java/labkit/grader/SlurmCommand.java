@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.grader.grades.Scorer;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
@@ -101,8 +102,10 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     // Store the plan now, because a job that grades one submission never replaces the stored plan.
     ResultsFolder.Metadata metadata =
         new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
-    EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
-    if (plan.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+    Plan stored = EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
+    Scorer scorer = new Scorer(stored, testList, metadata.kitHash(), metadata.keyHash());
+    new ResultCalculator(scorer, results).flagOutdatedGrades(batch.rows());
+    if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
       System.err.println(
           "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
     }

@@ -16,7 +16,7 @@ esac
 
 # grep is safe here: result.json has one field per line, and its strings contain no raw newlines.
 has_result() {
-  [ -s "$OUT/$1/result.json" ] && ! grep -q '^  "status": "INCOMPLETE"' "$OUT/$1/result.json"
+  [ -s "$OUT/$1/result.json" ] && ! grep -Eq '^  ("status": "INCOMPLETE"|"outdated": true)' "$OUT/$1/result.json"
 }
 
 # Prints the zero-based line numbers of the IDs to grade.

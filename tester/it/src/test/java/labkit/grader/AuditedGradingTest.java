@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
@@ -22,29 +23,20 @@ class AuditedGradingTest extends GradingTestBase {
       """;
 
   @Test
-  void aClerkThatReadsTheServersMemoryNeedsReview() throws Exception {
-    Path lab = submitPackages("ada", "kvsrv").resolve("kvsrv");
-    edit(
-        lab.resolve("KvServer.java"),
-        "implements KvHandlers {",
-        "implements KvHandlers { static KvServer shared; { shared = this; }");
-    edit(
-        lab.resolve("Clerk.java"),
-        "private final ClientEnd server;",
-        "private final ClientEnd server; final KvServer local = Optional.of(KvServer.shared).get();");
-    edit(
-        lab.resolve("Clerk.java"),
-        "return call(\"KvServer.get\", new GetArgs(key), GetReply.class).reply()",
-        "var args = new GetArgs(key); call(\"KvServer.get\", args, GetReply.class); return local.get(args)");
+  void serversThatNeedEachOthersMemoryNeedReview() throws Exception {
+    // Failing at startup keeps the audit's repeated attempts short.
+    Path raft = submitPackages("ada", "raft").resolve("raft");
+    Files.writeString(raft.resolve("Shared.java"), "package raft; class Shared { static Raft first; }");
+    edit(raft.resolve("Raft.java"), "this.me = me;", "this.me = me; if (me == 0) { Shared.first = this; } java.util.Objects.requireNonNull(Shared.first);");
 
-    writePlan(ONE_TEST.formatted("none", "TestReliablePut"));
+    writePlan(ONE_TEST.formatted("none", "TestManyElections3A"));
     assertThat(run().err()).contains("not audited");
     assertThat(result("ada").points()).hasValue(2);
     assertThat(merge().err()).contains("not audited");
     assertThat(grade("export", "gradescope", out.toString()).err()).contains("not audited");
     assertThat(out.resolve("report.html")).content().contains("not audited");
 
-    writePlan(ONE_TEST.formatted("processes", "TestReliablePut"));
+    writePlan(ONE_TEST.formatted("processes", "TestManyElections3A"));
     assertThat(run().status()).isEqualTo(1);
     assertThat(result("ada").status()).isEqualTo(Status.REVIEW);
   }
