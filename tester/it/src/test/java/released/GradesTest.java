@@ -44,12 +44,14 @@ class GradesTest {
 
   // Confirms that merge really rewrites the files, so that the comparison above means something.
   @Test
-  void mergeOverwritesAnEditedGrade() throws Exception {
+  void mergeRewritesAnEditedTableOnlyOnceItIsDeleted() throws Exception {
     Path frozen = Release.named("a3ebaa6").file("marks");
     Path copy = copy(frozen);
     Path grades = copy.resolve("grades.csv");
     Files.writeString(grades, Files.readString(grades).replace(",2.0,2.0,", ",1.0,2.0,"));
-    assertThat(grades).content().isNotEqualTo(Files.readString(frozen.resolve("grades.csv")));
+    assertThat(GradeCommand.runInProcess("merge", copy.toString()).status()).isEqualTo(2);
+assertThat(grades).content().contains(",1.0,2.0,");
+Files.delete(grades);
     merge(copy);
     assertThat(grades).hasSameBinaryContentAs(frozen.resolve("grades.csv"));
   }
@@ -58,7 +60,7 @@ class GradesTest {
     GradeCommand.Output output = GradeCommand.runInProcess("merge", results.toString());
     // A failed merge would also leave the files unchanged. Status 1 means that some were refused.
     assertThat(output.status()).as(output.err()).isIn(0, 1);
-    assertThat(output.err()).hasLineCount(1).contains("not audited");
+    assertThat(output.err().lines()).allMatch(line -> line.contains("not audited") || line.contains("an earlier kit"));
     return output;
   }
 
@@ -68,7 +70,8 @@ class GradesTest {
     return copy;
   }
 
-  private static List<Path> files(Path root) throws IOException {
-    return FileTree.files(root).stream().map(root::relativize).toList();
+  /** Leaves out the hidden checksums and copies that this grader adds. */
+private static List<Path> files(Path root) throws IOException {
+    return FileTree.files(root).stream().map(root::relativize).filter(file -> !("/" + file).contains("/.")).toList();
   }
 }

@@ -48,7 +48,8 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     // A journal is a submission's log of finished runs.
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
-    GradingSettings settings = options.createSettings(project(), folder);
+    new EditGuard(results).checkRows(List.of(SKELETON));
+GradingSettings settings = options.createSettings(project(), folder);
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
         Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()))
@@ -60,8 +61,10 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     SubmissionResult result = SubmissionResult.read(results.submissionFolder(SKELETON));
     Map<String, Double> floors =
         result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
-    Plan plan = settings.plan().withFloors(floors);
-    PlanFile.write(options.planFile, plan);
+    // Read the plan again, because it may have been edited while the skeleton ran.
+    Plan before = PlanFile.read(options.planFile, settings.testList());
+    Plan plan = before.withFloors(floors);
+    PlanFile.update(options.planFile, before, plan);
     List<String> passing =
         plan.tests()
             .map(PlannedTest::name)

@@ -1,5 +1,7 @@
 package labkit.grader;
 
+import java.nio.file.Files;
+import labkit.grader.grades.GraderFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -74,11 +76,41 @@ record EarlierGrading(
     Plan plan = choosePlan(requested, requestedFile, current, testList);
     noteJdkUpdate(current);
     DefaultFiles.hideFromGit(resultsFolder.path());
-    resultsFolder.initialize(plan, current);
+    storePlan(plan, requested, requestedFile, current, testList);
     resultsFolder.enroll(owners);
     setAside(droppedIds, "they have no submission");
     setAside(supersededIds, "their students now have one row each");
     return plan;
+  }
+
+  /** Instructors may edit the stored plan, so it is replaced only if no edit would be lost. */
+  private void storePlan(Plan plan, Plan requested, Path requestedFile, Metadata current, TestList testList) throws IOException {
+    Path file = resultsFolder.planFile();
+    GraderFiles files = new GraderFiles(resultsFolder.path());
+    Optional<Plan> stored = PlanFile.tryRead(file, testList);
+    if (stored.isPresent() && plan.includes(stored.get())) {
+      if (!plan.equals(stored.get())) {
+        boolean wasEdited = files.isEdited(file);
+        PlanFile.write(file, plan);
+        if (!wasEdited) {
+          files.record(file);
+        }
+      }
+      if (plan.equals(requested) && Files.exists(requestedFile) && !Files.isSameFile(file, requestedFile)) {
+        files.record(file); // any edits are now in the instructor's own file too
+      }
+      resultsFolder.writeMetadata(current);
+      return;
+    }
+    if (files.isEdited(file)) {
+      throw new UsageException(
+          "cannot replace %1$s, because someone has added or edited it; copy it over %2$s to keep the changes, or copy %2$s over it to discard them"
+              .formatted(file, requestedFile));
+    }
+    if (stored.isPresent() && !stored.get().hash().equals(plan.hash())) {
+      System.err.println("%s has changed since the last grading run; updating the grader's copy, %s".formatted(requestedFile, file));
+    }
+    resultsFolder.initialize(plan, current);
   }
 
   private void setAside(List<String> ids, String reason) throws IOException {
@@ -109,17 +141,7 @@ record EarlierGrading(
    */
   private Plan choosePlan(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
-    if (!resultsFolder.isInitialized()) {
-      return requested;
-    }
-    if (otherIds.isEmpty()) {
-      Optional<String> storedHash =
-          PlanFile.tryRead(resultsFolder.planFile(), testList).map(Plan::hash);
-      if (!storedHash.equals(Optional.of(requested.hash()))) {
-        System.err.println(
-            "%s has changed since the last grading run; updating the grader's copy, %s"
-                .formatted(requestedFile, resultsFolder.planFile()));
-      }
+    if (!resultsFolder.isInitialized() || otherIds.isEmpty()) {
       return requested;
     }
     Metadata stored = resultsFolder.readMetadata();

@@ -70,7 +70,7 @@ final class ExportAutograderCommand extends GraderCommand.Subcommand {
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
     AutograderPackager.write(host, libraries, plan.name(), packages, planFile, keyFile, folder);
-    Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
+    Path zip = AutograderPackager.zipOf(folder);
     AutograderPackager.zip(folder, zip);
     System.err.println(
         "warning: a hosted autograder's points are not audited for shared memory; to audit them, download the submissions and grade them here with \"audit\": \"processes\"");

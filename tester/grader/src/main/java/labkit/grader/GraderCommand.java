@@ -232,7 +232,8 @@ public final class GraderCommand {
       @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out)
       throws IOException {
     ResultsFolder results = ResultsFolder.open(out);
-    Exports.write(format, results.path()).forEach(System.err::println);
+    new EditGuard(results).adoptEarlierFiles();
+Exports.write(format, results.path()).forEach(System.err::println);
     results.auditWarnings(TestList.read(project)).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;

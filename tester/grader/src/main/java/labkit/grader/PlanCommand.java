@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -87,7 +88,7 @@ final class PlanCommand extends GraderCommand.Subcommand {
     if (isUpdate) {
       return update();
     }
-    if (Files.exists(file)) {
+    if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
       throw new UsageException(
           file + " already exists; use --update to change its seeds, or choose another file name");
     }
@@ -109,8 +110,8 @@ final class PlanCommand extends GraderCommand.Subcommand {
     }
     Plan old = PlanFile.read(file, TestList.read(project()));
     Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
-    PlanFile.write(file, plan);
-    int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
+    PlanFile.update(file, old, plan);
+int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
     System.out.println("updated " + file + ": " + runs + " runs per submission");
     return GraderCommand.EXIT_OK;
   }

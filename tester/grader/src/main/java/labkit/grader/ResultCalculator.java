@@ -49,7 +49,8 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
         System.err.println(id + ": intake.json is corrupt; regrade this submission");
       }
     }
-    flagOutdatedGrades(ids);
+    new EditGuard(resultsFolder).checkReportsAnd(ids);
+flagOutdatedGrades(ids);
     for (SubmissionResult result : all) {
       for (String problem : write(result)) {
         System.err.println(result.id() + ": " + problem);

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import labkit.grader.grades.GraderFiles;
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -49,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 record ResultsFolder(Path path) {
 
   private static final String METADATA = "grading.json";
-  private static final String MANIFEST = "manifest.jsonl";
+  static final String MANIFEST = "manifest.jsonl";
   private static final String LOG = "grading.log";
 
   /** Holds the results of students who had no submission when the class was last graded. */
@@ -120,9 +121,16 @@ record ResultsFolder(Path path) {
   }
 
   void initialize(Plan plan, Metadata metadata) throws IOException {
-    Files.createDirectories(path);
-    PlanFile.write(planFile(), plan);
+    new GraderFiles(path).write(planFile(), PlanFile.format(plan));
+    writeMetadata(metadata);
+  }
+
+  void writeMetadata(Metadata metadata) throws IOException {
     JsonFile.writeCompact(path.resolve(METADATA), metadata);
+    GraderFiles files = new GraderFiles(path);
+    if (!files.hasChecksums()) { // or the folder would look like an earlier kit's
+      files.record(path.resolve(METADATA));
+    }
   }
 
   Path planFile() {
@@ -157,14 +165,19 @@ record ResultsFolder(Path path) {
   // ---- Whose results these are
 
   Roster roster() throws IOException {
-    Map<String, Path> inTables = rowsIn(path);
-    Map<String, Path> all = rowsIn(path.resolve(SET_ASIDE_FOLDER));
+    Map<String, Path> all = rowFolders();
     Set<String> setAside = new TreeSet<>(all.keySet());
-    setAside.removeAll(inTables.keySet());
-    all.putAll(inTables);
+    setAside.removeAll(rowsIn(path).keySet());
     Comparator<String> order =
         ignoresCase() ? String.CASE_INSENSITIVE_ORDER : Comparator.naturalOrder();
     return new Roster(RosterFile.read(path).rows(), all, setAside, order);
+  }
+
+  /** Each row's folder, including the rows that were set aside. */
+  Map<String, Path> rowFolders() throws IOException {
+    Map<String, Path> all = rowsIn(path.resolve(SET_ASIDE_FOLDER));
+    all.putAll(rowsIn(path));
+    return all;
   }
 
   private static Map<String, Path> rowsIn(Path parent) throws IOException {

@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -82,6 +83,10 @@ final class RunCommand extends GraderCommand.Subcommand {
       })
   private @Nullable Integer replayBudgetSeconds;
 
+  /** For Slurm jobs, which cannot safely share a list of checksums on a network file system. */
+  @Option(names = "--no-reports", description = "Leaves the tables and pages to merge.", hidden = true)
+  private boolean skipsReports;
+
   @Override
   public Integer call() throws Exception {
     MakeVariables.ignoredVariableNotes().forEach(System.err::println);
@@ -98,8 +103,17 @@ final class RunCommand extends GraderCommand.Subcommand {
     for (String id : ids) {
       results.requireSupportedRuns(id);
     }
+    EditGuard guard = new EditGuard(results);
+    if (skipsReports) {
+      guard.checkRows(ids);
+    } else {
+      guard.checkReportsAnd(ids);
+    }
     GradingSettings settings = initialize(batch, ids);
     List<Submission> chosen = submissions.read(batch, ids, settings);
+    for (Submission submission : chosen) {
+      guard.checkSources(submission, settings.kit());
+    }
     IdentityNotes notes = new IdentityNotes(results);
     for (Submission submission : chosen) {
       Optional<String> note =
@@ -110,7 +124,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     }
     int jobs = options.chooseParallelRuns(settings.plan());
     Optional<GradingSummary> summary = Grading.run(settings, chosen, jobs);
-    results.writeReports(settings.testList());
+    writeReports(settings);
     if (summary.isEmpty()) {
       return GraderCommand.EXIT_INCOMPLETE;
     }
@@ -118,7 +132,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     if (status != GraderCommand.EXIT_INCOMPLETE && publicSeedCount > 0) {
       PublicSeedSearch.run(
           settings, chosen, new SearchLimits(publicSeedCount, replayBudgetSeconds), jobs);
-      results.writeReports(settings.testList());
+      writeReports(settings);
     }
     notes.possibleDuplicates(ids).forEach(System.err::println);
     results.unknownIdNotes(settings.plan(), allIds).forEach(System.err::println);
@@ -126,6 +140,12 @@ final class RunCommand extends GraderCommand.Subcommand {
     System.out.println(summary.get().totalsLine());
     System.out.println("report: " + out.resolve(ClassReport.NAME).toAbsolutePath().normalize());
     return status;
+  }
+
+  private void writeReports(GradingSettings settings) throws IOException {
+    if (!skipsReports) {
+      settings.resultsFolder().writeReports(settings.testList());
+    }
   }
 
   /** Reads the grading plan and the secret seed key, and stores the plan and the key's hash. */

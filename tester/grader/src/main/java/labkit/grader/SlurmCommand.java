@@ -1,5 +1,8 @@
 package labkit.grader;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+import java.util.stream.Collectors;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Scorer;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
@@ -38,7 +41,9 @@ import picocli.CommandLine.Option;
     exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class SlurmCommand extends GraderCommand.Subcommand {
 
-  private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
+  static final String FOLDER = ".slurm";
+
+private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
   @Mixin private RunOptions options = new RunOptions();
   @Mixin private SubmissionsOption submissions = new SubmissionsOption();
@@ -99,17 +104,19 @@ final class SlurmCommand extends GraderCommand.Subcommand {
             "CPUS", cpus,
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
-    // Store the plan now, because a job that grades one submission never replaces the stored plan.
+    new EditGuard(results).checkReportsAnd(batch.rows());
+// Store the plan now, because a job that grades one submission never replaces the stored plan.
     ResultsFolder.Metadata metadata =
         new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
     Plan stored = EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
     Scorer scorer = new Scorer(stored, testList, metadata.kitHash(), metadata.keyHash());
     new ResultCalculator(scorer, results).flagOutdatedGrades(batch.rows());
-    if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+    Path script = write(out, batch.rows(), settings);
+if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
       System.err.println(
           "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
     }
-    System.out.println("sh " + write(out, batch.rows(), settings));
+    System.out.println("sh " + script);
     return GraderCommand.EXIT_OK;
   }
 
@@ -120,19 +127,24 @@ final class SlurmCommand extends GraderCommand.Subcommand {
         throw new UsageException("a submission ID must not be empty or contain control characters");
       }
     }
-    Path folder = Files.createDirectories(out.toAbsolutePath().resolve(".slurm"));
+    Path folder = out.toAbsolutePath().resolve(FOLDER);
+    GraderFiles files = new GraderFiles(out);
     for (String script : SCRIPTS) {
       try (InputStream from = SlurmCommand.class.getResourceAsStream(script)) {
-        Files.copy(Objects.requireNonNull(from, script), folder.resolve(script), REPLACE_EXISTING);
+        files.write(folder.resolve(script), new String(Objects.requireNonNull(from, script).readAllBytes(), UTF_8));
       }
     }
-    Files.write(folder.resolve("ids"), ids);
+    files.write(folder.resolve("ids"), asLines(ids));
     SortedMap<String, Object> all = new TreeMap<>(settings);
     all.put("OUT", out.toAbsolutePath());
     List<String> assignments = new ArrayList<>();
     all.forEach((name, value) -> assignments.add(name + "=" + shellQuote(value)));
-    Files.write(folder.resolve("job.env"), assignments);
+    files.write(folder.resolve("job.env"), asLines(assignments));
     return folder.resolve("submit.sh");
+  }
+
+  private static String asLines(List<String> lines) {
+    return lines.stream().map(line -> line + "\n").collect(Collectors.joining());
   }
 
   private static String shellQuote(Object value) {

@@ -148,10 +148,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
-    IntakeFile intake =
-        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
+    EditGuard guard = new EditGuard(settings.resultsFolder());
+guard.checkSources(submission, settings.kit());
+IntakeFile intake = new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
             .prepare(submission, folder, allowedCode(), settings.labs());
-    intake.write(folder);
+    guard.recordSources(submission);
+intake.write(folder);
     return intake;
   }
 

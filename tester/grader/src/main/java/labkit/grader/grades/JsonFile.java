@@ -82,7 +82,11 @@ public final class JsonFile {
   // ---- Writing
 
   static void write(Path file, Record content) throws IOException {
-    writeText(file, toJson(GSON, content));
+    writeText(file, toJson(content));
+  }
+
+  static String toJson(Record content) {
+    return toJson(GSON, content);
   }
 
   /** Like {@link #write}, but on one line and without nulls. Cannot store an OptionalDouble. */

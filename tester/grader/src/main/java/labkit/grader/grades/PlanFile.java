@@ -1,5 +1,6 @@
 package labkit.grader.grades;
 
+import java.nio.file.LinkOption;
 import com.google.gson.Gson;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -44,8 +45,24 @@ public final class PlanFile {
   }
 
   public static void write(Path file, Plan plan) throws IOException {
-    JsonFile.writeText(
-        file, PlanFormatter.format(FileFormat.withFormatNumber(plan.toJson())) + "\n");
+    JsonFile.writeText(file, format(plan));
+  }
+
+  public static String format(Plan plan) {
+    return PlanFormatter.format(FileFormat.withFormatNumber(plan.toJson())) + "\n";
+  }
+
+  /** Changes an instructor's plan file if necessary, and keeps its previous text beside it. */
+  public static void update(Path file, Plan before, Plan after) throws IOException {
+    if (!after.equals(before)) {
+      Path backup = file.resolveSibling(file.getFileName() + ".bak");
+      for (int number = 2; Files.exists(backup, LinkOption.NOFOLLOW_LINKS); number++) {
+        backup = file.resolveSibling(file.getFileName() + "." + number + ".bak");
+      }
+      Files.copy(file, backup);
+      write(file.toRealPath(), after);
+      System.err.println("saved the previous plan as " + backup);
+    }
   }
 
   // ---- Reading

@@ -78,7 +78,12 @@ public record SubmissionResult(
   }
 
   public void write(Path folder) throws IOException {
-    JsonFile.write(folder.resolve(NAME), this);
+    Path file = folder.resolve(NAME);
+    GraderFiles files = new GraderFiles(folder);
+    if (files.isEdited(file) && JsonFile.tryRead(file, SubmissionResult.class).isEmpty()) {
+      files.adopt(file); // damaged, and grading again must repair it
+    }
+    files.write(file, JsonFile.toJson(this));
   }
 
   /** Zeroes the cost, so that results from two grading runs can be compared. */

@@ -1,8 +1,15 @@
 package labkit.grader.reports;
 
+import labkit.GeneratedFolder;
+import labkit.grader.grades.ShortHash;
+import java.util.ArrayList;
+import labkit.grader.grades.GraderFiles;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -41,8 +48,10 @@ public final class AutograderPackager {
   private static final String INFO_FILE = "info.json";
   private static final String QUESTION_FILE = "question.html";
 
-  private static final Set<String> PRAIRIELEARN_TOP_LEVEL =
-      Set.of("Dockerfile", "grade.sh", QUESTION_FILE, INFO_FILE, KIT_FOLDER, PLAN_FILE, KEY_FILE);
+  /** What a new export replaces in a PrairieLearn question. */
+  private static final List<String> REPLACED = List.of("Dockerfile", "grade.sh", KIT_FOLDER, PLAN_FILE, KEY_FILE);
+
+  private static final List<String> BOOKKEEPING = List.of(GeneratedFolder.CHECKSUMS, GraderFiles.BACKUP_FOLDER);
 
   private static final int MODE_EXECUTABLE = 0755;
   private static final int MODE_READABLE = 0644;
@@ -87,11 +96,61 @@ public final class AutograderPackager {
       Path to)
       throws IOException {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO_FILE));
-    requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_TOP_LEVEL : Set.of());
+    List<Path> replaced = new ArrayList<>();
+    for (String name : REPLACED) {
+      Path path = to.resolve(name);
+      // The instructor may keep the original plan and key in the question's folder.
+      if (Files.notExists(path) || !(Files.isSameFile(path, planFile) || Files.isSameFile(path, keyFile))) {
+        replaced.add(path);
+      }
+    }
+    GraderFiles files = new GraderFiles(to);
+    if (isReexport) {
+      requireReplaceable(to, replaced, files);
+    } else {
+      requireNoOtherFiles(to, BOOKKEEPING);
+    }
+    if (!isUntouchedZip(zipOf(to))) {
+      files.requireUnedited(zipOf(to));
+    }
     Files.createDirectories(to);
+    try {
+      writeTemplates(host, packages, to);
+      writeKit(libraries, to.resolve(KIT_FOLDER));
+      Files.copy(planFile, to.resolve(PLAN_FILE), REPLACE_EXISTING);
+      Path keyCopy = Files.copy(keyFile, to.resolve(KEY_FILE), REPLACE_EXISTING);
+      Files.setPosixFilePermissions(keyCopy, PosixFilePermissions.fromString("rw-------"));
+    } finally {
+      for (Path path : replaced) {
+        files.record(path);
+      }
+    }
+    if (host == Host.PRAIRIELEARN && !isReexport) {
+      Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));
+    }
+  }
+
+  private static void requireReplaceable(Path question, List<Path> replaced, GraderFiles files) throws IOException {
+    requireNoOtherFiles(question, Stream.of(REPLACED, BOOKKEEPING, List.of(INFO_FILE, QUESTION_FILE)).flatMap(List::stream).toList());
+    if (!files.hasChecksums() && Files.exists(question.resolve(KIT_FOLDER))) {
+      for (Path path : replaced) {
+        files.adopt(path);
+      }
+      files.adopt(zipOf(question));
+      System.err.println("note: in case you edited the earlier export, a copy is kept in " + question.resolve(GraderFiles.BACKUP_FOLDER));
+    }
+    for (Path path : replaced) {
+      List<Path> edits = files.editsIn(path);
+      if (!edits.isEmpty()) {
+        throw GraderFiles.refusal(edits.getFirst());
+      }
+    }
+  }
+
+  private static void writeTemplates(Host host, Set<String> packages, Path to) throws IOException {
     for (String file : host.templates) {
       Path target = to.resolve(file);
-      if (isReexport && file.equals(QUESTION_FILE) && Files.exists(target)) {
+      if (file.equals(QUESTION_FILE) && Files.exists(target)) {
         continue;
       }
       try (InputStream from = AutograderPackager.class.getResourceAsStream(host + "/" + file)) {
@@ -102,13 +161,6 @@ public final class AutograderPackager {
       } else if (!file.equals("Dockerfile")) {
         Files.setPosixFilePermissions(target, PosixFilePermissions.fromString("rwxr-xr-x"));
       }
-    }
-    writeKit(libraries, to.resolve(KIT_FOLDER));
-    Files.copy(planFile, to.resolve(PLAN_FILE), REPLACE_EXISTING);
-    Path keyCopy = Files.copy(keyFile, to.resolve(KEY_FILE), REPLACE_EXISTING);
-    Files.setPosixFilePermissions(keyCopy, PosixFilePermissions.fromString("rw-------"));
-    if (host == Host.PRAIRIELEARN && !isReexport) {
-      Files.writeString(to.resolve(INFO_FILE), questionInfo(planName));
     }
   }
 
@@ -136,7 +188,7 @@ public final class AutograderPackager {
     Files.writeString(question, Files.readString(question).replace("PACKAGES", names));
   }
 
-  private static void requireNoOtherFiles(Path folder, Set<String> allowed) throws IOException {
+  private static void requireNoOtherFiles(Path folder, List<String> allowed) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         if (!entries.allMatch(entry -> allowed.contains(entry.getFileName().toString()))) {
@@ -185,7 +237,11 @@ public final class AutograderPackager {
   /** Zips an exported folder with file permissions, in a deterministic order. */
   public static void zip(Path folder, Path zip) throws IOException {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
-      for (Path file : FileTree.files(folder)) {
+      List<ZipEntry> entries = new ArrayList<>();
+for (Path file : FileTree.files(folder)) {
+if (BOOKKEEPING.contains(folder.relativize(file).getName(0).toString())) {
+continue;
+}
         ZipArchiveEntry entry =
             new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
         boolean isKey = file.getFileName().toString().endsWith(".key");
@@ -194,7 +250,31 @@ public final class AutograderPackager {
         out.putArchiveEntry(entry);
         Files.copy(file, out);
         out.closeArchiveEntry();
-      }
+entries.add(entry);
+}
+out.setComment(checksum(entries));
     }
+  }
+
+  public static Path zipOf(Path folder) {
+    return folder.resolveSibling(folder.getFileName() + ".zip");
+  }
+
+  /** A zip carries its own checksum, because it outlives a folder that was deleted to export again. */
+  private static boolean isUntouchedZip(Path file) throws IOException {
+    if (!Files.isRegularFile(file)) {
+      return false;
+    }
+    try (ZipFile zip = new ZipFile(file.toFile())) {
+      return checksum(zip.stream().toList()).equals(zip.getComment());
+    } catch (ZipException _) {
+      return false;
+    }
+  }
+
+  private static String checksum(List<? extends ZipEntry> entries) {
+    ShortHash hash = new ShortHash();
+    entries.forEach(entry -> hash.add(entry.getName() + " " + entry.getCrc()));
+    return hash.toString();
   }
 }

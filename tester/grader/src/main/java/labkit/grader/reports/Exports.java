@@ -1,8 +1,10 @@
 package labkit.grader.reports;
 
+import labkit.grader.grades.GraderFiles;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
+import org.apache.commons.lang3.function.FailableFunction;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +26,20 @@ public final class Exports {
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
+  /** The subfolder of a submission's folder that holds its exports. */
+  public static final String FOLDER = "exports";
+
+  private static final List<Table> TABLES = List.of(new Table("grades", CsvTables::grades), new Table("tests", CsvTables::tests),
+      new Table("submissions", CsvTables::submissions), new Table("students", CsvTables::students), new Table("skipped", CsvTables::skipped));
+
   private Exports() {}
+
+  private record Table(String name, FailableFunction<ClassResults, String, IOException> text) {
+
+    Path file(Format format, Path out) {
+      return out.resolve(name + (format == Format.EXCEL ? "-excel.csv" : ".csv"));
+    }
+  }
 
   public enum Format {
     /** Tables for the whole class, such as {@code OUT/grades.csv}. */
@@ -59,17 +74,22 @@ public final class Exports {
     List<String> notes = new ArrayList<>();
     all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.reason()));
     if (format == Format.CSV || format == Format.EXCEL) {
-      writeTable(format, out, "grades", CsvTables.grades(all));
-      writeTable(format, out, "tests", CsvTables.tests(all));
-      writeTable(format, out, "submissions", CsvTables.submissions(all));
-      writeTable(format, out, "students", CsvTables.students(all));
-      writeTable(format, out, "skipped", CsvTables.skipped(all));
+      GraderFiles files = new GraderFiles(out);
+      for (Path file : tableFiles(format, out)) {
+        files.requireUnedited(file);
+      }
+      for (Map.Entry<Path, String> table : tables(format, all).entrySet()) {
+        writeOrDelete(files, table.getKey(), table.getValue());
+      }
       return notes;
     }
+    Path name = Path.of(FOLDER, format.fileName);
     for (SubmissionResult result : all.results()) {
-      Path file = all.folder(result).resolve("exports").resolve(format.fileName);
-      Optional<String> text = formatSubmission(format, result);
-      writeOrDelete(FileTree.withParents(file), text);
+      new GraderFiles(all.folder(result)).requireUnedited(all.folder(result).resolve(name));
+    }
+    for (SubmissionResult result : all.results()) {
+      String text = formatSubmission(format, result).orElse("");
+      writeOrDelete(new GraderFiles(all.folder(result)), all.folder(result).resolve(name), text);
       if (text.isEmpty()) {
         notes.add(result.id() + ": not exported to " + format + ", because it has no grade yet");
       }
@@ -77,20 +97,29 @@ public final class Exports {
     return notes;
   }
 
-  private static void writeTable(Format format, Path out, String name, String table)
-      throws IOException {
+  /** Every file that a table in this format may have. */
+  public static List<Path> tableFiles(Format format, Path out) {
+    return TABLES.stream().map(table -> table.file(format, out)).toList();
+  }
+
+  /** The text of each table's file; empty for a table that is left out. */
+  public static Map<Path, String> tables(Format format, ClassResults all) throws IOException {
     // Without a byte order mark, Excel assumes the system's legacy encoding.
     String prefix = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
-    Path file = out.resolve(name + (format == Format.EXCEL ? "-excel.csv" : ".csv"));
-    writeOrDelete(file, table.isEmpty() ? Optional.empty() : Optional.of(prefix + table));
+    Map<Path, String> texts = new LinkedHashMap<>();
+    for (Table table : TABLES) {
+      String text = table.text().apply(all);
+      texts.put(table.file(format, all.resultsFolder()), text.isEmpty() ? "" : prefix + text);
+    }
+    return texts;
   }
 
   /** If there is no text, deletes any old file, which would be mistaken for current results. */
-  private static void writeOrDelete(Path file, Optional<String> text) throws IOException {
-    if (text.isPresent()) {
-      Files.writeString(file, text.get());
+  private static void writeOrDelete(GraderFiles files, Path file, String text) throws IOException {
+    if (text.isEmpty()) {
+      files.delete(file);
     } else {
-      Files.deleteIfExists(file);
+      files.write(file, text);
     }
   }
 
@@ -99,7 +128,7 @@ public final class Exports {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));
       case EXCEL -> "%s and tests-excel.csv".formatted(out.resolve("grades-excel.csv"));
-      default -> out.resolve("ID").resolve("exports").resolve(format.fileName).toString();
+      default -> out.resolve("ID").resolve(FOLDER).resolve(format.fileName).toString();
     };
   }
 

@@ -9,7 +9,7 @@ import labkit.grader.grades.SubmissionResult;
 public record SubmissionLink(String name, String href) {
 
   /** Relative to the submission's folder. */
-  static final String FEEDBACK_PAGE = "feedback/index.html";
+  public static final String FEEDBACK_PAGE = "feedback/index.html";
 
   static SubmissionLink to(SubmissionResult result, ClassResults all) {
     // An id may contain characters that are special in a URL.

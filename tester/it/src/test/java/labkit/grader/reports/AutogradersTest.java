@@ -1,5 +1,7 @@
 package labkit.grader.reports;
 
+import labkit.GeneratedFolder;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
@@ -208,12 +210,14 @@ class AutogradersTest {
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
     Files.writeString(to.resolve("question.html"), "ours");
     Files.writeString(to.resolve("kit/stale"), "");
+Files.delete(to.resolve(GeneratedFolder.CHECKSUMS)); // early versions wrote none
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab5\"}");
     write(AutograderPackager.Host.PRAIRIELEARN, to);
     assertThat(to.resolve("info.json")).hasContent("{\"uuid\": \"old\", \"title\": \"Ours\"}");
     assertThat(to.resolve("question.html")).hasContent("ours");
     assertThat(to.resolve("plan.json")).hasContent("{\"name\":\"lab5\"}");
     assertThat(to.resolve("kit/stale")).doesNotExist();
+assertThat(to.resolve(".earlier/kit/stale")).exists();
     Files.writeString(to.resolve("notes"), "");
     assertThatIOException()
         .isThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to))
@@ -252,5 +256,18 @@ class AutogradersTest {
     assertThatIOException()
         .isThrownBy(() -> write(AutograderPackager.Host.GRADESCOPE, to))
         .withMessageStartingWith(to + " ");
+  }
+
+  @Test
+  void reexportReplacesOnlyWhatItWrote() throws IOException {
+    Path to = write(AutograderPackager.Host.PRAIRIELEARN, folder.resolve("q"));
+    AutograderPackager.zip(to, AutograderPackager.zipOf(to));
+    write(AutograderPackager.Host.PRAIRIELEARN, to);
+    for (String name : List.of("q/Dockerfile", "q/plan.json", "q/kit/notes.txt", "q.zip")) {
+      Path file = Files.writeString(folder.resolve(name), "mine");
+      assertThatThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to)).hasMessageContaining(file.toString());
+      assertThat(file).hasContent("mine");
+      Files.delete(file);
+    }
   }
 }
