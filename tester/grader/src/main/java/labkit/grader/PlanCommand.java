@@ -1,5 +1,6 @@
 package labkit.grader;
 
+import java.util.Map;
 import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -74,7 +75,7 @@ final class PlanCommand extends GraderCommand.Subcommand {
       names = "--update",
       description = {
         "Changes the number of seeds in an existing plan and leaves the rest as it is.",
-        "Completed runs are reused."
+        "Lists the tests that the plan lacks. Completed runs are reused."
       })
   private boolean isUpdate;
 
@@ -108,11 +109,17 @@ final class PlanCommand extends GraderCommand.Subcommand {
       throw new UsageException(
           "--update cannot be combined with --labs; to grade different labs, create a new plan");
     }
-    Plan old = PlanFile.read(file, TestList.read(project()));
+    TestList testList = TestList.read(project());
+Plan old = PlanFile.read(file, testList);
     Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
     PlanFile.update(file, old, plan);
 int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
     System.out.println("updated " + file + ": " + runs + " runs per submission");
+    Map<String, List<String>> missing = DefaultPlan.testsMissingFrom(plan, testList);
+    if (!missing.isEmpty()) {
+      System.out.println("the plan lacks these tests from the default plan; to grade one, add it by hand:");
+      missing.forEach((part, tests) -> System.out.println("  " + part + ": " + String.join(", ", tests)));
+    }
     return GraderCommand.EXIT_OK;
   }
 

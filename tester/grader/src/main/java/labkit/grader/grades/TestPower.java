@@ -35,7 +35,7 @@ public record TestPower(String test, int failed, int runs, String mutant) {
     return "%s %d of %d %s".formatted(test, failed, runs, mutant);
   }
 
-  /** How many seeds it takes to catch the mutant with 99% probability. */
+  /** Estimates how many seeds it takes to catch the mutant with 99% probability. */
   public int seedsNeeded() {
     double rate = (failed + 0.5) / (runs + 1); // smoothed, so never 0 or 1
     return (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
