@@ -50,8 +50,8 @@ class GradesTest {
     Path grades = copy.resolve("grades.csv");
     Files.writeString(grades, Files.readString(grades).replace(",2.0,2.0,", ",1.0,2.0,"));
     assertThat(GradeCommand.runInProcess("merge", copy.toString()).status()).isEqualTo(2);
-assertThat(grades).content().contains(",1.0,2.0,");
-Files.delete(grades);
+    assertThat(grades).content().contains(",1.0,2.0,");
+    Files.delete(grades);
     merge(copy);
     assertThat(grades).hasSameBinaryContentAs(frozen.resolve("grades.csv"));
   }
@@ -60,7 +60,8 @@ Files.delete(grades);
     GradeCommand.Output output = GradeCommand.runInProcess("merge", results.toString());
     // A failed merge would also leave the files unchanged. Status 1 means that some were refused.
     assertThat(output.status()).as(output.err()).isIn(0, 1);
-    assertThat(output.err().lines()).allMatch(line -> line.contains("not audited") || line.contains("an earlier kit"));
+    assertThat(output.err().lines())
+        .allMatch(line -> line.contains("not audited") || line.contains("an earlier kit"));
     return output;
   }
 
@@ -71,7 +72,10 @@ Files.delete(grades);
   }
 
   /** Leaves out the hidden checksums and copies that this grader adds. */
-private static List<Path> files(Path root) throws IOException {
-    return FileTree.files(root).stream().map(root::relativize).filter(file -> !("/" + file).contains("/.")).toList();
+  private static List<Path> files(Path root) throws IOException {
+    return FileTree.files(root).stream()
+        .map(root::relativize)
+        .filter(file -> !("/" + file).contains("/."))
+        .toList();
   }
 }

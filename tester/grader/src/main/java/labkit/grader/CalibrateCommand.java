@@ -49,7 +49,7 @@ final class CalibrateCommand extends GraderCommand.Subcommand {
     results.requireSupportedFormats(/* includingJournals= */ true);
     results.requireSupportedRuns(SKELETON);
     new EditGuard(results).checkRows(List.of(SKELETON));
-GradingSettings settings = options.createSettings(project(), folder);
+    GradingSettings settings = options.createSettings(project(), folder);
     List<Submission> skeleton = List.of(settings.kit().skeleton());
     int status =
         Grading.run(settings, skeleton, options.chooseParallelRuns(settings.plan()))

@@ -1,8 +1,7 @@
 package labkit.grader;
 
-import java.nio.file.Files;
-import labkit.grader.grades.GraderFiles;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -13,6 +12,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import labkit.events.Plurals;
 import labkit.grader.ResultsFolder.Metadata;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RosterFile.Owner;
@@ -84,7 +84,9 @@ record EarlierGrading(
   }
 
   /** Instructors may edit the stored plan, so it is replaced only if no edit would be lost. */
-  private void storePlan(Plan plan, Plan requested, Path requestedFile, Metadata current, TestList testList) throws IOException {
+  private void storePlan(
+      Plan plan, Plan requested, Path requestedFile, Metadata current, TestList testList)
+      throws IOException {
     Path file = resultsFolder.planFile();
     GraderFiles files = new GraderFiles(resultsFolder.path());
     Optional<Plan> stored = PlanFile.tryRead(file, testList);
@@ -96,7 +98,9 @@ record EarlierGrading(
           files.record(file);
         }
       }
-      if (plan.equals(requested) && Files.exists(requestedFile) && !Files.isSameFile(file, requestedFile)) {
+      if (plan.equals(requested)
+          && Files.exists(requestedFile)
+          && !Files.isSameFile(file, requestedFile)) {
         files.record(file); // any edits are now in the instructor's own file too
       }
       resultsFolder.writeMetadata(current);
@@ -108,7 +112,9 @@ record EarlierGrading(
               .formatted(file, requestedFile));
     }
     if (stored.isPresent() && !stored.get().hash().equals(plan.hash())) {
-      System.err.println("%s has changed since the last grading run; updating the grader's copy, %s".formatted(requestedFile, file));
+      System.err.println(
+          "%s has changed since the last grading run; updating the grader's copy, %s"
+              .formatted(requestedFile, file));
     }
     resultsFolder.initialize(plan, current);
   }
@@ -137,7 +143,8 @@ record EarlierGrading(
 
   /**
    * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
-   * the user if the two differ. Throws if the other grades used a different kit or key, or are for another assignment.
+   * the user if the two differ. Throws if the other grades used a different kit or key, or are for
+   * another assignment.
    */
   private Plan choosePlan(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {

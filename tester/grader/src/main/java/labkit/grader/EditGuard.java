@@ -1,31 +1,33 @@
 package labkit.grader;
 
-import labkit.grader.reports.Exports;
-import labkit.grader.submissions.FileNames;
-import java.util.SortedMap;
-import java.io.IOException;
-import java.util.Map;
-import labkit.grader.grades.ClassResults;
-import java.nio.file.Files;
-import java.util.Collection;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import labkit.runner.UsageException;
-import labkit.grader.grades.SubmissionResult;
-import labkit.GeneratedFolder;
-import labkit.grader.reports.SubmissionLink;
-import labkit.grader.grades.PlanFile;
-import labkit.grader.submissions.KitClasses;
-import labkit.grader.grades.RosterFile;
+
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
-import labkit.grader.submissions.Submission;
-import labkit.grader.grades.GraderFiles;
-import java.util.List;
 import java.util.Arrays;
-import java.util.stream.Stream;
-import labkit.grader.grades.JsonFile;
-import labkit.grader.reports.ClassReport;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import labkit.GeneratedFolder;
+import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.JsonFile;
+import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.RosterFile;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.reports.ClassReport;
+import labkit.grader.reports.Exports;
+import labkit.grader.reports.SubmissionLink;
+import labkit.grader.submissions.FileNames;
+import labkit.grader.submissions.KitClasses;
+import labkit.grader.submissions.Submission;
+import labkit.runner.UsageException;
+
 /**
  * Stops a command before it does any work, if it would end up replacing a file that someone has
  * added to a results folder or edited there. {@link GraderFiles} checks again as it writes.
@@ -64,25 +66,33 @@ record EditGuard(ResultsFolder results) {
     }
   }
 
-  /** A folder that has never held results may hold other files, but not under the grader's names. */
+  /**
+   * A folder that has never held results may hold other files, but not under the grader's names.
+   */
   private void requireUnused(Collection<String> ids) throws IOException {
-    for (String name : Stream.concat(Stream.of(ResultsFolder.MANIFEST, RosterFile.NAME), ids.stream()).toList()) {
+    for (String name :
+        Stream.concat(Stream.of(ResultsFolder.MANIFEST, RosterFile.NAME), ids.stream()).toList()) {
       Path path = results.path().resolve(name);
-      if (!new GraderFiles(path).hasChecksums() && !GeneratedFolder.open(path).changes().isEmpty()) {
+      if (!new GraderFiles(path).hasChecksums()
+          && !GeneratedFolder.open(path).changes().isEmpty()) {
         throw new UsageException(
-            "%s is not a results folder, and grading would overwrite %s; choose another folder with --out".formatted(results.path(), path));
+            "%s is not a results folder, and grading would overwrite %s; choose another folder with --out"
+                .formatted(results.path(), path));
       }
     }
   }
 
   // ---- Sources
 
-  /** Compiling replaces the stored sources. That loses nothing if a file is written back as it is. */
+  /**
+   * Compiling replaces the stored sources. That loses nothing if a file is written back as it is.
+   */
   void checkSources(Submission submission, KitClasses kit) throws IOException {
     if (!submission.isRefused()) {
       List<String> raft = List.of("raft");
       checkSources(submission, SOURCES);
-      checkSources(kit.addGivenPackages(submission.withoutPackages(raft), raft), SOURCES_WITH_GIVEN_RAFT);
+      checkSources(
+          kit.addGivenPackages(submission.withoutPackages(raft), raft), SOURCES_WITH_GIVEN_RAFT);
     }
   }
 
@@ -126,7 +136,8 @@ record EditGuard(ResultsFolder results) {
               .formatted(out, GraderFiles.BACKUP_FOLDER));
     }
     for (Path row : results.rowFolders().values()) {
-      if (Files.exists(row.resolve(SubmissionResult.NAME)) || Files.exists(row.resolve(IntakeFile.NAME))) {
+      if (Files.exists(row.resolve(SubmissionResult.NAME))
+          || Files.exists(row.resolve(IntakeFile.NAME))) {
         adoptRow(row);
       }
     }
@@ -134,8 +145,12 @@ record EditGuard(ResultsFolder results) {
 
   private void adoptTables(GraderFiles files) throws IOException {
     ClassResults all = ClassResults.read(results.path());
-    long lastResultMs = all.results().stream()
-        .mapToLong(result -> all.folder(result).resolve(SubmissionResult.NAME).toFile().lastModified()).max().orElse(0);
+    long lastResultMs =
+        all.results().stream()
+            .mapToLong(
+                result -> all.folder(result).resolve(SubmissionResult.NAME).toFile().lastModified())
+            .max()
+            .orElse(0);
     for (Map.Entry<Path, String> table : Exports.tables(Exports.Format.CSV, all).entrySet()) {
       Path file = table.getKey();
       if (!Files.isRegularFile(file)) {
@@ -161,7 +176,12 @@ record EditGuard(ResultsFolder results) {
     } else if (gradedHash.equals(hashOf(sources))) {
       files.record(sources);
     }
-    for (String name : List.of(SubmissionResult.NAME, SubmissionLink.FEEDBACK_PAGE, Exports.FOLDER, SOURCES_WITH_GIVEN_RAFT)) {
+    for (String name :
+        List.of(
+            SubmissionResult.NAME,
+            SubmissionLink.FEEDBACK_PAGE,
+            Exports.FOLDER,
+            SOURCES_WITH_GIVEN_RAFT)) {
       files.adopt(row.resolve(name));
     }
   }

@@ -9,8 +9,6 @@ import labkit.KitVersion;
 import labkit.ProjectLayout;
 import labkit.events.Plurals;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
-import labkit.grader.grades.Plan;
-import labkit.grader.grades.Scorer;
 import labkit.grader.grades.TestList;
 import labkit.grader.reports.Exports;
 import labkit.grader.submissions.MachineException;
@@ -45,6 +43,7 @@ import picocli.CommandLine.Spec;
       PlanCommand.class,
       CheckCommand.class,
       RunCommand.class,
+      DecideCommand.class,
       CalibrateCommand.class,
       SlurmCommand.class,
       ExportAutograderCommand.class
@@ -211,14 +210,9 @@ public final class GraderCommand {
       })
   int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) Path path) throws IOException {
     ResultsFolder out = ResultsFolder.open(path);
-    TestList testList = TestList.read(project);
-    ResultsFolder.Metadata metadata = out.readMetadata();
-    Plan plan = out.readPlan(testList);
-    out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
-    // The results keep the version of the kit that made the runs, which may not be this one.
-    Scorer scorer =
-        new Scorer(plan, testList, metadata.kitHash(), metadata.keyHash(), metadata.kitVersion());
-    return new ResultCalculator(scorer, out).recomputeAll();
+    ResultCalculator calculator = ResultCalculator.forStoredRuns(out, TestList.read(project));
+    out.unknownIdNotes(calculator.scorer().plan(), List.of()).forEach(System.err::println);
+    return calculator.recomputeAll();
   }
 
   @Command(
@@ -233,7 +227,7 @@ public final class GraderCommand {
       throws IOException {
     ResultsFolder results = ResultsFolder.open(out);
     new EditGuard(results).adoptEarlierFiles();
-Exports.write(format, results.path()).forEach(System.err::println);
+    Exports.write(format, results.path()).forEach(System.err::println);
     results.auditWarnings(TestList.read(project)).forEach(System.err::println);
     System.err.println(Exports.describeLocation(format, out));
     return EXIT_OK;

@@ -65,7 +65,7 @@ record HiddenSeedReplays(ResultsFolder resultsFolder, Plan plan, TestList testLi
 
   /** Stores a replay command for each group of failures, and returns the number of submissions. */
   int reveal() throws IOException {
-new EditGuard(resultsFolder).checkReportsAnd(List.of());
+    new EditGuard(resultsFolder).checkReportsAnd(List.of());
     ClassResults all = ClassResults.read(resultsFolder.path());
     for (SubmissionResult result : all.results()) {
       List<Replay> replays = new ArrayList<>();

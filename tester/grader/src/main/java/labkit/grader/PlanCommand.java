@@ -1,13 +1,13 @@
 package labkit.grader;
 
-import java.util.Map;
-import java.nio.file.LinkOption;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.grader.grades.DefaultPlan;
@@ -110,15 +110,17 @@ final class PlanCommand extends GraderCommand.Subcommand {
           "--update cannot be combined with --labs; to grade different labs, create a new plan");
     }
     TestList testList = TestList.read(project());
-Plan old = PlanFile.read(file, testList);
+    Plan old = PlanFile.read(file, testList);
     Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
     PlanFile.update(file, old, plan);
-int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
+    int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
     System.out.println("updated " + file + ": " + runs + " runs per submission");
     Map<String, List<String>> missing = DefaultPlan.testsMissingFrom(plan, testList);
     if (!missing.isEmpty()) {
-      System.out.println("the plan lacks these tests from the default plan; to grade one, add it by hand:");
-      missing.forEach((part, tests) -> System.out.println("  " + part + ": " + String.join(", ", tests)));
+      System.out.println(
+          "the plan lacks these tests from the default plan; to grade one, add it by hand:");
+      missing.forEach(
+          (part, tests) -> System.out.println("  " + part + ": " + String.join(", ", tests)));
     }
     return GraderCommand.EXIT_OK;
   }

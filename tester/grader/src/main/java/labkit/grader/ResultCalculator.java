@@ -9,23 +9,38 @@ import java.util.Optional;
 import labkit.KitVersion;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.Audits;
+import labkit.grader.grades.DecisionFile;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.grader.grades.Plan;
 import labkit.grader.grades.RunJournal;
 import labkit.grader.grades.Scorer;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.grades.TestList;
 
 /**
  * Computes results from nothing but the files in the results folder: each submission's intake (the
- * outcome of compiling it), its journal of runs, and its audit (reruns in separate processes, which
- * check that its servers share no memory).
+ * outcome of compiling it), its journal of runs, its audit (reruns in separate processes, which
+ * check that its servers share no memory), and any decision by the instructor.
  */
 record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
 
+  /** For a folder's own plan. The results keep the version of the kit that made the runs. */
+  static ResultCalculator forStoredRuns(ResultsFolder folder, TestList testList)
+      throws IOException {
+    ResultsFolder.Metadata stored = folder.readMetadata();
+    Plan plan = folder.readPlan(testList);
+    return new ResultCalculator(
+        new Scorer(plan, testList, stored.kitHash(), stored.keyHash(), stored.kitVersion()),
+        folder);
+  }
+
   SubmissionResult compute(IntakeFile intake) throws IOException {
     Audits audits = audits(intake);
-    return wasFinishedByAnotherKit(intake.id()) ? audits.applyFindingsSoFar() : audits.apply();
+    SubmissionResult audited =
+        wasFinishedByAnotherKit(intake.id()) ? audits.applyFindingsSoFar() : audits.apply();
+    return DecisionFile.apply(resultsFolder.submissionFolder(intake.id()), intake, audited);
   }
 
   /** This kit cannot add to another version's audit, so its grade stands and gaps are reported. */
@@ -50,7 +65,7 @@ record ResultCalculator(Scorer scorer, ResultsFolder resultsFolder) {
       }
     }
     new EditGuard(resultsFolder).checkReportsAnd(ids);
-flagOutdatedGrades(ids);
+    flagOutdatedGrades(ids);
     for (SubmissionResult result : all) {
       for (String problem : write(result)) {
         System.err.println(result.id() + ": " + problem);
@@ -115,7 +130,7 @@ flagOutdatedGrades(ids);
     }
     List<String> problems = new ArrayList<>(journal(id, result.submissionHash()).corruptLines());
     Optional<SubmissionResult> grade =
-        storedGrade(id).filter(before -> hasSameInputs(before, result));
+        storedGrade(id).filter(before -> hasSameInputs(before, result) && !before.isDecided());
     if (grade.isPresent() && !problems.isEmpty()) {
       problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
     } else if (grade.isEmpty() || !grade.get().isOutdated()) {

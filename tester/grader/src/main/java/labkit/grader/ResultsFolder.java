@@ -1,6 +1,5 @@
 package labkit.grader;
 
-import labkit.grader.grades.GraderFiles;
 import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,6 +22,8 @@ import labkit.grader.grades.AuditFile;
 import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
+import labkit.grader.grades.DecisionFile;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.JsonFile;
@@ -104,6 +105,7 @@ record ResultsFolder(Path path) {
       JsonFile.tryRead(folder.resolve(StudentsFile.NAME), StudentsFile.class);
       JsonFile.tryRead(folder.resolve(AuditFile.NAME), AuditFile.class);
       JsonFile.tryRead(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
+      DecisionFile.read(folder);
       if (includingJournals) {
         RunJournal.requireSupported(folder);
       }
@@ -299,7 +301,7 @@ record ResultsFolder(Path path) {
   /** Writes the CSV tables, the class report, and each student's feedback page. */
   void writeReports(TestList testList) throws IOException {
     Exports.write(Exports.Format.CSV, path);
-    ClassReport.write(path, testList);
+    ClassReport.write(path, testList, unknownIdNotes(readPlan(testList), List.of()));
   }
 
   /** Every command that hands out grades prints these warnings about points without an audit. */

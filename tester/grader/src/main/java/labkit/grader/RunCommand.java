@@ -84,7 +84,10 @@ final class RunCommand extends GraderCommand.Subcommand {
   private @Nullable Integer replayBudgetSeconds;
 
   /** For Slurm jobs, which cannot safely share a list of checksums on a network file system. */
-  @Option(names = "--no-reports", description = "Leaves the tables and pages to merge.", hidden = true)
+  @Option(
+      names = "--no-reports",
+      description = "Leaves the tables and pages to merge.",
+      hidden = true)
   private boolean skipsReports;
 
   @Override

@@ -1,14 +1,9 @@
 package labkit.grader;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
-import java.util.stream.Collectors;
-import labkit.grader.grades.GraderFiles;
-import labkit.grader.grades.Scorer;
-import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +11,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.Isolation;
 import labkit.grader.grades.Plan;
 import labkit.grader.grades.Plan.AuditMode;
@@ -43,7 +40,7 @@ final class SlurmCommand extends GraderCommand.Subcommand {
 
   static final String FOLDER = ".slurm";
 
-private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
+  private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
   @Mixin private RunOptions options = new RunOptions();
   @Mixin private SubmissionsOption submissions = new SubmissionsOption();
@@ -105,14 +102,14 @@ private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
     new EditGuard(results).checkReportsAnd(batch.rows());
-// Store the plan now, because a job that grades one submission never replaces the stored plan.
+    // Store the plan now, because a job that grades one submission never replaces the stored plan.
     ResultsFolder.Metadata metadata =
         new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
-    Plan stored = EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
-    Scorer scorer = new Scorer(stored, testList, metadata.kitHash(), metadata.keyHash());
-    new ResultCalculator(scorer, results).flagOutdatedGrades(batch.rows());
+    Plan stored =
+        EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
+    ResultCalculator.forStoredRuns(results, testList).flagOutdatedGrades(batch.rows());
     Path script = write(out, batch.rows(), settings);
-if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
+    if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files
       System.err.println(
           "warning: points will not be audited for shared memory, because the plan sets \"audit\" to \"none\"");
     }
@@ -131,7 +128,9 @@ if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log file
     GraderFiles files = new GraderFiles(out);
     for (String script : SCRIPTS) {
       try (InputStream from = SlurmCommand.class.getResourceAsStream(script)) {
-        files.write(folder.resolve(script), new String(Objects.requireNonNull(from, script).readAllBytes(), UTF_8));
+        files.write(
+            folder.resolve(script),
+            new String(Objects.requireNonNull(from, script).readAllBytes(), UTF_8));
       }
     }
     files.write(folder.resolve("ids"), asLines(ids));

@@ -149,11 +149,12 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
     EditGuard guard = new EditGuard(settings.resultsFolder());
-guard.checkSources(submission, settings.kit());
-IntakeFile intake = new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
+    guard.checkSources(submission, settings.kit());
+    IntakeFile intake =
+        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
             .prepare(submission, folder, allowedCode(), settings.labs());
     guard.recordSources(submission);
-intake.write(folder);
+    intake.write(folder);
     return intake;
   }
 

@@ -8,7 +8,7 @@
  * {@link labkit.grader.WorkQueue}, and stores everything in the {@link
  * labkit.grader.ResultsFolder}. {@link labkit.grader.SubmissionRunner} runs each test in a
  * sandboxed worker, and {@link labkit.grader.Auditor} later checks that the servers share no
- * memory.
+ * memory. {@link labkit.grader.EditGuard} keeps commands from replacing an instructor's edits.
  */
 @NullMarked
 package labkit.grader;

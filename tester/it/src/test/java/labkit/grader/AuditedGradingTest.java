@@ -1,8 +1,8 @@
 package labkit.grader;
 
-import java.nio.file.Files;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.grader.grades.SubmissionResult.Audit;
 import labkit.grader.grades.SubmissionResult.Status;
@@ -26,8 +26,12 @@ class AuditedGradingTest extends GradingTestBase {
   void serversThatNeedEachOthersMemoryNeedReview() throws Exception {
     // Failing at startup keeps the audit's repeated attempts short.
     Path raft = submitPackages("ada", "raft").resolve("raft");
-    Files.writeString(raft.resolve("Shared.java"), "package raft; class Shared { static Raft first; }");
-    edit(raft.resolve("Raft.java"), "this.me = me;", "this.me = me; if (me == 0) { Shared.first = this; } java.util.Objects.requireNonNull(Shared.first);");
+    Files.writeString(
+        raft.resolve("Shared.java"), "package raft; class Shared { static Raft first; }");
+    edit(
+        raft.resolve("Raft.java"),
+        "this.me = me;",
+        "this.me = me; if (me == 0) { Shared.first = this; } java.util.Objects.requireNonNull(Shared.first);");
 
     writePlan(ONE_TEST.formatted("none", "TestManyElections3A"));
     assertThat(run().err()).contains("not audited");

@@ -1,17 +1,19 @@
 package labkit.grader;
 
-import org.junit.jupiter.api.Test;
-import java.nio.file.StandardOpenOption;
-import labkit.FileTree;
 import static org.assertj.core.api.Assertions.assertThat;
-import labkit.grader.GradeCommand.Output;
+
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.params.ParameterizedTest;
+import java.nio.file.StandardOpenOption;
+import labkit.FileTree;
+import labkit.GeneratedFolder;
+import labkit.grader.GradeCommand.Output;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import labkit.GeneratedFolder;
+
 /** No command replaces or deletes a file that a person has added or edited. */
 @Tag("long")
 class EditGuardTest extends StoredResultsTestBase {
@@ -86,7 +88,8 @@ class EditGuardTest extends StoredResultsTestBase {
       case "run" -> run();
       case "merge" -> merge();
       case "reveal" -> grade(command, out.toString(), "--key", keyFile);
-      case "slurm" -> grade(command, "--submissions=" + submissions, "--plan=" + planFile, "--out=" + out);
+      case "slurm" ->
+          grade(command, "--submissions=" + submissions, "--plan=" + planFile, "--out=" + out);
       default -> grade("export", command, out.toString());
     };
   }

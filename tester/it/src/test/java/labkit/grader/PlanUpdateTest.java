@@ -1,10 +1,12 @@
 package labkit.grader;
 
-import java.nio.file.Path;
-import org.junit.jupiter.api.parallel.Resources;
-import org.junit.jupiter.api.Test;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
 /** Updating a plan changes nothing but its seed counts. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)

@@ -199,19 +199,25 @@ class RegradingTest {
     for (Plan plan : List.of(next, renamed(next, stored.name()), renamed(stored, "resit"))) {
       requested = plan;
       assertThatThrownBy(() -> gradeAll(METADATA, "s03")).isInstanceOf(UsageException.class);
-      assertThatThrownBy(() -> choosePlan(METADATA, "s01")).message()
+      assertThatThrownBy(() -> choosePlan(METADATA, "s01"))
+          .message()
           .satisfies(message -> assertWording("another assignment", message));
       assertThat(out.readPlan(testList)).isEqualTo(stored);
     }
   }
 
   private static Plan renamed(Plan plan, String name) {
-    return new Plan(name, plan.raftSetting(), plan.isolation(), plan.audit(), plan.limits(), plan.stops(), plan.parts());
+    return new Plan(
+        name,
+        plan.raftSetting(),
+        plan.isolation(),
+        plan.audit(),
+        plan.limits(),
+        plan.stops(),
+        plan.parts());
   }
 
   private void assertWording(String key, String text) {
     WORDING.assertMatches(key, text.replace(folder.toString(), "OUT"));
   }
-
-
 }

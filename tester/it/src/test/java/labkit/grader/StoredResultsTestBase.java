@@ -1,23 +1,25 @@
 package labkit.grader;
 
-import org.junit.jupiter.api.BeforeEach;
-import labkit.grader.grades.RunFixtures;
-import labkit.grader.grades.SubmissionResult.Status;
 import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
 import java.nio.file.Files;
-import labkit.grader.grades.JournalWriter;
-import labkit.grader.grades.PlanFile;
-import labkit.grader.grades.TestList;
-import labkit.grader.grades.CompletedRun.GradingIdentity;
-import labkit.ProjectLayout;
 import java.nio.file.Path;
-import labkit.grader.grades.Plan;
-import org.junit.jupiter.api.parallel.ResourceLock;
 import java.util.List;
 import labkit.FileTree;
-import org.junit.jupiter.api.parallel.Resources;
+import labkit.ProjectLayout;
+import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.IntakeFile;
+import labkit.grader.grades.JournalWriter;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.PlanFile;
+import labkit.grader.grades.RunFixtures;
+import labkit.grader.grades.SubmissionResult.Status;
+import labkit.grader.grades.TestList;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
 /** The base class for tests that start from ada's stored runs, and so need no worker. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
@@ -36,7 +38,9 @@ abstract class StoredResultsTestBase extends GradingTestBase {
   void storeResults() throws Exception {
     planFile = writePlan(ONE_TEST);
     keyFile = planFile + ".key";
-    Files.writeString(FileTree.withParents(submissions.resolve("ada/raft/Raft.java")), "package raft; class Raft {}");
+    Files.writeString(
+        FileTree.withParents(submissions.resolve("ada/raft/Raft.java")),
+        "package raft; class Raft {}");
     Plan plan = PlanFile.read(Path.of(planFile), TestList.read(ProjectLayout.CURRENT));
     String key = SeedKey.readOrCreate(Path.of(keyFile)).hash();
     new ResultsFolder(out).initialize(plan, new ResultsFolder.Metadata("kit", key));
@@ -49,6 +53,7 @@ abstract class StoredResultsTestBase extends GradingTestBase {
   }
 
   void storeIntake(Status status, String files, String upload) throws IOException {
-    new IntakeFile("ada", "class/ada", files, "kit", status, List.of(), upload).write(out.resolve("ada"));
+    new IntakeFile("ada", "class/ada", files, "kit", status, List.of(), upload)
+        .write(out.resolve("ada"));
   }
 }

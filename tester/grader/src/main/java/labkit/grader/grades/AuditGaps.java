@@ -59,7 +59,7 @@ public final class AuditGaps {
     Optional<Plan> plan = PlanFile.tryRead(all.resultsFolder().resolve(PlanFile.NAME), testList);
     Map<String, List<SubmissionResult>> gaps = new LinkedHashMap<>();
     for (SubmissionResult result : all.results()) {
-      if (result.points().orElse(0) > 0) {
+      if (result.points().orElse(0) > 0 && !result.isDecided()) {
         List<String> descriptions =
             plan.isPresent()
                 ? describe(Audits.read(all.folder(result), plan.get(), testList, result))

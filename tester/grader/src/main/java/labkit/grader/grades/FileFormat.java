@@ -42,7 +42,8 @@ public final class FileFormat {
   private static final String OUTDATED_FIELD = "outdated";
 
   /** Fields that are left out of a file when they are null. */
-  private static final List<String> OPTIONAL_FIELDS = List.of("kitVersion", OUTDATED_FIELD);
+  private static final List<String> OPTIONAL_FIELDS =
+      List.of("kitVersion", "decision", OUTDATED_FIELD);
 
   /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */
   private static final JsonPrimitive LEGACY_OUTDATED =

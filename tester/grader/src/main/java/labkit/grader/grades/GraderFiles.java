@@ -1,18 +1,21 @@
 package labkit.grader.grades;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import labkit.FileTree;
-import java.util.ArrayList;
-import java.nio.file.Files;
-import java.io.IOException;
-import static java.nio.charset.StandardCharsets.UTF_8;
-import java.nio.file.Path;
-import labkit.runner.UsageException;
 import labkit.GeneratedFolder;
+import labkit.runner.UsageException;
+
 /**
  * Writes the files that an instructor might also edit, such as tables and feedback pages, and
  * refuses to replace or delete one that the grader did not write. The results folder and each
- * submission's folder have separate checksums, so a submission's folder can be moved. Not thread-safe.
+ * submission's folder have separate checksums, so a submission's folder can be moved. Not
+ * thread-safe.
  */
 public final class GraderFiles {
 
@@ -39,7 +42,8 @@ public final class GraderFiles {
 
   public static UsageException refusal(Path file) {
     return new UsageException(
-        "cannot replace %s, because someone has added or edited it; move or delete it, then rerun the command".formatted(file));
+        "cannot replace %s, because someone has added or edited it; move or delete it, then rerun the command"
+            .formatted(file));
   }
 
   /** Whether the file exists, but not as the grader wrote it. */
@@ -98,7 +102,8 @@ public final class GraderFiles {
   public void adopt(Path path) throws IOException {
     if (Files.exists(path)) {
       GeneratedFolder backups = GeneratedFolder.open(folder.resolve(BACKUP_FOLDER));
-      FileTree.copy(path, backups.writableName(folder.resolve(BACKUP_FOLDER).resolve(path.getFileName())));
+      FileTree.copy(
+          path, backups.writableName(folder.resolve(BACKUP_FOLDER).resolve(path.getFileName())));
       record(path);
     }
   }

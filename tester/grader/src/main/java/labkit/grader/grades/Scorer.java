@@ -58,9 +58,6 @@ public record Scorer(
    * @param intake the outcome of compiling and verifying the submission
    */
   public SubmissionResult score(IntakeFile intake, RunJournal journal) {
-    if (intake.status() == Status.REVIEW) {
-      return result(intake, journal, Status.REVIEW, intake.why(), List.of(), List.of());
-    }
     if (!intake.isRunnable()) {
       List<PartResult> parts =
           plan.parts().stream()

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code result.json} in a submission's result folder. Everything but its {@link Cost} is
- * determined by the files, the grading plan, the kit and the seed key.
+ * determined by the files, the grading plan, the kit, the seed key and any {@link DecisionFile}.
  *
  * @param id the submission's id, which is also its folder name
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
@@ -24,6 +24,8 @@ import org.jspecify.annotations.Nullable;
  * @param skipped the runs in which the solution never reached the state that the test checks
  * @param outdated true if the plan has changed since this grade was computed; otherwise null, so
  *     that the file omits the field
+ * @param decision the reason that the instructor gave for setting the points; null if the tests set
+ *     them
  */
 public record SubmissionResult(
     String id,
@@ -42,7 +44,8 @@ public record SubmissionResult(
     List<SkippedRuns> skipped,
     Audit audit,
     Cost cost,
-    @Nullable Boolean outdated) {
+    @Nullable Boolean outdated,
+    @Nullable String decision) {
 
   public static final String NAME = "result.json";
 
@@ -62,6 +65,46 @@ public record SubmissionResult(
     parts = List.copyOf(parts);
     tests = List.copyOf(tests);
     skipped = List.copyOf(skipped);
+  }
+
+  /** A result without a decision. */
+  public SubmissionResult(
+      String id,
+      String submissionHash,
+      String kitHash,
+      @Nullable String kitVersion,
+      PlanId plan,
+      String keyHash,
+      Isolation isolation,
+      Status status,
+      List<String> why,
+      OptionalDouble points,
+      double maxPoints,
+      List<PartResult> parts,
+      List<TestResult> tests,
+      List<SkippedRuns> skipped,
+      Audit audit,
+      Cost cost,
+      @Nullable Boolean outdated) {
+    this(
+        id,
+        submissionHash,
+        kitHash,
+        kitVersion,
+        plan,
+        keyHash,
+        isolation,
+        status,
+        why,
+        points,
+        maxPoints,
+        parts,
+        tests,
+        skipped,
+        audit,
+        cost,
+        outdated,
+        null);
   }
 
   public static SubmissionResult read(Path folder) throws IOException {
@@ -88,28 +131,45 @@ public record SubmissionResult(
 
   /** Zeroes the cost, so that results from two grading runs can be compared. */
   public SubmissionResult withoutCost() {
-    return copyWith(status, why, points, audit, new Cost(0, 0), outdated);
+    return copyWith(status, why, points, audit, new Cost(0, 0), outdated, decision);
   }
 
   public SubmissionResult withAudit(Audit newAudit) {
-    return copyWith(status, why, points, newAudit, cost, outdated);
+    return copyWith(status, why, points, newAudit, cost, outdated, decision);
   }
 
   public SubmissionResult withNote(String sentence) {
     List<String> sentences = new ArrayList<>(why);
     sentences.add(sentence);
-    return copyWith(status, sentences, points, audit, cost, outdated);
+    return copyWith(status, sentences, points, audit, cost, outdated, decision);
   }
 
-  /** Withholds the grade because the {@link Audit} is unfinished or has failed. */
+  /** Withholds the grade, for example because the {@link Audit} is unfinished or has failed. */
   public SubmissionResult withoutGrade(Status newStatus, String sentence, Audit newAudit) {
-    return copyWith(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost, outdated);
+    return copyWith(
+        newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost, outdated, decision);
   }
 
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
   public SubmissionResult asOutdated() {
     List<String> newWhy = withNote(OUTDATED_NOTE).why;
-    return isOutdated() ? this : copyWith(status, newWhy, points, audit, cost, true);
+    return isOutdated() ? this : copyWith(status, newWhy, points, audit, cost, true, decision);
+  }
+
+  /** Sets the total. The parts and tests keep the points that they earned. */
+  SubmissionResult withDecision(DecisionFile file) {
+    return copyWith(
+        Status.GRADED,
+        List.of(file.describe()),
+        OptionalDouble.of(file.points()),
+        audit,
+        cost,
+        outdated,
+        file.reason());
+  }
+
+  public boolean isDecided() {
+    return decision != null;
   }
 
   public boolean isOutdated() {
@@ -122,7 +182,8 @@ public record SubmissionResult(
       OptionalDouble newPoints,
       Audit newAudit,
       Cost newCost,
-      @Nullable Boolean newOutdated) {
+      @Nullable Boolean newOutdated,
+      @Nullable String newDecision) {
     return new SubmissionResult(
         id,
         submissionHash,
@@ -140,7 +201,8 @@ public record SubmissionResult(
         skipped,
         newAudit,
         newCost,
-        newOutdated);
+        newOutdated,
+        newDecision);
   }
 
   public record PlanId(String name, String hash) {
@@ -160,7 +222,7 @@ public record SubmissionResult(
   }
 
   public enum Status {
-    /** All of the plan's runs have completed. */
+    /** All of the plan's runs have completed, or the instructor has set the grade. */
     GRADED,
     /** The submission was not run, because it is unreadable or breaks a submission rule. */
     REFUSED,

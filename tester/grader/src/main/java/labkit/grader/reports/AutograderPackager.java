@@ -1,21 +1,15 @@
 package labkit.grader.reports;
 
-import labkit.GeneratedFolder;
-import labkit.grader.grades.ShortHash;
-import java.util.ArrayList;
-import labkit.grader.grades.GraderFiles;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 
 import java.io.IOException;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipException;
-import java.util.zip.ZipFile;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -23,8 +17,14 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
+import java.util.zip.ZipFile;
 import labkit.FileTree;
+import labkit.GeneratedFolder;
 import labkit.KitJar;
+import labkit.grader.grades.GraderFiles;
+import labkit.grader.grades.ShortHash;
 import labkit.handout.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
@@ -49,9 +49,11 @@ public final class AutograderPackager {
   private static final String QUESTION_FILE = "question.html";
 
   /** What a new export replaces in a PrairieLearn question. */
-  private static final List<String> REPLACED = List.of("Dockerfile", "grade.sh", KIT_FOLDER, PLAN_FILE, KEY_FILE);
+  private static final List<String> REPLACED =
+      List.of("Dockerfile", "grade.sh", KIT_FOLDER, PLAN_FILE, KEY_FILE);
 
-  private static final List<String> BOOKKEEPING = List.of(GeneratedFolder.CHECKSUMS, GraderFiles.BACKUP_FOLDER);
+  private static final List<String> BOOKKEEPING =
+      List.of(GeneratedFolder.CHECKSUMS, GraderFiles.BACKUP_FOLDER);
 
   private static final int MODE_EXECUTABLE = 0755;
   private static final int MODE_READABLE = 0644;
@@ -100,7 +102,8 @@ public final class AutograderPackager {
     for (String name : REPLACED) {
       Path path = to.resolve(name);
       // The instructor may keep the original plan and key in the question's folder.
-      if (Files.notExists(path) || !(Files.isSameFile(path, planFile) || Files.isSameFile(path, keyFile))) {
+      if (Files.notExists(path)
+          || !(Files.isSameFile(path, planFile) || Files.isSameFile(path, keyFile))) {
         replaced.add(path);
       }
     }
@@ -130,14 +133,21 @@ public final class AutograderPackager {
     }
   }
 
-  private static void requireReplaceable(Path question, List<Path> replaced, GraderFiles files) throws IOException {
-    requireNoOtherFiles(question, Stream.of(REPLACED, BOOKKEEPING, List.of(INFO_FILE, QUESTION_FILE)).flatMap(List::stream).toList());
+  private static void requireReplaceable(Path question, List<Path> replaced, GraderFiles files)
+      throws IOException {
+    requireNoOtherFiles(
+        question,
+        Stream.of(REPLACED, BOOKKEEPING, List.of(INFO_FILE, QUESTION_FILE))
+            .flatMap(List::stream)
+            .toList());
     if (!files.hasChecksums() && Files.exists(question.resolve(KIT_FOLDER))) {
       for (Path path : replaced) {
         files.adopt(path);
       }
       files.adopt(zipOf(question));
-      System.err.println("note: in case you edited the earlier export, a copy is kept in " + question.resolve(GraderFiles.BACKUP_FOLDER));
+      System.err.println(
+          "note: in case you edited the earlier export, a copy is kept in "
+              + question.resolve(GraderFiles.BACKUP_FOLDER));
     }
     for (Path path : replaced) {
       List<Path> edits = files.editsIn(path);
@@ -238,10 +248,10 @@ public final class AutograderPackager {
   public static void zip(Path folder, Path zip) throws IOException {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
       List<ZipEntry> entries = new ArrayList<>();
-for (Path file : FileTree.files(folder)) {
-if (BOOKKEEPING.contains(folder.relativize(file).getName(0).toString())) {
-continue;
-}
+      for (Path file : FileTree.files(folder)) {
+        if (BOOKKEEPING.contains(folder.relativize(file).getName(0).toString())) {
+          continue;
+        }
         ZipArchiveEntry entry =
             new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
         boolean isKey = file.getFileName().toString().endsWith(".key");
@@ -250,9 +260,9 @@ continue;
         out.putArchiveEntry(entry);
         Files.copy(file, out);
         out.closeArchiveEntry();
-entries.add(entry);
-}
-out.setComment(checksum(entries));
+        entries.add(entry);
+      }
+      out.setComment(checksum(entries));
     }
   }
 
@@ -260,7 +270,9 @@ out.setComment(checksum(entries));
     return folder.resolveSibling(folder.getFileName() + ".zip");
   }
 
-  /** A zip carries its own checksum, because it outlives a folder that was deleted to export again. */
+  /**
+   * A zip carries its own checksum, because it outlives a folder that was deleted to export again.
+   */
   private static boolean isUntouchedZip(Path file) throws IOException {
     if (!Files.isRegularFile(file)) {
       return false;

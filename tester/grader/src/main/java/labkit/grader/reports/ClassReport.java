@@ -8,13 +8,13 @@ import freemarker.template.TemplateExceptionHandler;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import labkit.FileTree;
 import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
@@ -49,26 +49,34 @@ public final class ClassReport {
   }
 
   public static void write(Path resultsFolder, TestList testList) throws IOException {
+    write(resultsFolder, testList, List.of());
+  }
+
+  /** Also shows notes about the waivers that match no submission. */
+  public static void write(Path resultsFolder, TestList testList, List<String> waiverNotes)
+      throws IOException {
     ClassResults all = ClassResults.read(resultsFolder);
     MissingParts missingParts = new MissingParts(all, testList);
     ReplayCommands replays = new ReplayCommands(all, testList);
     for (SubmissionResult result : all.results()) {
-      render(
-          "feedback.ftlh",
-          new FeedbackView(result, all.readAboutFile(result), missingParts, replays),
-          all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
+      Path folder = all.folder(result);
+      FeedbackView view =
+          new FeedbackView(result, all.readAboutFile(result), missingParts, replays);
+      new GraderFiles(folder)
+          .write(folder.resolve(SubmissionLink.FEEDBACK_PAGE), render("feedback.ftlh", view));
     }
-    ClassView view = new ClassView(all, missingParts, replays, AuditGaps.find(all, testList));
-    render("report.ftlh", view, resultsFolder.resolve(NAME));
+    ClassView view =
+        new ClassView(all, missingParts, replays, AuditGaps.find(all, testList), waiverNotes);
+    new GraderFiles(resultsFolder).write(resultsFolder.resolve(NAME), render("report.ftlh", view));
   }
 
-  private static void render(String template, Object view, Path file) throws IOException {
+  private static String render(String template, Object view) throws IOException {
     StringWriter page = new StringWriter();
     try {
       TEMPLATES.getTemplate("grader/reports/" + template).process(Map.of("view", view), page);
     } catch (TemplateException e) {
       throw new IllegalStateException("the template " + template + " does not match its data", e);
     }
-    Files.writeString(FileTree.withParents(file), page.toString());
+    return page.toString();
   }
 }

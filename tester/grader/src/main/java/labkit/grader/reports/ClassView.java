@@ -35,13 +35,16 @@ public final class ClassView {
   private final MissingParts missingParts;
   private final ReplayCommands replays;
   private final List<AuditGaps.Gap> auditGaps;
+  private final List<String> waiverNotes;
   private final Map<String, SubmissionLink> linksById;
 
   ClassView(
       ClassResults all,
       MissingParts missingParts,
       ReplayCommands replays,
-      List<AuditGaps.Gap> auditGaps) {
+      List<AuditGaps.Gap> auditGaps,
+      List<String> waiverNotes) {
+    this.waiverNotes = waiverNotes;
     this.auditGaps = auditGaps;
     this.all = all;
     this.missingParts = missingParts;
@@ -104,6 +107,12 @@ public final class ClassView {
   /** The submissions that need the instructor's attention, grouped by the reason. */
   public List<Triage.Group> triage() {
     return new Triage(all, missingParts).groups();
+  }
+
+  public List<String> waiverNotes() {
+    return waiverNotes.stream()
+        .map(note -> PlainText.sanitizeLine(note, MAX_MESSAGE_LENGTH))
+        .toList();
   }
 
   /** The submissions with points that were not audited, keyed by a sentence that says why. */
@@ -227,6 +236,18 @@ public final class ClassView {
 
   // ---- Scores
 
+  /** The grades that the instructor has set. */
+  public List<Triage.Entry> decisions() {
+    return all.results().stream()
+        .filter(SubmissionResult::isDecided)
+        .map(result ->
+            new Triage.Entry(
+                link(result),
+                FeedbackText.formatScore(result),
+                List.of(FeedbackText.decision(result))))
+        .toList();
+  }
+
   public record PartColumn(String name, double maxPoints) {}
 
   public List<PartColumn> parts() {
@@ -279,7 +300,12 @@ public final class ClassView {
   private ScoreRow scoreRow(SubmissionResult result, List<String> parts) {
     String status =
         switch (result.status()) {
-          case GRADED -> result.isOutdated() ? "earlier plan" : "";
+          case GRADED -> {
+            if (result.isOutdated()) {
+              yield "earlier plan";
+            }
+            yield result.isDecided() ? "decided" : "";
+          }
           case REFUSED -> "refused";
           case NOT_COMPILED -> "does not compile";
           case REVIEW -> "needs review";

@@ -1,11 +1,8 @@
 package labkit.grader.reports;
 
-import labkit.grader.grades.GraderFiles;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import java.io.IOException;
-import org.apache.commons.lang3.function.FailableFunction;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -13,10 +10,12 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import labkit.FileTree;
 import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.SubmissionResult;
+import labkit.grader.grades.SubmissionResult.PartResult;
 import labkit.grader.grades.TestResult;
+import org.apache.commons.lang3.function.FailableFunction;
 
 /** Exports results in the formats that other programs read. */
 public final class Exports {
@@ -29,8 +28,13 @@ public final class Exports {
   /** The subfolder of a submission's folder that holds its exports. */
   public static final String FOLDER = "exports";
 
-  private static final List<Table> TABLES = List.of(new Table("grades", CsvTables::grades), new Table("tests", CsvTables::tests),
-      new Table("submissions", CsvTables::submissions), new Table("students", CsvTables::students), new Table("skipped", CsvTables::skipped));
+  private static final List<Table> TABLES =
+      List.of(
+          new Table("grades", CsvTables::grades),
+          new Table("tests", CsvTables::tests),
+          new Table("submissions", CsvTables::submissions),
+          new Table("students", CsvTables::students),
+          new Table("skipped", CsvTables::skipped));
 
   private Exports() {}
 
@@ -91,7 +95,8 @@ public final class Exports {
       String text = formatSubmission(format, result).orElse("");
       writeOrDelete(new GraderFiles(all.folder(result)), all.folder(result).resolve(name), text);
       if (text.isEmpty()) {
-        notes.add(result.id() + ": not exported to " + format + ", because it has no grade yet");
+        String lack = result.isDecided() ? "no scores by part" : "no grade yet";
+        notes.add(result.id() + ": not exported to " + format + ", because it has " + lack);
       }
     }
     return notes;
@@ -145,7 +150,7 @@ public final class Exports {
 
   /** Autolab reads one score per part from the last line. Empty if there is no grade. */
   static Optional<String> formatAutolab(SubmissionResult result) {
-    if (result.points().isEmpty()) {
+    if (result.points().isEmpty() || (result.isDecided() && result.parts().isEmpty())) {
       return Optional.empty();
     }
     StringBuilder text = new StringBuilder(FeedbackText.describeStatus(result)).append('\n');
@@ -153,7 +158,14 @@ public final class Exports {
       text.append(test.name()).append(": ").append(FeedbackText.describeOutcome(test)).append('\n');
     }
     Map<String, Double> scores = new LinkedHashMap<>();
-    result.parts().forEach(part -> scores.merge(part.name(), part.points(), Double::sum));
+    for (PartResult part : result.parts()) {
+      // Autolab adds up the parts, so a decided total is spread over them.
+      double points =
+          result.isDecided() && result.maxPoints() > 0
+              ? result.points().getAsDouble() * part.maxPoints() / result.maxPoints()
+              : part.points();
+      scores.merge(part.name(), points, Double::sum);
+    }
     // The scores must be a single line.
     return Optional.of(text + new Gson().toJson(Map.of("scores", scores)) + "\n");
   }

@@ -77,6 +77,11 @@ final class FeedbackText {
     return PlainText.formatScore(result.points().orElseThrow(), result.maxPoints());
   }
 
+  static String decision(SubmissionResult result) {
+    return PlainText.sanitizeLine(
+        Objects.requireNonNullElse(result.decision(), ""), MAX_MESSAGE_LENGTH);
+  }
+
   static String formatPoints(double points) {
     return PlainText.formatNumber(points, 2);
   }

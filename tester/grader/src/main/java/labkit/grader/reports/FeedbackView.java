@@ -65,6 +65,11 @@ public final class FeedbackView {
     return result.status().name();
   }
 
+  /** The instructor's reason for setting the grade; empty if the tests set it. */
+  public String decision() {
+    return FeedbackText.decision(result);
+  }
+
   public List<String> statusReasons() {
     return FeedbackText.statusReasons(result, MAX_MESSAGE_LENGTH);
   }
@@ -93,7 +98,13 @@ public final class FeedbackView {
 
   /** Empty unless the submission was tested to the end. */
   public List<PartScore> parts() {
-    boolean hasFinishedRuns = result.status() == Status.GRADED || result.status() == Status.REVIEW;
+    boolean wasRun = !result.tests().isEmpty() || !result.skipped().isEmpty();
+    boolean hasFinishedRuns =
+        switch (result.status()) {
+          case GRADED -> wasRun || !result.isDecided();
+          case REVIEW -> wasRun;
+          case REFUSED, NOT_COMPILED, INCOMPLETE -> false;
+        };
     return hasFinishedRuns ? result.parts().stream().map(this::partScore).toList() : List.of();
   }
 

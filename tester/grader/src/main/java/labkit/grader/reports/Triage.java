@@ -72,7 +72,7 @@ public record Triage(ClassResults all, MissingParts missingParts) {
   }
 
   private List<Entry> belowHalf() {
-    return select(result -> result.status() == Status.GRADED)
+    return select(result -> result.status() == Status.GRADED && !result.isDecided())
         .filter(result -> 2 * result.points().orElseThrow() < result.maxPoints())
         .sorted(Comparator.comparingDouble(result -> result.points().orElseThrow()))
         .map(result -> entry(result, FeedbackText.formatScore(result), lowScoreReasons(result)))

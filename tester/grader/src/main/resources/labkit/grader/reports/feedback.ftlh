@@ -44,7 +44,15 @@
 <#on "INCOMPLETE">
 <@statusCard "warning" "Grading has not finished">You will get a grade once the course staff have finished grading.</@statusCard>
 <#default>
+<#if view.decision()?has_content>
+<section class="card notice warning" id="decision">
+<h2>The course staff set your grade</h2>
+<p><bdi>${view.decision()}</bdi></p>
+<#if parts?has_content><p class="faint">The points below come from the tests, and may not add up to your grade.</p></#if>
+</section>
+<#else>
 <#list view.statusReasons() as reason><p class="card notice warning"><bdi>${reason?cap_first}</bdi></p></#list>
+</#if>
 </#switch>
 
 <#list parts>

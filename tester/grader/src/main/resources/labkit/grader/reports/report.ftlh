@@ -3,7 +3,7 @@
 
 <#-- For each Triage.Concern: the badge's CSS class, the heading, and what to do. -->
 <#assign concerns = {
-  "NEEDS_REVIEW": ["failed", "Needs review", "Read the reason, then correct the cause or decide on a grade."],
+  "NEEDS_REVIEW": ["failed", "Needs review", "Read the reason, then correct the cause or set a grade with build/grade decide."],
   "NO_RESULT": ["failed", "No result", "Run the grader again."],
   "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume."],
   "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
@@ -57,9 +57,16 @@
 </@firstFew>
 </div>
 <#else>
-<#if !view.unaudited()?has_content>
-<p><#if summary.submissions == 0>There are no submissions.<#else>Nothing: every submission was graded and earned at least half of the points.</#if></p>
+<#if !view.unaudited()?has_content && !view.waiverNotes()?has_content>
+<p><#if summary.submissions == 0>There are no submissions.<#else>Nothing: every submission was graded and earned at least half of the points<#if view.decisions()?has_content>, apart from your decisions</#if>.</#if></p>
 </#if>
+</#list>
+<#list view.waiverNotes()>
+<div class="concern" id="waivers">
+<h3><span class="badge warning">Waivers that match nobody</span></h3>
+<#items as note><p><bdi>${note?cap_first}</bdi></p>
+</#items>
+</div>
 </#list>
 <#list view.unaudited()>
 <div class="concern" id="unaudited">
@@ -150,6 +157,16 @@
 </#list>
 </div>
 </section>
+
+<#list view.decisions()>
+<section id="decisions">
+<h2>Your decisions</h2>
+<ul class="card bullets">
+<#items as entry><li><@link entry.link/> <b>${entry.score}</b>: <bdi>${entry.reasons?first}</bdi></li>
+</#items>
+</ul>
+</section>
+</#list>
 
 <section id="submissions">
 <h2>Scores, lowest first</h2>

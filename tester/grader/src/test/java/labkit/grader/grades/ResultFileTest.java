@@ -14,9 +14,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.GeneratedFolder;
 import labkit.grader.GoldenEntries;
 import labkit.grader.grades.FileFormat.UnknownFormatException;
 import labkit.grader.grades.JsonFile.BrokenFileException;
+import labkit.runner.UsageException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -107,7 +109,7 @@ class ResultFileTest {
   @Test
   void leavesNoTemporaryFiles() throws IOException {
     try (Stream<Path> left = Files.list(folder)) {
-      assertThat(left).containsExactly(file);
+      assertThat(left).containsOnly(file, folder.resolve(GeneratedFolder.CHECKSUMS));
     }
   }
 
@@ -116,11 +118,11 @@ class ResultFileTest {
     byte[] before = Files.readAllBytes(file);
     Path inTheWay = out.resolve("bob").resolve(SubmissionResult.NAME);
     Files.createDirectories(inTheWay.resolve("a folder that is not empty"));
-    assertThatExceptionOfType(IOException.class)
+    assertThatExceptionOfType(UsageException.class)
         .isThrownBy(() -> result("bob").write(out.resolve("bob")));
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
     try (Stream<Path> left = Files.list(out.resolve("bob"))) {
-      assertThat(left).containsExactly(inTheWay);
+      assertThat(left).containsOnly(inTheWay, inTheWay.resolveSibling(GeneratedFolder.CHECKSUMS));
     }
   }
 

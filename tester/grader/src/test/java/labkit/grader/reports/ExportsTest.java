@@ -24,6 +24,7 @@ import javax.xml.XMLConstants;
 import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.SampleClass;
 import labkit.grader.grades.Samples;
 import labkit.grader.grades.SubmissionResult;
@@ -260,8 +261,7 @@ class ExportsTest {
   void exportsEveryGradeAndNamesTheSubmissionsWithoutOne() throws IOException {
     SampleClass.write(out);
     Path stale = out.resolve("review").resolve("exports").resolve("gradescope.json");
-    Files.createDirectories(stale.getParent());
-    Files.writeString(stale, "from an earlier grading run");
+    new GraderFiles(out.resolve("review")).write(stale, "from an earlier grading run");
     List<String> notes = Exports.write(Exports.Format.GRADESCOPE, out);
     assertThat(notes)
         .map(note -> note.replaceFirst(":.*", ""))

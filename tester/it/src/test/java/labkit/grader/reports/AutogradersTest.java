@@ -1,9 +1,8 @@
 package labkit.grader.reports;
 
-import labkit.GeneratedFolder;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
@@ -17,6 +16,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.GeneratedFolder;
 import labkit.grader.GradeCommand;
 import labkit.handout.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -210,14 +210,14 @@ class AutogradersTest {
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
     Files.writeString(to.resolve("question.html"), "ours");
     Files.writeString(to.resolve("kit/stale"), "");
-Files.delete(to.resolve(GeneratedFolder.CHECKSUMS)); // early versions wrote none
+    Files.delete(to.resolve(GeneratedFolder.CHECKSUMS)); // early versions wrote none
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab5\"}");
     write(AutograderPackager.Host.PRAIRIELEARN, to);
     assertThat(to.resolve("info.json")).hasContent("{\"uuid\": \"old\", \"title\": \"Ours\"}");
     assertThat(to.resolve("question.html")).hasContent("ours");
     assertThat(to.resolve("plan.json")).hasContent("{\"name\":\"lab5\"}");
     assertThat(to.resolve("kit/stale")).doesNotExist();
-assertThat(to.resolve(".earlier/kit/stale")).exists();
+    assertThat(to.resolve(".earlier/kit/stale")).exists();
     Files.writeString(to.resolve("notes"), "");
     assertThatIOException()
         .isThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to))
@@ -265,7 +265,8 @@ assertThat(to.resolve(".earlier/kit/stale")).exists();
     write(AutograderPackager.Host.PRAIRIELEARN, to);
     for (String name : List.of("q/Dockerfile", "q/plan.json", "q/kit/notes.txt", "q.zip")) {
       Path file = Files.writeString(folder.resolve(name), "mine");
-      assertThatThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to)).hasMessageContaining(file.toString());
+      assertThatThrownBy(() -> write(AutograderPackager.Host.PRAIRIELEARN, to))
+          .hasMessageContaining(file.toString());
       assertThat(file).hasContent("mine");
       Files.delete(file);
     }

@@ -36,6 +36,7 @@ class ClassReportTest {
         all,
         new MissingParts(all, TestList.read(CURRENT)),
         new ReplayCommands(all, TestList.read(CURRENT)),
+        List.of(),
         List.of());
   }
 
