@@ -154,7 +154,8 @@ public final class ServeBenchmark {
     @Override
     public Optional<InetSocketAddress> leader() {
       return IntStream.range(0, layout.servers())
-          .filter(replica -> StatusClient.ask(layout, replica).filter(Status::isLeader).isPresent())
+          .filter(replica ->
+              StatusClient.ask(layout, replica).filter(it -> it.status().isLeader()).isPresent())
           .mapToObj(layout::httpAddress)
           .findFirst();
     }
@@ -168,9 +169,9 @@ public final class ServeBenchmark {
             @Override
             public boolean write() throws IOException {
               Reply reply = http.put(key, VALUE, version);
-              boolean isStored = reply.status() == Response.OK;
+              boolean isStored = reply.status() == HttpStatus.OK.code;
               Reply current = isStored ? reply : http.get(key);
-              version = current.status() == Response.OK ? current.version() : version;
+              version = current.status() == HttpStatus.OK.code ? current.version() : version;
               return isStored;
             }
 
@@ -242,7 +243,7 @@ public final class ServeBenchmark {
           new Client() {
             @Override
             public boolean write() throws IOException {
-              return http.send("POST", "/v3/kv/put", put).status() == Response.OK;
+              return http.send("POST", "/v3/kv/put", put).status() == HttpStatus.OK.code;
             }
 
             @Override

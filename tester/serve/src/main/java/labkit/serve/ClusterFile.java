@@ -107,7 +107,7 @@ final class ClusterFile implements Closeable {
 
   void writeProgress(int replica, Progress progress) throws IOException {
     file.seek(positionOf(replica));
-    file.write(encode(progress));
+    file.write(ByteBuffer.allocate(PROGRESS_BYTES).put(encode(progress)).array());
   }
 
   void sync(Storage storage) throws IOException {
@@ -118,7 +118,7 @@ final class ClusterFile implements Closeable {
     return HEADER_START + HEADER_BYTES + replica * PROGRESS_BYTES;
   }
 
-  private static byte[] encode(Progress progress) {
+  private static ByteBuffer encode(Progress progress) {
     return withCrc(
         ByteBuffer.allocate(PROGRESS_BYTES)
             .putLong(progress.writes())
@@ -126,8 +126,8 @@ final class ClusterFile implements Closeable {
             .putLong(progress.nextIncarnation()));
   }
 
-  private static byte[] withCrc(ByteBuffer record) {
-    return record.putInt(StateFormat.crc(record.slice(0, record.position()))).array();
+  private static ByteBuffer withCrc(ByteBuffer record) {
+    return record.putInt(StateFormat.crc(record.slice(0, record.position()))).flip();
   }
 
   private ByteBuffer readRecord(int position, int length) throws IOException, UnreadableException {

@@ -109,11 +109,14 @@ final class HttpStream {
 
   private Map<String, String> readFields() throws IOException, Refusal {
     Map<String, String> fields = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
-    for (String line; !(line = readLine(HttpStatus.HEADERS_TOO_LARGE)).isEmpty(); ) {
+    while (true) {
+      String line = readLine(HttpStatus.HEADERS_TOO_LARGE);
+      if (line.isEmpty()) {
+        return fields;
+      }
       Matcher field = parse(FIELD, line, "A header");
       fields.merge(field.group(1), field.group(2).strip(), (first, next) -> first + "," + next);
     }
-    return fields;
   }
 
   private byte[] readBody(Map<String, String> headers) throws IOException, Refusal {

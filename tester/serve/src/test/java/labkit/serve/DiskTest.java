@@ -178,7 +178,7 @@ class DiskTest {
     assertThat(failures).singleElement().asString().contains("state: No space left");
   }
 
-  private enum Interference {
+  enum Interference {
     DELETE_ALL,
     MOVE_FOLDER,
     REPLACE,
