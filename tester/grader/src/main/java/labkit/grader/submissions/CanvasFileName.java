@@ -27,7 +27,8 @@ final class CanvasFileName {
   private static final Pattern NUMBERED_GROUP =
       Pattern.compile("(?s)(?<name>.+?_\\d{1,3})_(?<late>LATE_)?(?<user>\\d{2,18})" + FILE);
 
-  private static final String DATE = "20[123]\\d(?:0[1-9]|1[0-2])(?:0[1-9]|[12]\\d|3[01])";
+  private static final String DAY = "(?:0?[1-9]|1[0-2])(?:0[1-9]|[12]\\d|3[01])";
+  private static final String DATE = "20[123]\\d(?=\\d{4})" + DAY;
 
   private static final Pattern COURSE_OR_DATE = Pattern.compile("6?(?:5840|824)|20\\d\\d|" + DATE);
 
@@ -37,12 +38,13 @@ final class CanvasFileName {
           String.join(
               "|",
               "\\d_\\d+", // a section and a student: sec_4_123456_ada
+              "20\\d\\d_\\d{1,4}", // a year and a course: cs_2026_6824_ada
               "\\d{1,5}_20\\d\\d", // a course and a year: cs_101_2026_ada
               "\\d{1,4}_" + DATE)); // a course and a date: cs_101_20261102_ada
 
   /** Canvas has far more attachments than users, so these are a date, or a date and a time. */
   private static final Pattern TIMESTAMP =
-      Pattern.compile("20\\d\\d_\\d{1,4}|" + DATE + "_\\d{4,6}");
+      Pattern.compile("20\\d\\d_" + DAY + "|" + DATE + "_\\d{4,6}");
 
   /** An export has one attempt per student, so late files beside others are a newer one. */
   private static final String ON_TIME_ATTEMPT = "1";
@@ -76,7 +78,8 @@ final class CanvasFileName {
 
   /** Canvas puts the student first and the work last. Names that people make up often do not. */
   private static boolean isPlausible(LmsFileName parsed) {
-    if (parsed.isLate() || parsed.isReceipt()) {
+    // Only an LMS puts a prefix on the name of a Java file.
+    if (parsed.isLate() || parsed.isReceipt() || parsed.file().endsWith(".java")) {
       return true;
     }
     String numbers = parsed.number() + "_" + parsed.attachment();
@@ -84,8 +87,7 @@ final class CanvasFileName {
       return false;
     }
     boolean endsWithWork =
-        parsed.file().endsWith(".java")
-            || NameHints.personalPart(parsed.file()).isEmpty()
+        NameHints.personalPart(parsed.file()).isEmpty()
             || (parsed.file().contains(".") && !ArchiveReader.isSupportedArchive(parsed.file()));
     boolean startsWithWork = NameHints.personalPart(parsed.name()).isEmpty();
     if (EVERYDAY_NUMBERS.matcher(numbers).matches()) {

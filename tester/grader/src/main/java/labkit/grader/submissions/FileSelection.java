@@ -3,8 +3,6 @@ package labkit.grader.submissions;
 import static java.util.stream.Collectors.groupingBy;
 import static java.util.stream.Collectors.toList;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -17,7 +15,6 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import labkit.KitJar;
 import labkit.SourceText;
 import labkit.solution.UsedPackages;
 
@@ -132,12 +129,8 @@ final class FileSelection {
 
   /** Tests use the starter code's classes. Without starter code, they may use any public one. */
   private boolean isUsedByTests(Version version) {
-    Path starterCode = KitJar.HOME.skeletons();
-    if (!KitCopies.isPlainPath(version.path())) {
-      return false;
-    }
-    return Files.isDirectory(starterCode.resolve(Path.of(version.path()).getName(0)))
-        ? Files.exists(starterCode.resolve(version.path()))
+    return StarterCode.has(version.path().replaceFirst("/.*", ""))
+        ? StarterCode.has(version.path())
         : outline(version).publicType().isPresent();
   }
 

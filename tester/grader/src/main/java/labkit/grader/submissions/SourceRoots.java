@@ -139,7 +139,8 @@ final class SourceRoots {
 
   /**
    * Whether the file is in some other subfolder of the project, as a backup would be. One that was
-   * edited after the solution's copy may be a correction instead.
+   * edited after the solution's copy may be the real work instead, as may any if that copy is still
+   * the starter code.
    */
   private boolean isSetAside(String location, String path, SourceFile file) {
     for (String root : roots) {
@@ -148,11 +149,12 @@ final class SourceRoots {
         String relative = location.substring(project.length());
         SourceFile original = files.get(root + path);
         boolean isBesideSolution = !relative.contains("/") || relative.equals(path);
-        boolean isNewer =
+        boolean mayBeNewer =
             original != null
-                && Version.isClearlyLater(file.modifiedMillis(), original.modifiedMillis())
-                && !Arrays.equals(file.bytes(), original.bytes());
-        return isInProjectFolder(location, project) || !(isBesideSolution || isNewer);
+                && !Arrays.equals(file.bytes(), original.bytes())
+                && (Version.isClearlyLater(file.modifiedMillis(), original.modifiedMillis())
+                    || StarterCode.isUntouched(path, original.text()));
+        return isInProjectFolder(location, project) || !(isBesideSolution || mayBeNewer);
       }
     }
     return false;

@@ -28,7 +28,7 @@ final class Version {
     this.arrival = arrival;
     this.source = source;
     this.archiveEditedMillis = archiveEditedMillis;
-    textHash = new Sha256().add(source.text().replace("\r\n", "\n").strip()).hex();
+    textHash = new Sha256().add(source.text().replaceAll("\\r\\n?", "\n").strip()).hex();
   }
 
   static List<Version> allIn(Arrival arrival) {

@@ -5,8 +5,10 @@ import static labkit.grader.submissions.TestArchives.files;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import labkit.ProjectLayout;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +57,16 @@ class FileSelectionTest {
         .singleElement()
         .asString()
         .contains("lab2.zip", FileNames.lastPart(other));
+  }
+
+  @Test
+  void asksForReviewIfTheWorkIsBesideTheStarterCode() throws IOException {
+    put(
+        "ada/" + PROJECT + CLERK,
+        Files.readAllBytes(ProjectLayout.CURRENT.skeletons().resolve(CLERK)));
+    put("ada/lab/work/" + CLERK, NEW);
+
+    assertThat(read().needsReview()).isTrue();
   }
 
   @Test

@@ -82,6 +82,8 @@ class LmsFileNameTest {
           doejane_123_20450112_mine.zip                                             | doejane_123
           doejane_123_20261102_lab2.zip                                             | doejane_123
           doejane_123_2026_Clerk.java                                               | doejane_123
+          doejane_2031_4504_lab2.zip                                                | doejane_2031
+          doejane_2031_1102_Clerk.java                                              | doejane_2031
           team_1_10101_67890_lab.zip                                                | team_1_10101
           project1_10101_67890_ours.zip                                             | project1_10101
           """)
