@@ -44,6 +44,7 @@ import picocli.CommandLine.Spec;
       CheckCommand.class,
       RunCommand.class,
       DecideCommand.class,
+      GradebookCommand.class,
       CalibrateCommand.class,
       SlurmCommand.class,
       ExportAutograderCommand.class

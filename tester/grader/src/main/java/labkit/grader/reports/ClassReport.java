@@ -12,12 +12,14 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import labkit.grader.copies.Copies;
 import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.PlainText;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestList;
+import org.apache.commons.io.function.IOFunction;
 
 /**
  * Writes the class report, {@code report.html}, and each student's feedback page, {@code
@@ -66,8 +68,26 @@ public final class ClassReport {
           .write(folder.resolve(SubmissionLink.FEEDBACK_PAGE), render("feedback.ftlh", view));
     }
     ClassView view =
-        new ClassView(all, missingParts, replays, AuditGaps.find(all, testList), waiverNotes);
+        new ClassView(
+            all,
+            missingParts,
+            replays,
+            AuditGaps.find(all, testList),
+            waiverNotes,
+            Copies.find(all, testList));
     new GraderFiles(resultsFolder).write(resultsFolder.resolve(NAME), render("report.ftlh", view));
+  }
+
+  /** Renders feedback pages that contain no secret seed, even after {@code reveal}. */
+  public static IOFunction<SubmissionResult, String> feedbackWithPublicSeeds(
+      ClassResults all, TestList testList) throws IOException {
+    MissingParts missingParts = new MissingParts(all, testList);
+    ReplayCommands replays = new ReplayCommands(all, testList);
+    replays.dropRevealed();
+    return result ->
+        render(
+            "feedback.ftlh",
+            new FeedbackView(result, all.readAboutFile(result), missingParts, replays));
   }
 
   private static String render(String template, Object view) throws IOException {

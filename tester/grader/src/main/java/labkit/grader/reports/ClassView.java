@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import labkit.grader.copies.Copies;
 import labkit.grader.grades.AuditGaps;
 import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.PlainText;
@@ -32,6 +33,7 @@ public final class ClassView {
   private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final ClassResults all;
+  private final List<Copies> copies;
   private final MissingParts missingParts;
   private final ReplayCommands replays;
   private final List<AuditGaps.Gap> auditGaps;
@@ -43,12 +45,14 @@ public final class ClassView {
       MissingParts missingParts,
       ReplayCommands replays,
       List<AuditGaps.Gap> auditGaps,
-      List<String> waiverNotes) {
+      List<String> waiverNotes,
+      List<Copies> copies) {
     this.waiverNotes = waiverNotes;
     this.auditGaps = auditGaps;
     this.all = all;
     this.missingParts = missingParts;
     this.replays = replays;
+    this.copies = copies;
     linksById =
         all.results().stream()
             .collect(toMap(SubmissionResult::id, result -> SubmissionLink.to(result, all)));
@@ -121,6 +125,19 @@ public final class ClassView {
     auditGaps.forEach(
         gap -> links.put(gap.description(), gap.results().stream().map(this::link).toList()));
     return links;
+  }
+
+  /** {@link Copies} with links in place of IDs. */
+  public record SameCode(String kitSolution, List<String> packages, List<SubmissionLink> links) {}
+
+  public List<SameCode> copies() {
+    return copies.stream()
+        .map(each ->
+            new SameCode(
+                each.kitSolution(),
+                each.packages(),
+                each.ids().stream().map(id -> Objects.requireNonNull(linksById.get(id))).toList()))
+        .toList();
   }
 
   // ---- Failures

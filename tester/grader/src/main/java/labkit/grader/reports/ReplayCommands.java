@@ -38,6 +38,16 @@ final class ReplayCommands {
     }
   }
 
+  /** Forgets the commands that {@code reveal} added, which contain secret seeds. */
+  void dropRevealed() {
+    replaysById.replaceAll((_, file) ->
+        new ReplaysFile(
+            file.submissionHash(),
+            file.replays().stream()
+                .filter(it -> it.seed() == ReplaysFile.SeedSource.PUBLIC)
+                .toList()));
+  }
+
   /** A submission's failures in test order, each with the student's replay command, if any. */
   Stream<Occurrence> failures(SubmissionResult result) {
     ReplaysFile replays = replaysById.getOrDefault(result.id(), ReplaysFile.NONE);

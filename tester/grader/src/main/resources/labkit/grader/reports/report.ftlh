@@ -58,7 +58,7 @@
 </div>
 <#else>
 <#if !view.unaudited()?has_content && !view.waiverNotes()?has_content>
-<p><#if summary.submissions == 0>There are no submissions.<#else>Nothing: every submission was graded and earned at least half of the points<#if view.decisions()?has_content>, apart from your decisions</#if>.</#if></p>
+<p><#if summary.submissions == 0>There are no submissions.<#elseif view.copies()?has_content>Every submission was graded, but see <a href="#copies">identical code</a>.<#else>Nothing: every submission was graded and earned at least half of the points<#if view.decisions()?has_content>, apart from your decisions</#if>.</#if></p>
 </#if>
 </#list>
 <#list view.waiverNotes()>
@@ -128,6 +128,20 @@
 </#list>
 </section>
 </div>
+
+<#if view.copies()?has_content>
+<section id="copies">
+<h2>Identical code</h2>
+<div class="card">
+<p class="faint">These packages are the same apart from comments and layout, which is expected within a group. No grade was changed.</p>
+<@firstFew view.copies() 8 "case"; slice>
+<#list slice as each>
+<p><b>${each.packages?join(", ")}</b>, same as <#if each.kitSolution?has_content>the kit's solution in <code>${each.kitSolution}</code><#else>each other</#if>: <@links each.links/></p>
+</#list>
+</@firstFew>
+</div>
+</section>
+</#if>
 
 <#assign tests = view.tests()>
 <#assign failing = tests?filter(test -> test.failing gt 0), passing = tests?filter(test -> test.failing == 0)>

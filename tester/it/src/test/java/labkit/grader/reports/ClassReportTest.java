@@ -37,6 +37,7 @@ class ClassReportTest {
         new MissingParts(all, TestList.read(CURRENT)),
         new ReplayCommands(all, TestList.read(CURRENT)),
         List.of(),
+        List.of(),
         List.of());
   }
 

@@ -1,0 +1,106 @@
+package labkit.grader.gradebook;
+
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import labkit.grader.gradebook.Sheet.Row;
+import org.apache.commons.lang3.StringUtils;
+
+/** Finds a sheet's rows by the IDs in some of its columns. */
+final class IdIndex {
+
+  private static final Pattern HEADING =
+      Pattern.compile(
+          "(sis)?(student|user|login|net|canvas)?id(number)?|identifier|student(number|no)"
+              + "|(github)?username|login|email(address)?");
+
+  /** How a spreadsheet saves a long number: 1.23457E+11. */
+  private static final Pattern ROUNDED = Pattern.compile("\\d([.,]\\d+)?[Ee]\\+\\d+");
+
+  private static final Pattern WHOLE_NUMBER = Pattern.compile("(\\d+)([.,]00?)?");
+
+  private final Map<String, Set<Row>> rowsById = new HashMap<>();
+
+  private IdIndex() {}
+
+  static boolean isIdHeading(String heading) {
+    return HEADING.matcher(heading.toLowerCase(Locale.ROOT).replaceAll("[ _.-]", "")).matches();
+  }
+
+  /** Indexes columns in which students may share a value, such as a placeholder for an address. */
+  static IdIndex of(List<Row> rows, List<Integer> columns) {
+    IdIndex index = new IdIndex();
+    rows.forEach(row -> columns.forEach(column -> index.add(row.get(column), row)));
+    return index;
+  }
+
+  /** Indexes the main ID, and throws if one is repeated or damaged. */
+  static IdIndex unique(Sheet sheet, List<Row> rows, Function<Row, String> idOf) {
+    IdIndex index = new IdIndex();
+    for (Row row : rows) {
+      String id = idOf.apply(row);
+      if (ROUNDED.matcher(id).matches()) {
+        throw sheet.error(
+            "the ID %s in row %d looks like a number that a spreadsheet rounded; download the file again"
+                .formatted(Sheet.quote(id), row.number()));
+      }
+      List<Row> earlier = index.find(id);
+      if (!earlier.isEmpty()) {
+        throw sheet.error(
+            "rows %d and %d have the same ID, %s; correct or delete the duplicate"
+                .formatted(earlier.getFirst().number(), row.number(), Sheet.quote(id)));
+      }
+      index.add(id, row);
+    }
+    return index;
+  }
+
+  private void add(String id, Row row) {
+    if (!id.isEmpty()) {
+      rowsById.computeIfAbsent(key(id), _ -> new LinkedHashSet<>()).add(row);
+    }
+  }
+
+  /** Spreadsheets reformat numbers. Case matters, as it does in grading, except in addresses. */
+  private static String key(String id) {
+    Matcher number = WHOLE_NUMBER.matcher(id);
+    if (number.matches()) {
+      return "0" + StringUtils.stripStart(number.group(1), "0");
+    }
+    return id.contains("@") ? id.toLowerCase(Locale.ROOT) : id;
+  }
+
+  List<Row> find(String id) {
+    return List.copyOf(rowsById.getOrDefault(key(Sheet.normalize(id)), Set.of()));
+  }
+
+  /** Finds one student, all of whose IDs must lead to the same row or to none. */
+  Match match(List<String> ids) {
+    List<Row> rows = ids.stream().flatMap(id -> find(id).stream()).distinct().toList();
+    String quoted = ids.stream().map(Sheet::quote).collect(Collectors.joining(" or "));
+    return switch (rows.size()) {
+      case 0 ->
+          Match.none(ids.isEmpty() ? "an author has no ID" : "no student has the ID " + quoted);
+      case 1 -> Match.of(rows);
+      default ->
+          Match.none(
+              "rows %d and %d both have the ID %s"
+                  .formatted(rows.get(0).number(), rows.get(1).number(), quoted));
+    };
+  }
+
+  /** Finds each of a submission's authors. */
+  Match matchAuthors(StoredSubmission submission) {
+    List<Match> each = submission.authorIds().stream().map(this::match).toList();
+    return new Match(
+        each.stream().flatMap(match -> match.students().stream()).distinct().toList(),
+        each.stream().flatMap(match -> match.problems().stream()).toList());
+  }
+}

@@ -1,0 +1,66 @@
+package labkit.grader.gradebook;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import labkit.ProjectLayout;
+import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.RosterFile;
+import labkit.grader.grades.RosterFile.Owner;
+import labkit.grader.grades.StudentsFile;
+import labkit.grader.grades.SubmissionResult;
+import labkit.grader.submissions.LmsUpload;
+
+/**
+ * A submission in the results folder, with everything that says whose it is.
+ *
+ * @param result empty if it is missing or damaged
+ * @param upload empty unless an LMS identified the author by a number of its own
+ * @param authorIds otherwise, each author's IDs: a student number and an email address, or the
+ *     username that the submission was named after
+ */
+record StoredSubmission(
+    String id,
+    Optional<SubmissionResult> result,
+    Optional<LmsUpload> upload,
+    List<List<String>> authorIds) {
+
+  /** Sorted by ID. */
+  static List<StoredSubmission> readAll(ClassResults all, ProjectLayout project)
+      throws IOException {
+    Map<String, Optional<SubmissionResult>> results = new TreeMap<>();
+    all.results().forEach(result -> results.put(result.id(), Optional.of(result)));
+    all.missing().forEach(missing -> results.put(missing.id(), Optional.empty()));
+    Map<String, Owner> owners = RosterFile.read(all.resultsFolder()).rows();
+    LmsUpload.Finder uploads = new LmsUpload.Finder(project);
+    List<StoredSubmission> submissions = new ArrayList<>();
+    for (var each : results.entrySet()) {
+      String id = each.getKey();
+      Path folder = all.resultsFolder().resolve(id);
+      Owner owner = owners.getOrDefault(id, new Owner(id, ""));
+      submissions.add(
+          new StoredSubmission(
+              id, each.getValue(), uploads.find(folder, owner), authorIds(folder, owner)));
+    }
+    return submissions;
+  }
+
+  private static List<List<String>> authorIds(Path folder, Owner owner) throws IOException {
+    List<StudentsFile.Student> students = StudentsFile.read(folder).students();
+    if (students.isEmpty()) {
+      // The folder's name may come from an earlier kit, and now be someone else's username.
+      return List.of(ids(owner.id(), AboutFile.read(folder).map(AboutFile::name).orElse("")));
+    }
+    return students.stream().map(student -> ids(student.number(), student.email())).toList();
+  }
+
+  private static List<String> ids(String... candidates) {
+    return Stream.of(candidates).filter(id -> !id.isEmpty()).distinct().toList();
+  }
+}
