@@ -74,7 +74,7 @@ public record Compilation(
    *     message
    */
   void compileInto(Path folder, List<String> notes) throws SolutionRejectedException, IOException {
-    compileInto(folder, notes, new PrintWriter(System.err, true));
+    compileInto(folder, notes, new PrintWriter(System.err, true, System.err.charset()));
   }
 
   /** The same, but javac's messages go to {@code output}. */
