@@ -68,6 +68,7 @@ final class Freeze {
     lab6.pack(Release.lab6Archive(arguments[0]));
     freezeLabTests(Release.testArchive(arguments[0]));
     listContracts();
+    listSkeletons();
     Files.write(ApiJar.RELEASED, ApiJar.current().toBytes());
     Files.write(MakeNames.RELEASED, MakeNames.current()); // make has checked that none is missing
     GradedFiles.of(Path.of(""), KitVersion.number()).write(GradedFiles.RELEASED);
@@ -87,6 +88,18 @@ final class Freeze {
       }
     }
     Files.write(Path.of("tester/compiler/src/main/resources", ReleasedContracts.LIST), entries);
+  }
+
+  /** Adds this release's starter code to the list that the grader's check for copies ignores. */
+  private static void listSkeletons() throws IOException {
+    Path list =
+        Path.of("tester/grader/src/main/resources/labkit/grader/copies/released-skeletons.txt");
+    Set<String> entries = new TreeSet<>(Files.readAllLines(list));
+    for (Path file : FileTree.files(CURRENT.skeletons())) {
+      entries.add(
+          ReleasedContracts.entry(CURRENT.skeletons().relativize(file), Files.readString(file)));
+    }
+    Files.write(list, entries);
   }
 
   private static void freezeLabTests(Path zip) throws IOException {
