@@ -23,10 +23,10 @@ public interface FaultInjector {
   /**
    * Makes one decision on behalf of the calling thread.
    *
-   * @param usual the outcome for a message that suffers no fault
+   * @param defaultValue the outcome for a message that suffers no fault
    * @param draw picks an outcome at random
    */
-  int decide(Decision kind, int usual, ToIntFunction<Random> draw);
+  int decide(Decision kind, int defaultValue, ToIntFunction<Random> draw);
 
   /** Returns an injector that draws every decision from one random number generator. */
   static FaultInjector of(Random random) {

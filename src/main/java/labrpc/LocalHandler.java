@@ -6,7 +6,7 @@ import java.lang.reflect.Method;
 import labrpc.json.Json;
 import labrpc.json.MemberHandles;
 
-/** A handler whose code is in this process. */
+/** A handler that runs in this process. */
 final class LocalHandler extends Handler {
 
   private static final MethodType TYPE =
@@ -18,7 +18,7 @@ final class LocalHandler extends Handler {
   private final Class<?> replyType;
   private final MethodHandle method;
 
-  /** Wraps a method that {@link Handler#whyNot} has accepted. */
+  /** Wraps a method that {@link Handler#whyIneligible} has accepted. */
   LocalHandler(String serviceName, Object receiver, Method method) {
     name = serviceName + "." + method.getName();
     this.receiver = receiver;
@@ -38,8 +38,8 @@ final class LocalHandler extends Handler {
   }
 
   @Override
-  void check(String wantedArgsType, String wantedReplyType) {
-    super.check(wantedArgsType, wantedReplyType);
+  void check(String callerArgsType, String callerReplyType) {
+    super.check(callerArgsType, callerReplyType);
     Json.check(replyType);
   }
 

@@ -33,13 +33,13 @@ public final class Network {
   private final CountDownLatch closed = new CountDownLatch(1);
 
   /** The calls that are waiting for a reply, by RPC number. */
-  private final ConcurrentMap<Long, PendingCall> waiting = new ConcurrentHashMap<>();
+  private final ConcurrentMap<Long, PendingCall> pendingCalls = new ConcurrentHashMap<>();
 
   /** The faults to inject into RPCs that have not been delivered yet, by RPC number. */
   private final ConcurrentMap<Long, RpcFault> plannedFaults = new ConcurrentHashMap<>();
 
   private final AtomicInteger rpcs = new AtomicInteger();
-  private final AtomicLong lastNumber = new AtomicLong();
+  private final AtomicLong lastRpcNumber = new AtomicLong();
   private final AtomicLong bytes = new AtomicLong();
 
   private volatile boolean reliable = true;
@@ -118,7 +118,7 @@ public final class Network {
     NetworkEnd end = end(endName);
     end.enable(enabled);
     if (!enabled) {
-      forEachPending(rpc -> rpc.end() == end, PendingCall::release);
+      forEachPending(rpc -> rpc.end() == end, PendingCall::disconnect);
     }
   }
 
@@ -171,9 +171,9 @@ public final class Network {
     duplicating = yes;
   }
 
-  private void reportChange(Treatment treatment, boolean before, boolean now) {
-    if (now != before) {
-      observer.treats(treatment, now);
+  private void reportChange(Treatment setting, boolean wasOn, boolean isOn) {
+    if (isOn != wasOn) {
+      observer.treats(setting, isOn);
     }
   }
 
@@ -204,8 +204,8 @@ public final class Network {
    *
    * @throws IllegalArgumentException if there is no such endpoint
    */
-  public void holdReplies(String endName, Duration howLong) {
-    end(endName).holdReplies((int) howLong.toMillis());
+  public void holdReplies(String endName, Duration delay) {
+    end(endName).holdReplies((int) delay.toMillis());
   }
 
   /**
@@ -219,13 +219,13 @@ public final class Network {
 
   /** Whether the reply to this RPC has left its server and is delayed in the network. */
   public boolean isReplyHeld(long rpc) {
-    PendingCall call = waiting.get(rpc);
+    PendingCall call = pendingCalls.get(rpc);
     return call != null && call.isReplyHeld();
   }
 
   /** Delivers the delayed reply to this RPC immediately, if the caller is still waiting for it. */
   public void deliverHeldReply(long rpc) {
-    PendingCall call = waiting.get(rpc);
+    PendingCall call = pendingCalls.get(rpc);
     if (call != null) {
       call.deliverHeldReply();
     }
@@ -250,7 +250,7 @@ public final class Network {
       NetworkEnd detached = new NetworkEnd(this, endName);
       Handler handler = host.server().handler(method);
       PendingCall rpc = new PendingCall(0, this, detached, host, handler, request);
-      host.server().start(rpc::runLate);
+      host.server().start(rpc::runWithoutCaller);
     }
   }
 
@@ -328,12 +328,12 @@ public final class Network {
   long countRequest(int requestBytes) {
     bytes.addAndGet(requestBytes);
     rpcs.incrementAndGet();
-    return lastNumber.incrementAndGet();
+    return lastRpcNumber.incrementAndGet();
   }
 
   /** Allocates a number for a duplicate request that the network itself created. */
   long nextDuplicateNumber() {
-    return lastNumber.incrementAndGet();
+    return lastRpcNumber.incrementAndGet();
   }
 
   void countReply(int replyBytes) {
@@ -341,12 +341,12 @@ public final class Network {
   }
 
   /** Records a pending call, so that it can be failed if its endpoint or server goes away. */
-  void startsWaiting(PendingCall rpc) {
-    waiting.put(rpc.number(), rpc);
+  void addPending(PendingCall rpc) {
+    pendingCalls.put(rpc.number(), rpc);
   }
 
-  void stopsWaiting(PendingCall rpc) {
-    waiting.remove(rpc.number());
+  void removePending(PendingCall rpc) {
+    pendingCalls.remove(rpc.number());
   }
 
   private NetworkEnd end(String endName) {
@@ -360,13 +360,13 @@ public final class Network {
   private void deleteHost(@Nullable ServerHost host) {
     if (host != null) {
       host.delete();
-      forEachPending(rpc -> rpc.host() == host, PendingCall::release);
+      forEachPending(rpc -> rpc.host() == host, PendingCall::disconnect);
     }
   }
 
   /** Applies an action to the matching pending calls, in the order in which they were made. */
   private void forEachPending(Predicate<PendingCall> filter, Consumer<PendingCall> action) {
-    waiting.values().stream()
+    pendingCalls.values().stream()
         .filter(filter)
         .sorted(Comparator.comparingLong(PendingCall::number))
         .forEach(action);

@@ -52,17 +52,17 @@ final class NetworkEnd implements Transport {
   /** Runs a call on one of the server's threads and waits for the outcome. */
   private byte @Nullable [] exchange(PendingCall rpc) throws InterruptedException {
     // Record the call first, then look up the host again. A thread that disables the endpoint
-    // concurrently either finds the call in the list or makes the second lookup fail.
-    network.startsWaiting(rpc);
+    // concurrently either finds the pending call or makes the second lookup fail.
+    network.addPending(rpc);
     try {
       if (reachableHost() != rpc.host()) {
-        rpc.release();
+        rpc.disconnect();
         return null;
       }
       rpc.host().server().start(rpc);
       return rpc.awaitReply();
     } finally {
-      network.stopsWaiting(rpc);
+      network.removePending(rpc);
     }
   }
 

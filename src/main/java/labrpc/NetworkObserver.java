@@ -55,14 +55,14 @@ public interface NetworkObserver {
    * A duplicate of an earlier request has arrived, and its handler is about to be called. No caller
    * is waiting for the reply.
    *
-   * @param copy the duplicate's own number, distinct from every RPC's
+   * @param duplicate the duplicate's own number, distinct from every RPC's
    * @param endName the endpoint that sent the original request
    */
   default void cameAgain(
-      long copy, String endName, String serverName, String method, byte[] request) {}
+      long duplicate, String endName, String serverName, String method, byte[] request) {}
 
   /** The handler for a duplicate request has returned. */
-  default void answeredAgain(long copy, String serverName, byte[] reply) {}
+  default void answeredAgain(long duplicate, String serverName, byte[] reply) {}
 
   /** The reply has arrived. A delayed reply may arrive long after its server has crashed. */
   default void arrived(long rpc, String endName) {}
@@ -71,5 +71,5 @@ public interface NetworkObserver {
   default void lost(long rpc, String endName, Loss why) {}
 
   /** A fault setting has been turned on or off. */
-  default void treats(Treatment treatment, boolean isOn) {}
+  default void treats(Treatment setting, boolean isOn) {}
 }

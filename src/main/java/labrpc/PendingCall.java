@@ -10,27 +10,27 @@ import org.jspecify.annotations.Nullable;
  * One RPC in flight.
  *
  * <p>{@link #run} carries out the call on one of the server's threads. The caller blocks in {@link
- * #awaitReply} until the reply arrives, a message is lost, or {@link #release} is called. A delayed
- * reply has already left the server, so it arrives even if the endpoint is disabled or the server
- * crashes in the meantime.
+ * #awaitReply} until the reply arrives, a message is lost, or {@link #disconnect} is called. A
+ * delayed reply has already left the server, so it arrives even if the endpoint is disabled or the
+ * server crashes in the meantime.
  */
 final class PendingCall implements Runnable {
 
   /** The outcome of a call. */
   private sealed interface Outcome {}
 
-  /** The reply has left its server, and arrives after this many milliseconds of delay. */
-  private record Arrived(byte[] reply, int afterMs) implements Outcome {
+  /** The reply has left its server, and arrives after the given delay. */
+  private record Replied(byte[] reply, int delayMs) implements Outcome {
 
-    boolean isHeldBack() {
-      return afterMs > 0;
+    boolean isDelayed() {
+      return delayMs > 0;
     }
   }
 
   /** There will be no reply. */
-  private record Lost(Loss why) implements Outcome {}
+  private record Lost(Loss reason) implements Outcome {}
 
-  private static final Lost CUT = new Lost(Loss.CUT);
+  private static final Lost DISCONNECTED = new Lost(Loss.CUT);
   private static final Lost HANDLER_FAILED = new Lost(Loss.HANDLER_FAILED);
 
   private final long number;
@@ -46,10 +46,10 @@ final class PendingCall implements Runnable {
 
   private final CountDownLatch settled = new CountDownLatch(1);
 
-  /** Opens if a held reply is delivered early, or if the caller gives up on it. */
-  private final CountDownLatch holdEnds = new CountDownLatch(1);
+  /** Opens if a delayed reply is delivered early, or if the caller gives up on it. */
+  private final CountDownLatch delayCanceled = new CountDownLatch(1);
 
-  /** Written before {@link #holdEnds} opens. */
+  /** Written before {@link #delayCanceled} opens. */
   private boolean isDeliveredEarly;
 
   PendingCall(
@@ -87,39 +87,39 @@ final class PendingCall implements Runnable {
   }
 
   /** Unblocks the caller without a reply, unless the reply has already left the server. */
-  void release() {
-    settle(CUT);
+  void disconnect() {
+    settle(DISCONNECTED);
   }
 
   /**
    * Unblocks the caller unconditionally, because its endpoint was deleted or the network closed.
    */
   void abandon() {
-    release();
-    holdEnds.countDown();
+    disconnect();
+    delayCanceled.countDown();
   }
 
-  /** Whether the reply has left the server and is being held back. */
+  /** Whether the reply has left the server and is delayed in the network. */
   boolean isReplyHeld() {
-    return outcome.get() instanceof Arrived arrived && arrived.isHeldBack();
+    return outcome.get() instanceof Replied replied && replied.isDelayed();
   }
 
-  /** Lets a held reply arrive now. */
+  /** Delivers a delayed reply immediately. */
   void deliverHeldReply() {
     isDeliveredEarly = true;
-    holdEnds.countDown();
+    delayCanceled.countDown();
   }
 
   /** Waits for the reply; null if there will be none. */
   byte @Nullable [] awaitReply() throws InterruptedException {
     try {
       settled.await();
-      return outcome.get() instanceof Arrived arrived && awaitArrival(arrived)
-          ? arrived.reply
+      return outcome.get() instanceof Replied replied && awaitArrival(replied)
+          ? replied.reply
           : null;
     } catch (InterruptedException e) {
-      release();
-      if (outcome.get() instanceof Arrived arrived && arrived.isHeldBack()) {
+      disconnect();
+      if (outcome.get() instanceof Replied replied && replied.isDelayed()) {
         reportLost(Loss.CUT);
       }
       throw e;
@@ -130,11 +130,11 @@ final class PendingCall implements Runnable {
    * Waits out the reply's delay, if any, and returns whether it arrived. This runs on the caller's
    * thread, because the server may have crashed.
    */
-  private boolean awaitArrival(Arrived arrived) throws InterruptedException {
-    if (!arrived.isHeldBack()) {
+  private boolean awaitArrival(Replied replied) throws InterruptedException {
+    if (!replied.isDelayed()) {
       return true;
     }
-    if (holdEnds.await(arrived.afterMs, TimeUnit.MILLISECONDS) && !isDeliveredEarly) {
+    if (delayCanceled.await(replied.delayMs, TimeUnit.MILLISECONDS) && !isDeliveredEarly) {
       reportLost(Loss.CUT);
       return false;
     }
@@ -144,16 +144,16 @@ final class PendingCall implements Runnable {
 
   @Override
   public void run() {
-    Outcome found = HANDLER_FAILED; // only the handler can throw
+    Outcome result = HANDLER_FAILED; // only the handler can throw
     try {
-      found = travel();
+      result = roundTrip();
     } finally {
-      settle(found);
+      settle(result);
     }
   }
 
   /** Delivers the request, runs the handler, and sends the reply back. */
-  private Outcome travel() {
+  private Outcome roundTrip() {
     NetworkFaults faults = network.faults();
     RpcFault fault = network.takeFault(number);
     if (fault.kind() == RpcFault.Kind.LOSES_REQUEST) {
@@ -161,33 +161,33 @@ final class PendingCall implements Runnable {
     }
     if (!reliable) {
       if (!delay(faults.requestDelayMs())) {
-        return CUT;
+        return DISCONNECTED;
       }
       if (faults.losesRequest()) {
         return new Lost(Loss.REQUEST_LOST);
       }
     }
     if (host.isDeleted() || network.isClosed()) {
-      return CUT;
+      return DISCONNECTED;
     }
     host.countRpc();
     network.observer().delivered(number, host.name());
-    byte[] answer = handle();
+    byte[] reply = handle();
     if (network.isDuplicating() && faults.duplicatesRequest()) {
-      host.server().start(this::runAgain);
+      host.server().start(this::runDuplicate);
     }
-    if (answer == null) {
-      return CUT;
+    if (reply == null) {
+      return DISCONNECTED;
     }
-    network.observer().answered(number, host.name(), answer);
+    network.observer().answered(number, host.name(), reply);
     if (fault.kind() == RpcFault.Kind.LOSES_REPLY || (!reliable && faults.losesReply())) {
       return new Lost(Loss.REPLY_LOST);
     }
     int heldMs = Math.max(end.replyDelayMs(), fault.heldMs());
     if (heldMs > 0 && !end.losesReplies() && !host.isDeleted()) {
-      return new Arrived(answer, heldMs); // arrives even if the server crashes later
+      return new Replied(reply, heldMs); // arrives even if the server crashes later
     }
-    return deliver(answer);
+    return deliver(reply);
   }
 
   /** Waits out a message's delay. Returns false if the server crashed in the meantime. */
@@ -216,46 +216,47 @@ final class PendingCall implements Runnable {
   }
 
   /** Delivers a duplicate of the request after a delay. No caller is waiting for its reply. */
-  void runAgain() {
+  void runDuplicate() {
     if (delay(network.faults().requestDelayMs())) {
-      runLate();
+      runWithoutCaller();
     }
   }
 
   /** Delivers the request when no caller is waiting for its reply. */
-  void runLate() {
+  void runWithoutCaller() {
     if (host.isDeleted() || network.isClosed()) {
       return;
     }
-    long copy = network.nextDuplicateNumber();
-    network.observer().cameAgain(copy, end.name(), host.name(), handler.name(), request);
-    byte[] answer = handle();
-    if (answer != null) {
-      network.observer().answeredAgain(copy, host.name(), answer);
+    long duplicate = network.nextDuplicateNumber();
+    network.observer().cameAgain(duplicate, end.name(), host.name(), handler.name(), request);
+    byte[] reply = handle();
+    if (reply != null) {
+      network.observer().answeredAgain(duplicate, host.name(), reply);
     }
   }
 
   /** Hands the reply to the network, unless the server has crashed. */
-  private Outcome deliver(byte[] answer) {
+  private Outcome deliver(byte[] reply) {
     if (host.isDeleted()) {
-      return CUT;
+      return DISCONNECTED;
     }
     if (end.losesReplies()) {
       return new Lost(Loss.REPLY_LOST);
     }
-    return new Arrived(answer, network.isLongReordering() ? network.faults().heldBackMs() : 0);
+    return new Replied(
+        reply, network.isLongReordering() ? network.faults().reorderingDelayMs() : 0);
   }
 
   /**
    * Records the outcome, unless there already is one. This avoids a pattern switch on purpose: the
    * JVM links such a switch on first use, and many virtual threads doing that at once can deadlock.
    */
-  private void settle(Outcome found) {
-    if (outcome.compareAndSet(null, found)) {
-      if (found instanceof Lost lost) {
-        reportLost(lost.why);
-      } else if (found instanceof Arrived arrived && !arrived.isHeldBack()) {
-        reportArrived(); // a reply that is held back is reported when it arrives
+  private void settle(Outcome result) {
+    if (outcome.compareAndSet(null, result)) {
+      if (result instanceof Lost lost) {
+        reportLost(lost.reason);
+      } else if (result instanceof Replied replied && !replied.isDelayed()) {
+        reportArrived(); // a delayed reply is reported when it arrives
       }
       settled.countDown();
     }
@@ -265,8 +266,8 @@ final class PendingCall implements Runnable {
     network.observer().arrived(number, end.name());
   }
 
-  private void reportLost(Loss why) {
-    network.observer().lost(number, end.name(), why);
+  private void reportLost(Loss reason) {
+    network.observer().lost(number, end.name(), reason);
   }
 
   /** Throws a checked exception without declaring it. */

@@ -2,20 +2,20 @@ package labrpc;
 
 import org.jspecify.annotations.Nullable;
 
-/** A handler whose code is in another process. */
+/** A handler that runs in another process. */
 final class RemoteHandler extends Handler {
 
   private final String serviceName;
   private final String methodName;
   private final RemoteService.Types types;
-  private final RemoteService code;
+  private final RemoteService remote;
 
   RemoteHandler(
-      String serviceName, String methodName, RemoteService.Types types, RemoteService code) {
+      String serviceName, String methodName, RemoteService.Types types, RemoteService remote) {
     this.serviceName = serviceName;
     this.methodName = methodName;
     this.types = types;
-    this.code = code;
+    this.remote = remote;
   }
 
   @Override
@@ -30,6 +30,6 @@ final class RemoteHandler extends Handler {
 
   @Override
   byte @Nullable [] handle(byte[] request) throws Exception {
-    return code.handle(methodName, request);
+    return remote.handle(methodName, request);
   }
 }

@@ -61,7 +61,8 @@ public final class Server {
   Handler handler(String method) {
     Handler handler = handlers.get(method);
     if (handler == null) {
-      throw new IllegalArgumentException("no RPC handler \"" + method + "\": " + whyNot(method));
+      throw new IllegalArgumentException(
+          "no RPC handler \"" + method + "\": " + whyNoHandler(method));
     }
     return handler;
   }
@@ -71,7 +72,7 @@ public final class Server {
     handlerThreads.newThread(call).start();
   }
 
-  private String whyNot(String method) {
+  private String whyNoHandler(String method) {
     int dot = method.indexOf('.');
     @Nullable Service service = dot < 0 ? null : services.get(method.substring(0, dot));
     if (service == null) {

@@ -30,13 +30,13 @@ final class Containers {
 
   private Containers() {}
 
-  static Supplier<Collection<Object>> collections(Class<?> type, String where) {
+  static Supplier<Collection<Object>> collectionFactory(Class<?> type, String where) {
     List<Class<?>> interfaces = List.of(List.class, SortedSet.class, Set.class, Collection.class);
-    return empty(type, publicType(type, interfaces), COLLECTIONS, where);
+    return factory(type, publicType(type, interfaces), COLLECTIONS, where);
   }
 
-  static Supplier<Map<Object, Object>> maps(Class<?> type, String where) {
-    return empty(type, publicType(type, List.of(SortedMap.class, Map.class)), MAPS, where);
+  static Supplier<Map<Object, Object>> mapFactory(Class<?> type, String where) {
+    return factory(type, publicType(type, List.of(SortedMap.class, Map.class)), MAPS, where);
   }
 
   /** Replaces a non-public class, such as the one behind List.of(), with its public interface. */
@@ -49,23 +49,23 @@ final class Containers {
             .orElse(type);
   }
 
-  private static <C> Supplier<C> empty(
-      Class<?> type, Class<?> target, List<Supplier<C>> choices, String where) {
+  private static <C> Supplier<C> factory(
+      Class<?> type, Class<?> target, List<Supplier<C>> candidates, String where) {
     try {
-      return constructing(target.getConstructor());
+      return factoryOf(target.getConstructor());
     } catch (NoSuchMethodException _) {
       // The type is an interface or an abstract class, so look for an implementation below.
     }
-    for (Supplier<C> choice : choices) {
-      if (target.isInstance(choice.get())) {
-        return choice;
+    for (Supplier<C> candidate : candidates) {
+      if (target.isInstance(candidate.get())) {
+        return candidate;
       }
     }
-    throw Shapes.notSerializable(where, type.getName(), "");
+    throw TypeAnalyzer.notSerializable(where, type.getName(), "");
   }
 
   @SuppressWarnings("unchecked")
-  private static <C> Supplier<C> constructing(Constructor<?> constructor) {
+  private static <C> Supplier<C> factoryOf(Constructor<?> constructor) {
     return () -> {
       try {
         return (C) constructor.newInstance();

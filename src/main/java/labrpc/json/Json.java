@@ -26,32 +26,17 @@ public final class Json {
 
   private Json() {}
 
-  /**
-   * Registers types whose values may be stored in a field declared as {@code Object} or as an
-   * interface, such as the commands in Raft's log. Such values are tagged with the simple name of
-   * their class. Registering a sealed interface registers all of its permitted classes. Registering
-   * a type twice has no effect.
-   *
-   * <p>A restarted server is a new process, with no types registered. Register your types in a
-   * static block, or in the constructor before anything reads from the disk.
-   *
-   * @throws IllegalArgumentException if a type cannot be serialized, or if a different type with
-   *     the same simple name is already registered
-   */
+  /** Implements {@link codec.Codec#register}. */
   public static void register(Class<?>... types) {
     for (Class<?> type : types) {
       RegisteredTypes.register(type);
     }
   }
 
-  /**
-   * Serializes a value according to its runtime class.
-   *
-   * @throws IllegalArgumentException if the value contains something that cannot be serialized or
-   *     is not registered
-   */
+  /** Implements {@link codec.Codec#encode}. */
   public static byte[] encode(Object value) {
-    return encodeAs(Shapes.classOf(Objects.requireNonNull(value, "null cannot be encoded")), value);
+    return encodeAs(
+        TypeAnalyzer.classOf(Objects.requireNonNull(value, "null cannot be encoded")), value);
   }
 
   /**
@@ -62,23 +47,19 @@ public final class Json {
    *     is not registered
    */
   public static byte[] encodeAs(Type declared, Object value) {
-    TypeAdapter<Object> adapter = Shapes.of(declared);
-    QuickWriter out = QuickWriter.take();
+    TypeAdapter<Object> adapter = TypeAnalyzer.adapterFor(declared);
+    QuickWriter out = QuickWriter.acquire();
     try {
       adapter.write(out, value);
     } catch (IOException e) {
       throw new IllegalStateException("writing to memory failed", e);
     }
-    return out.end();
+    return out.finish();
   }
 
-  /**
-   * Deserializes a value of the given type from bytes produced by {@link #encode}.
-   *
-   * @throws IllegalArgumentException if the bytes do not encode a value of that type
-   */
+  /** Implements {@link codec.Codec#decode}. */
   public static <T> T decode(byte[] bytes, Class<T> type) {
-    return Shapes.<T>boxed(type).cast(decodeAs(type, bytes));
+    return TypeAnalyzer.<T>boxed(type).cast(decodeAs(type, bytes));
   }
 
   /**
@@ -87,20 +68,20 @@ public final class Json {
    * @throws IllegalArgumentException if the bytes do not encode a value of that type
    */
   public static Object decodeAs(Type declared, byte[] bytes) {
-    TypeAdapter<Object> adapter = Shapes.of(declared);
+    TypeAdapter<Object> adapter = TypeAnalyzer.adapterFor(declared);
     try {
-      QuickReader in = QuickReader.take(bytes);
+      QuickReader in = QuickReader.acquire(bytes);
       Object value = read(adapter, in);
-      in.end();
+      in.release();
       return value;
-    } catch (QuickReader.UnusualException _) {
-      return decodeUnusual(declared, adapter, bytes);
+    } catch (QuickReader.FallbackException _) {
+      return decodeWithGson(declared, adapter, bytes);
     } catch (IOException | RuntimeException e) {
       throw undecodable(bytes, declared, e);
     }
   }
 
-  private static Object decodeUnusual(Type declared, TypeAdapter<Object> adapter, byte[] bytes) {
+  private static Object decodeWithGson(Type declared, TypeAdapter<Object> adapter, byte[] bytes) {
     try {
       return read(adapter, new JsonReader(Reader.of(new String(bytes, StandardCharsets.UTF_8))));
     } catch (IOException | RuntimeException e) {
@@ -119,18 +100,14 @@ public final class Json {
     return value;
   }
 
-  /**
-   * Checks that values of a type can be serialized.
-   *
-   * @throws IllegalArgumentException if they cannot; the message names the offending field
-   */
+  /** Implements {@link codec.Codec#check}. */
   public static void check(Class<?> type) {
-    Shapes.of(type);
+    TypeAnalyzer.adapterFor(type);
   }
 
   /** Whether a class belongs to the JDK. */
   public static boolean isOfTheJdk(Class<?> type) {
-    return Shapes.isOfTheJdk(type);
+    return TypeAnalyzer.isJdkClass(type);
   }
 
   private static IllegalArgumentException undecodable(byte[] json, Type type, Exception cause) {
@@ -139,7 +116,7 @@ public final class Json {
         text.length() <= EXCERPT_CHARACTERS ? text : text.substring(0, EXCERPT_CHARACTERS) + "...";
     return new IllegalArgumentException(
         "cannot decode "
-            + Shapes.nameOf(type)
+            + TypeAnalyzer.nameOf(type)
             + ": "
             + cause.getMessage()
             + " (data: "

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class KnownType {
 
-  private static final ClassValue<KnownType> ALL =
+  private static final ClassValue<KnownType> CACHE =
       new ClassValue<>() {
         @Override
         protected KnownType computeValue(Class<?> type) {
@@ -32,6 +32,6 @@ final class KnownType {
   private KnownType() {}
 
   static KnownType of(Class<?> type) {
-    return ALL.get(type);
+    return CACHE.get(type);
   }
 }

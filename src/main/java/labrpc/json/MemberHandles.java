@@ -23,11 +23,11 @@ import java.util.concurrent.ConcurrentMap;
  */
 public final class MemberHandles {
 
-  private record Use(Member member, MethodType type) {}
+  private record Key(Member member, MethodType type) {}
 
   private static final MethodHandles.Lookup LOOKUP = MethodHandles.lookup();
 
-  private static final ConcurrentMap<Use, MethodHandle> ALL = new ConcurrentHashMap<>();
+  private static final ConcurrentMap<Key, MethodHandle> CACHE = new ConcurrentHashMap<>();
 
   private MemberHandles() {}
 
@@ -39,16 +39,16 @@ public final class MemberHandles {
    * @throws IllegalArgumentException if the member cannot be made accessible
    */
   public static MethodHandle of(Member member, MethodType type) {
-    Use use = new Use(member, type);
-    MethodHandle known = ALL.get(use);
-    if (known == null) {
-      known = make(member, type);
-      ALL.put(use, known);
+    Key key = new Key(member, type);
+    MethodHandle handle = CACHE.get(key);
+    if (handle == null) {
+      handle = create(member, type);
+      CACHE.put(key, handle);
     }
-    return known;
+    return handle;
   }
 
-  private static MethodHandle make(Member member, MethodType type) {
+  private static MethodHandle create(Member member, MethodType type) {
     try {
       ((AccessibleObject) member).setAccessible(true);
       return switch (member) {

@@ -10,30 +10,30 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A fast JSON reader that works directly on bytes, and accepts only the exact format that {@link
- * QuickWriter} produces. On anything else, even whitespace, it throws {@link UnusualException}, and
- * the caller starts over with Gson's reader.
+ * QuickWriter} produces. On anything else, even whitespace, it throws {@link FallbackException},
+ * and the caller starts over with Gson's reader.
  *
- * <p>Threading: not thread-safe. Each caller gets its own instance from {@link #take}.
+ * <p>Threading: not thread-safe. Each caller gets its own instance from {@link #acquire}.
  */
 final class QuickReader extends JsonReader {
 
   /** The input is either malformed, or valid JSON that QuickWriter would not have produced. */
-  static final class UnusualException extends RuntimeException {
+  static final class FallbackException extends RuntimeException {
 
     private static final long serialVersionUID = 1;
 
-    private UnusualException() {
+    private FallbackException() {
       super("", null, false, false);
     }
   }
 
-  private static final byte[] NOTHING = {};
+  private static final byte[] NO_INPUT = {};
 
-  /** An instance that the next {@link #take} can reuse, or null. */
+  /** An instance that the next {@link #acquire} can reuse, or null. */
   private static @Nullable QuickReader spare;
 
-  private byte[] in = NOTHING;
-  private int at;
+  private byte[] in = NO_INPUT;
+  private int position;
   private int depth;
 
   /** Whether a comma must precede the next name or value. */
@@ -43,31 +43,31 @@ final class QuickReader extends JsonReader {
     super(Reader.nullReader());
   }
 
-  static synchronized QuickReader take(byte[] json) {
-    QuickReader taken = spare == null ? new QuickReader() : spare;
+  static synchronized QuickReader acquire(byte[] json) {
+    QuickReader reader = spare == null ? new QuickReader() : spare;
     spare = null;
-    taken.in = json;
-    taken.at = 0;
-    taken.depth = 0;
-    taken.needsComma = false;
-    return taken;
+    reader.in = json;
+    reader.position = 0;
+    reader.depth = 0;
+    reader.needsComma = false;
+    return reader;
   }
 
   /** Releases this reader for reuse. The caller must not use it again. */
-  void end() {
-    in = NOTHING;
-    giveBack(this);
+  void release() {
+    in = NO_INPUT;
+    recycle(this);
   }
 
-  private static synchronized void giveBack(QuickReader reader) {
+  private static synchronized void recycle(QuickReader reader) {
     spare = reader;
   }
 
   /** Skips the next name if it equals {@code name}, and returns whether it did. */
   boolean trySkipName(String name) {
-    int from = at + (needsComma ? 1 : 0);
+    int from = position + (needsComma ? 1 : 0);
     int length = name.length();
-    if (from + length + 2 >= in.length || (needsComma && in[at] != ',') || in[from] != '"') {
+    if (from + length + 2 >= in.length || (needsComma && in[position] != ',') || in[from] != '"') {
       return false;
     }
     for (int i = 0; i < length; i++) {
@@ -78,7 +78,7 @@ final class QuickReader extends JsonReader {
     if (in[from + length + 1] != '"' || in[from + length + 2] != ':') {
       return false;
     }
-    at = from + length + 3;
+    position = from + length + 3;
     needsComma = false;
     return true;
   }
@@ -89,21 +89,21 @@ final class QuickReader extends JsonReader {
       skip(',');
       needsComma = false;
     }
-    return byteAt(at);
+    return byteAt(position);
   }
 
   private byte byteAt(int index) {
     if (index >= in.length) {
-      throw new UnusualException();
+      throw new FallbackException();
     }
     return in[index];
   }
 
   private void skip(char expected) {
-    if (byteAt(at) != expected) {
-      throw new UnusualException();
+    if (byteAt(position) != expected) {
+      throw new FallbackException();
     }
-    at++;
+    position++;
   }
 
   private void begin(char bracket) {
@@ -111,7 +111,7 @@ final class QuickReader extends JsonReader {
     skip(bracket);
     depth++;
     if (depth > QuickWriter.MAX_DEPTH) {
-      throw new UnusualException();
+      throw new FallbackException();
     }
   }
 
@@ -143,13 +143,13 @@ final class QuickReader extends JsonReader {
 
   @Override
   public boolean hasNext() {
-    byte next = byteAt(at);
+    byte next = byteAt(position);
     return next != '}' && next != ']';
   }
 
   @Override
   public JsonToken peek() {
-    if (at == in.length && depth == 0 && needsComma) {
+    if (position == in.length && depth == 0 && needsComma) {
       return JsonToken.END_DOCUMENT;
     }
     return switch (next()) {
@@ -159,7 +159,7 @@ final class QuickReader extends JsonReader {
       case 't', 'f' -> JsonToken.BOOLEAN;
       case 'n' -> JsonToken.NULL;
       case '-', '0', '1', '2', '3', '4', '5', '6', '7', '8', '9' -> JsonToken.NUMBER;
-      default -> throw new UnusualException();
+      default -> throw new FallbackException();
     };
   }
 
@@ -179,17 +179,17 @@ final class QuickReader extends JsonReader {
   @Override
   public boolean nextBoolean() {
     boolean isTrue = next() == 't';
-    word(isTrue ? "true" : "false");
+    skipLiteral(isTrue ? "true" : "false");
     return isTrue;
   }
 
   @Override
   public void nextNull() {
     next();
-    word("null");
+    skipLiteral("null");
   }
 
-  private void word(String word) {
+  private void skipLiteral(String word) {
     for (int i = 0; i < word.length(); i++) {
       skip(word.charAt(i));
     }
@@ -200,7 +200,7 @@ final class QuickReader extends JsonReader {
   public int nextInt() {
     long number = nextLong();
     if (number != (int) number) {
-      throw new UnusualException();
+      throw new FallbackException();
     }
     return (int) number;
   }
@@ -208,13 +208,13 @@ final class QuickReader extends JsonReader {
   @Override
   public long nextLong() {
     boolean isNegative = next() == '-';
-    int from = isNegative ? at + 1 : at;
+    int from = isNegative ? position + 1 : position;
     int end = from;
     long negated = 0; // negative, because Long.MIN_VALUE has no positive counterpart
     while (end < in.length && in[end] >= '0' && in[end] <= '9') {
       int digit = in[end] - '0';
       if (negated < (Long.MIN_VALUE + digit) / 10) {
-        throw new UnusualException();
+        throw new FallbackException();
       }
       negated = 10 * negated - digit;
       end++;
@@ -227,24 +227,24 @@ final class QuickReader extends JsonReader {
         || hasLeadingZero
         || isNegativeZero
         || (!isNegative && negated == Long.MIN_VALUE)) {
-      throw new UnusualException();
+      throw new FallbackException();
     }
-    at = end;
+    position = end;
     needsComma = true;
     return isNegative ? negated : -negated;
   }
 
   /** Reads a number as text, without converting it. */
   private String number() {
-    int end = at;
+    int end = position;
     while (end < in.length && "+-.0123456789eE".indexOf(in[end]) >= 0) {
       end++;
     }
-    String number = new String(in, at, end - at, ISO_8859_1);
+    String number = new String(in, position, end - position, ISO_8859_1);
     if (!number.matches("-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?") || number.equals("-0")) {
-      throw new UnusualException();
+      throw new FallbackException();
     }
-    at = end;
+    position = end;
     needsComma = true;
     return number;
   }
@@ -252,21 +252,21 @@ final class QuickReader extends JsonReader {
   private String string() {
     next();
     skip('"');
-    int from = at;
+    int from = position;
     int bits = 0; // becomes negative if any byte is not ASCII
     boolean isEscaped = false;
-    byte each = byteAt(at);
-    while (each != '"') {
-      if (each == '\\') {
+    byte current = byteAt(position);
+    while (current != '"') {
+      if (current == '\\') {
         isEscaped = true;
-        at++;
+        position++;
       }
-      bits |= each;
-      at++;
-      each = byteAt(at);
+      bits |= current;
+      position++;
+      current = byteAt(position);
     }
-    String text = new String(in, from, at - from, bits < 0 ? UTF_8 : ISO_8859_1);
-    at++;
+    String text = new String(in, from, position - from, bits < 0 ? UTF_8 : ISO_8859_1);
+    position++;
     needsComma = true;
     return isEscaped ? unescaped(text) : text;
   }
@@ -284,7 +284,7 @@ final class QuickReader extends JsonReader {
       } else {
         int known = "btnfr\"\\/".indexOf(letter);
         if (known < 0) {
-          throw new UnusualException();
+          throw new FallbackException();
         }
         plain.append("\b\t\n\f\r\"\\/".charAt(known));
       }
@@ -297,7 +297,7 @@ final class QuickReader extends JsonReader {
     for (int i = from; i < from + 4; i++) {
       int digit = i < text.length() ? Character.digit(text.charAt(i), 16) : -1;
       if (digit < 0) {
-        throw new UnusualException();
+        throw new FallbackException();
       }
       code = 16 * code + digit;
     }
@@ -308,21 +308,21 @@ final class QuickReader extends JsonReader {
 
   @Override
   public double nextDouble() {
-    throw new UnusualException();
+    throw new FallbackException();
   }
 
   @Override
   public void skipValue() {
-    throw new UnusualException();
+    throw new FallbackException();
   }
 
   @Override
   public String getPath() {
-    throw new UnusualException();
+    throw new FallbackException();
   }
 
   @Override
   public String getPreviousPath() {
-    throw new UnusualException();
+    throw new FallbackException();
   }
 }

@@ -17,51 +17,52 @@ final class Structs {
   private static final MethodType GETTER = MethodType.methodType(Object.class, Object.class);
   private static final MethodType SETTER =
       MethodType.methodType(void.class, Object.class, Object.class);
-  private static final MethodType MAKER = MethodType.methodType(Object.class);
-  private static final MethodType MAKER_OF_PARTS =
+  private static final MethodType NO_ARG_CONSTRUCTOR = MethodType.methodType(Object.class);
+  private static final MethodType CANONICAL_CONSTRUCTOR =
       MethodType.methodType(Object.class, Object[].class);
 
   private Structs() {}
 
   /** Uses the record's components and canonical constructor. */
-  static StructAdapter ofRecord(Class<?> type, Shapes shapes) {
+  static StructAdapter ofRecord(Class<?> type, TypeAnalyzer analyzer) {
     try {
       RecordComponent[] components = type.getRecordComponents();
-      List<StructAdapter.Part> parts = new ArrayList<>();
+      List<StructAdapter.Property> properties = new ArrayList<>();
       for (RecordComponent component : components) {
         String where = type.getSimpleName() + "." + component.getName();
-        TypeAdapter<Object> adapter = shapes.adapter(component.getGenericType(), where);
+        TypeAdapter<Object> adapter = analyzer.adapter(component.getGenericType(), where);
         MethodHandle getter = MemberHandles.of(component.getAccessor(), GETTER);
         boolean primitive = component.getType().isPrimitive();
-        parts.add(new StructAdapter.Part(component.getName(), primitive, getter, adapter));
+        properties.add(new StructAdapter.Property(component.getName(), primitive, getter, adapter));
       }
       Class<?>[] types =
           Arrays.stream(components).map(RecordComponent::getType).toArray(Class<?>[]::new);
       MethodHandle constructor =
-          MemberHandles.of(type.getDeclaredConstructor(types), MAKER_OF_PARTS);
-      return new StructAdapter(type, parts, values -> (Object) constructor.invokeExact(values));
+          MemberHandles.of(type.getDeclaredConstructor(types), CANONICAL_CONSTRUCTOR);
+      return new StructAdapter(
+          type, properties, values -> (Object) constructor.invokeExact(values));
     } catch (NoSuchMethodException e) {
       throw new IllegalArgumentException(type.getName() + " cannot be serialized: " + e, e);
     }
   }
 
   /** Uses the class's fields, including inherited ones, and its no-argument constructor. */
-  static StructAdapter ofClass(Class<?> type, String where, Shapes shapes) {
-    MethodHandle constructor = MemberHandles.of(constructor(type, where), MAKER);
-    List<StructAdapter.Part> parts = new ArrayList<>();
+  static StructAdapter ofClass(Class<?> type, String where, TypeAnalyzer analyzer) {
+    MethodHandle constructor = MemberHandles.of(constructor(type, where), NO_ARG_CONSTRUCTOR);
+    List<StructAdapter.Property> properties = new ArrayList<>();
     List<MethodHandle> setters = new ArrayList<>();
     for (Field field : fields(type, where)) {
       String fieldWhere = type.getSimpleName() + "." + field.getName();
-      TypeAdapter<Object> adapter = shapes.adapter(field.getGenericType(), fieldWhere);
+      TypeAdapter<Object> adapter = analyzer.adapter(field.getGenericType(), fieldWhere);
       boolean primitive = field.getType().isPrimitive();
-      parts.add(
-          new StructAdapter.Part(
+      properties.add(
+          new StructAdapter.Property(
               field.getName(), primitive, MemberHandles.of(field, GETTER), adapter));
       setters.add(MemberHandles.of(field, SETTER));
     }
     return new StructAdapter(
         type,
-        parts,
+        properties,
         values -> {
           Object object = (Object) constructor.invokeExact();
           for (int i = 0; i < values.length; i++) {
@@ -75,7 +76,7 @@ final class Structs {
     try {
       return type.getDeclaredConstructor();
     } catch (NoSuchMethodException _) {
-      throw Shapes.notSerializable(
+      throw TypeAnalyzer.notSerializable(
           where, type.getName(), " (make it a record, or give it a no-argument constructor)");
     }
   }
@@ -83,8 +84,8 @@ final class Structs {
   private static List<Field> fields(Class<?> type, String where) {
     List<Field> fields = new ArrayList<>();
     for (Class<?> c = type; c != Object.class; c = c.getSuperclass()) {
-      if (Shapes.isOfTheJdk(c)) {
-        throw Shapes.notSerializable(where, "a subclass of " + c.getName(), "");
+      if (TypeAnalyzer.isJdkClass(c)) {
+        throw TypeAnalyzer.notSerializable(where, "a subclass of " + c.getName(), "");
       }
       for (Field field : c.getDeclaredFields()) {
         if (!Modifier.isStatic(field.getModifiers())

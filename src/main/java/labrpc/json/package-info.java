@@ -2,8 +2,9 @@
  * Converts objects to JSON and back. Solutions use it through {@link codec.Codec}, and labrpc calls
  * it for every message.
  *
- * <p>Reading order: {@link labrpc.json.Json}, then {@code Shapes} (which types can be serialized),
- * {@code StructAdapter}, {@code OpenAdapter} with {@code RegisteredTypes}, and {@code Adapters}.
+ * <p>Reading order: {@link labrpc.json.Json}, then {@code TypeAnalyzer} (which types can be
+ * serialized), {@code StructAdapter}, {@code TaggedAdapter} with {@code RegisteredTypes}, and
+ * {@code Adapters}.
  */
 @NullMarked
 package labrpc.json;

@@ -76,7 +76,7 @@ class HandlerTest {
   private void assertNotAHandler(String method, String why) {
     assertThatThrownBy(() -> net.end.call("Echo." + method, new Ping(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll(why, Handler.SHAPE);
+        .hasMessageContainingAll(why, Handler.SIGNATURE_RULE);
   }
 
   @Test
@@ -100,7 +100,7 @@ class HandlerTest {
   void rejectsAServiceWithoutHandlers() {
     assertThatThrownBy(() -> Service.of("thing", new Object()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContainingAll("java.lang.Object", Handler.SHAPE);
+        .hasMessageContainingAll("java.lang.Object", Handler.SIGNATURE_RULE);
   }
 
   static final class Overloaded {

@@ -30,7 +30,7 @@ class NetworkFaultsTest {
 
   @Test
   void holdsBackTwoRepliesInThree() {
-    assertRate(() -> faults.heldBackMs() > 0, 2.0 / 3);
+    assertRate(() -> faults.reorderingDelayMs() > 0, 2.0 / 3);
   }
 
   @Test
@@ -56,7 +56,7 @@ class NetworkFaultsTest {
   void replyDelayIs200To2199MsAndSkewedLow() {
     double sum = 0;
     for (int i = 0; i < DRAWS; ) {
-      int ms = faults.heldBackMs();
+      int ms = faults.reorderingDelayMs();
       if (ms > 0) {
         assertThat(ms).isBetween(200, 2199);
         sum += ms;

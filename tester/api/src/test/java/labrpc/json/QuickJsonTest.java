@@ -48,11 +48,11 @@ class QuickJsonTest {
   void writesTheSameAsGson() throws IOException {
     for (String text : sampleStrings()) {
       StringWriter expected = new StringWriter();
-      QuickWriter quick = QuickWriter.take();
+      QuickWriter quick = QuickWriter.acquire();
       writeSample(new JsonWriter(expected), text, text.hashCode());
       writeSample(quick.beginArray(), text, text.hashCode());
       quick.endArray();
-      assertThat(new String(quick.end(), UTF_8))
+      assertThat(new String(quick.finish(), UTF_8))
           .isEqualTo(new String(("[" + expected + "]").getBytes(UTF_8), UTF_8));
     }
   }
@@ -65,7 +65,7 @@ class QuickJsonTest {
       out.beginArray().value(text).endArray();
       String sent = new String(json.toString().getBytes(UTF_8), UTF_8);
       JsonReader gson = new JsonReader(new StringReader(sent));
-      QuickReader quick = QuickReader.take(sent.getBytes(UTF_8));
+      QuickReader quick = QuickReader.acquire(sent.getBytes(UTF_8));
       gson.beginArray();
       quick.beginArray();
       assertThat(quick.nextString()).isEqualTo(gson.nextString());
@@ -77,7 +77,7 @@ class QuickJsonTest {
   @ParameterizedTest
   @ValueSource(longs = {0, 7, -1, Long.MAX_VALUE, Long.MIN_VALUE, Integer.MIN_VALUE, 1L << 32})
   void parsesLongs(long number) {
-    assertThat(QuickReader.take(Long.toString(number).getBytes(UTF_8)).nextLong())
+    assertThat(QuickReader.acquire(Long.toString(number).getBytes(UTF_8)).nextLong())
         .isEqualTo(number);
   }
 
@@ -85,8 +85,8 @@ class QuickJsonTest {
   @ValueSource(
       strings = {"9223372036854775808", "-9223372036854775809", "-0", "01", "1.5", "1e3", ""})
   void otherNumbersAreLeftToGson(String number) {
-    assertThatThrownBy(() -> QuickReader.take(number.getBytes(UTF_8)).nextLong())
-        .isInstanceOf(QuickReader.UnusualException.class);
+    assertThatThrownBy(() -> QuickReader.acquire(number.getBytes(UTF_8)).nextLong())
+        .isInstanceOf(QuickReader.FallbackException.class);
   }
 
   /** Such JSON may be written by hand or by another program. */

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Handles values whose class is not determined by their declared type, by tagging them with it:
  * {@code {"Put":{...}}}. The tag comes first, so that the reader knows what to expect.
  */
-final class OpenAdapter extends DataAdapter {
+final class TaggedAdapter extends NullSafeAdapter {
 
   /** The tags for lists, sets and maps. Their elements are tagged too. */
   static final Set<String> CONTAINER_TAGS = Set.of("List", "Set", "Map");
@@ -38,19 +38,19 @@ final class OpenAdapter extends DataAdapter {
    * @param declared the field's type, which every value must have
    * @param permitted the classes that need no registration in this field, by simple name
    */
-  OpenAdapter(String where, Class<?> declared, Map<String, Registered> permitted) {
+  TaggedAdapter(String where, Class<?> declared, Map<String, Registered> permitted) {
     this.where = where;
     this.declared = declared;
     this.permitted = permitted;
-    OpenAdapter anything =
-        declared == Object.class ? this : new OpenAdapter(where, Object.class, Map.of());
-    lists = Adapters.collection(ArrayList::new, anything);
-    sets = Adapters.collection(LinkedHashSet::new, anything);
-    maps = Adapters.map(LinkedHashMap::new, anything, anything);
+    TaggedAdapter elements =
+        declared == Object.class ? this : new TaggedAdapter(where, Object.class, Map.of());
+    lists = Adapters.collection(ArrayList::new, elements);
+    sets = Adapters.collection(LinkedHashSet::new, elements);
+    maps = Adapters.map(LinkedHashMap::new, elements, elements);
   }
 
   @Override
-  void writeData(JsonWriter out, Object value) throws IOException {
+  void writeNonNull(JsonWriter out, Object value) throws IOException {
     if (value instanceof String string) {
       out.value(string);
       return;
@@ -59,7 +59,7 @@ final class OpenAdapter extends DataAdapter {
       out.value(bool);
       return;
     }
-    Class<?> type = Shapes.classOf(value);
+    Class<?> type = TypeAnalyzer.classOf(value);
     Registered registered = registered(type);
     out.beginObject();
     if (registered != null) {
@@ -74,7 +74,7 @@ final class OpenAdapter extends DataAdapter {
   }
 
   @Override
-  Object readData(JsonReader in) throws IOException {
+  Object readNonNull(JsonReader in) throws IOException {
     JsonToken token = in.peek();
     if (token == JsonToken.STRING) {
       return checkType(in.nextString());
@@ -112,9 +112,9 @@ final class OpenAdapter extends DataAdapter {
 
   private @Nullable Registered registered(Class<?> type) {
     if (!permitted.isEmpty()) {
-      Registered mine = permitted.get(type.getSimpleName());
-      if (mine != null && mine.type() == type) {
-        return mine;
+      Registered entry = permitted.get(type.getSimpleName());
+      if (entry != null && entry.type() == type) {
+        return entry;
       }
     }
     return RegisteredTypes.ofType(type);
@@ -131,9 +131,9 @@ final class OpenAdapter extends DataAdapter {
       return "Map";
     }
     if (type == Object.class) {
-      throw Shapes.notSerializable(where, "a bare Object", "");
+      throw TypeAnalyzer.notSerializable(where, "a bare Object", "");
     }
-    Shapes.check(type, where); // if registering it would not help, report that instead
+    TypeAnalyzer.check(type, where); // if registering it would not help, report that instead
     throw new IllegalArgumentException(
         where
             + " holds a "

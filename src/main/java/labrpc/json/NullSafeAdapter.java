@@ -8,14 +8,14 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A base class that handles null, so that its subclasses do not have to. */
-abstract class DataAdapter extends TypeAdapter<Object> {
+abstract class NullSafeAdapter extends TypeAdapter<Object> {
 
   @Override
   public final void write(JsonWriter out, @Nullable Object value) throws IOException {
     if (value == null) {
       out.nullValue();
     } else {
-      writeData(out, value);
+      writeNonNull(out, value);
     }
   }
 
@@ -25,10 +25,10 @@ abstract class DataAdapter extends TypeAdapter<Object> {
       in.nextNull();
       return null;
     }
-    return readData(in);
+    return readNonNull(in);
   }
 
-  abstract void writeData(JsonWriter out, Object value) throws IOException;
+  abstract void writeNonNull(JsonWriter out, Object value) throws IOException;
 
-  abstract Object readData(JsonReader in) throws IOException;
+  abstract Object readNonNull(JsonReader in) throws IOException;
 }

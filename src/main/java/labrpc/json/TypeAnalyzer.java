@@ -30,15 +30,16 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Each instance performs one analysis. The results are cached and shared.
  */
-final class Shapes {
+final class TypeAnalyzer {
 
   /** The adapters for generic types. Adapters for plain classes are cached in {@link KnownType}. */
-  private static final ConcurrentMap<Type, TypeAdapter<Object>> OTHERS = new ConcurrentHashMap<>();
+  private static final ConcurrentMap<Type, TypeAdapter<Object>> GENERIC_ADAPTERS =
+      new ConcurrentHashMap<>();
 
   private static final Gson GSON = new Gson();
 
   /** Types that use Gson's built-in adapters. */
-  private static final Set<Class<?>> LEAVES =
+  private static final Set<Class<?>> SCALARS =
       Set.of(
           String.class,
           Boolean.class,
@@ -52,7 +53,7 @@ final class Shapes {
           UUID.class);
 
   /** The JDK types that may be the declared type of a tagged value. */
-  private static final Set<Class<?>> OPEN_JDK_TYPES =
+  private static final Set<Class<?>> TAGGED_JDK_TYPES =
       Set.of(
           Object.class,
           Number.class,
@@ -63,29 +64,29 @@ final class Shapes {
           java.io.Serializable.class);
 
   /** The classes seen so far in this analysis, so that recursive types do not loop forever. */
-  private final Map<Class<?>, ForwardAdapter> found = new HashMap<>();
+  private final Map<Class<?>, DeferredAdapter> visited = new HashMap<>();
 
-  private Shapes() {}
+  private TypeAnalyzer() {}
 
   /** Returns the adapter for a type. The elements of a raw generic type are treated as Objects. */
-  static TypeAdapter<Object> of(Type type) {
-    TypeAdapter<Object> known = known(type);
-    if (known == null) {
-      Shapes shapes = new Shapes();
-      known = shapes.adapter(type, nameOf(type));
-      keep(type, known);
-      shapes.found.forEach((c, adapter) -> keep(c, adapter.target()));
+  static TypeAdapter<Object> adapterFor(Type type) {
+    TypeAdapter<Object> cached = cached(type);
+    if (cached == null) {
+      TypeAnalyzer analyzer = new TypeAnalyzer();
+      cached = analyzer.adapter(type, nameOf(type));
+      cache(type, cached);
+      analyzer.visited.forEach((c, adapter) -> cache(c, adapter.target()));
     }
-    return known;
+    return cached;
   }
 
-  private static @Nullable TypeAdapter<Object> known(Type type) {
-    return type instanceof Class<?> c ? KnownType.of(c).adapter : OTHERS.get(type);
+  private static @Nullable TypeAdapter<Object> cached(Type type) {
+    return type instanceof Class<?> c ? KnownType.of(c).adapter : GENERIC_ADAPTERS.get(type);
   }
 
-  private static void keep(Type type, TypeAdapter<Object> adapter) {
+  private static void cache(Type type, TypeAdapter<Object> adapter) {
     if (!(type instanceof Class<?> c)) {
-      OTHERS.putIfAbsent(type, adapter);
+      GENERIC_ADAPTERS.putIfAbsent(type, adapter);
     } else if (KnownType.of(c).adapter == null) {
       KnownType.of(c).adapter = adapter;
     }
@@ -97,7 +98,7 @@ final class Shapes {
 
   /** Throws if a type cannot be serialized. The message starts with {@code where}. */
   static void check(Class<?> type, String where) {
-    new Shapes().adapter(type, where);
+    new TypeAnalyzer().adapter(type, where);
   }
 
   /** A value's class. For an enum constant with a body, this is the enum, not its subclass. */
@@ -105,7 +106,7 @@ final class Shapes {
     return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
   }
 
-  static boolean isOfTheJdk(Class<?> type) {
+  static boolean isJdkClass(Class<?> type) {
     String name = type.getName();
     return name.startsWith("java.") || name.startsWith("javax.") || name.startsWith("jdk.");
   }
@@ -146,8 +147,8 @@ final class Shapes {
     if (boxed(type) == Double.class || boxed(type) == Float.class) {
       return Adapters.floating(boxed(type));
     }
-    if (type.isPrimitive() || LEAVES.contains(type)) {
-      return leaf(type);
+    if (type.isPrimitive() || SCALARS.contains(type)) {
+      return scalar(type);
     }
     if (type.isEnum()) {
       return Adapters.enumeration(type);
@@ -155,33 +156,34 @@ final class Shapes {
     if (type == Optional.class) {
       return Adapters.optional(adapter(arguments[0], where));
     }
-    if (isOfTheJdk(type) && Collection.class.isAssignableFrom(type)) {
-      return Adapters.collection(Containers.collections(type, where), adapter(arguments[0], where));
+    if (isJdkClass(type) && Collection.class.isAssignableFrom(type)) {
+      return Adapters.collection(
+          Containers.collectionFactory(type, where), adapter(arguments[0], where));
     }
-    if (isOfTheJdk(type) && Map.class.isAssignableFrom(type)) {
+    if (isJdkClass(type) && Map.class.isAssignableFrom(type)) {
       TypeAdapter<Object> values = adapter(arguments[1], where);
       return arguments[0] == String.class
-          ? Adapters.stringMap(Containers.maps(type, where), values)
-          : Adapters.map(Containers.maps(type, where), adapter(arguments[0], where), values);
+          ? Adapters.stringMap(Containers.mapFactory(type, where), values)
+          : Adapters.map(Containers.mapFactory(type, where), adapter(arguments[0], where), values);
     }
     if (type == Object.class || Modifier.isAbstract(type.getModifiers())) {
-      return open(type, where);
+      return tagged(type, where);
     }
     return struct(type, where);
   }
 
   @SuppressWarnings("unchecked")
-  private static TypeAdapter<Object> leaf(Class<?> type) {
+  private static TypeAdapter<Object> scalar(Class<?> type) {
     return (TypeAdapter<Object>) GSON.getAdapter(type);
   }
 
-  private TypeAdapter<Object> open(Class<?> declared, String where) {
-    if (isOfTheJdk(declared) && !OPEN_JDK_TYPES.contains(declared)) {
+  private TypeAdapter<Object> tagged(Class<?> declared, String where) {
+    if (isJdkClass(declared) && !TAGGED_JDK_TYPES.contains(declared)) {
       throw notSerializable(where, declared.getName(), "");
     }
     Map<String, Registered> permitted = new LinkedHashMap<>();
     addPermitted(declared, permitted);
-    return new OpenAdapter(where, declared, permitted);
+    return new TaggedAdapter(where, declared, permitted);
   }
 
   private void addPermitted(Class<?> declared, Map<String, Registered> permitted) {
@@ -192,12 +194,12 @@ final class Shapes {
       addPermitted(subtype, permitted);
       if (!Modifier.isAbstract(subtype.getModifiers())) {
         String tag = subtype.getSimpleName();
-        Registered mine = new Registered(tag, subtype, adapter(subtype, tag));
-        Registered first = permitted.putIfAbsent(tag, mine);
-        if (first != null && first.type() != subtype) {
+        Registered entry = new Registered(tag, subtype, adapter(subtype, tag));
+        Registered existing = permitted.putIfAbsent(tag, entry);
+        if (existing != null && existing.type() != subtype) {
           throw new IllegalArgumentException(
               declared.getName()
-                  + " permits two classes of the simple name "
+                  + " permits two classes with the simple name "
                   + tag
                   + "; values are tagged by simple name only, so rename one of the classes");
         }
@@ -206,20 +208,20 @@ final class Shapes {
   }
 
   private TypeAdapter<Object> struct(Class<?> type, String where) {
-    TypeAdapter<Object> known = known(type);
-    if (known != null) {
-      return known;
+    TypeAdapter<Object> cached = cached(type);
+    if (cached != null) {
+      return cached;
     }
-    ForwardAdapter earlier = found.get(type);
+    DeferredAdapter earlier = visited.get(type);
     if (earlier != null) {
       return earlier;
     }
     requirePlainData(type, where);
-    ForwardAdapter forward = new ForwardAdapter();
-    found.put(type, forward);
+    DeferredAdapter deferred = new DeferredAdapter();
+    visited.put(type, deferred);
     StructAdapter struct =
         type.isRecord() ? Structs.ofRecord(type, this) : Structs.ofClass(type, where, this);
-    forward.pointTo(struct);
+    deferred.setTarget(struct);
     return struct;
   }
 
@@ -227,7 +229,7 @@ final class Shapes {
     if (type.isHidden() || type.isSynthetic()) {
       throw notSerializable(where, "a lambda", "");
     }
-    if (isOfTheJdk(type) || ClassLoader.class.isAssignableFrom(type)) {
+    if (isJdkClass(type) || ClassLoader.class.isAssignableFrom(type)) {
       throw notSerializable(where, type.getName(), "");
     }
     if (type.isAnonymousClass()) {

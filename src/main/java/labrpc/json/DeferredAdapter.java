@@ -7,12 +7,12 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Stands in for an adapter that is still being built, so that a class can refer to itself. */
-final class ForwardAdapter extends DataAdapter {
+final class DeferredAdapter extends NullSafeAdapter {
 
   // Set before any other thread can see this adapter.
   private @Nullable StructAdapter target;
 
-  void pointTo(StructAdapter newTarget) {
+  void setTarget(StructAdapter newTarget) {
     target = newTarget;
   }
 
@@ -21,12 +21,12 @@ final class ForwardAdapter extends DataAdapter {
   }
 
   @Override
-  void writeData(JsonWriter out, Object value) throws IOException {
-    target().writeData(out, value);
+  void writeNonNull(JsonWriter out, Object value) throws IOException {
+    target().writeNonNull(out, value);
   }
 
   @Override
-  Object readData(JsonReader in) throws IOException {
-    return target().readData(in);
+  Object readNonNull(JsonReader in) throws IOException {
+    return target().readNonNull(in);
   }
 }
