@@ -9,6 +9,10 @@ import labrpc.json.Json;
  * except static and transient ones), enums, strings, numbers, booleans, arrays, lists, sets, maps
  * and Optional. Decoding returns a deep copy that shares nothing with the original.
  *
+ * <p>Only the elements of a collection are serialized, and the field's declared type determines the
+ * class of the copy. Encoding warns if that drops a comparator, an access order or the like; see
+ * docs/rpc.md.
+ *
  * <p>If a field's declared type does not determine the value's class ({@code Object}, an interface,
  * an abstract class or a type variable), the value is tagged with its class: {@code
  * {"Put":{"key":"k","value":"a"}}}. You must {@link #register} that class, unless the declared type
@@ -65,7 +69,7 @@ public final class Codec {
     Json.check(type);
   }
 
-  /** Whether a class belongs to the JDK. */
+  /** Whether a class belongs to the JDK. A solution does not need this. */
   public static boolean isOfTheJdk(Class<?> type) {
     return Json.isOfTheJdk(type);
   }

@@ -29,7 +29,7 @@ public final class Json {
   /** Implements {@link codec.Codec#register}. */
   public static void register(Class<?>... types) {
     for (Class<?> type : types) {
-      RegisteredTypes.register(type);
+      RegisteredTypes.register(TypeAnalyzer.enumOrSelf(type));
     }
   }
 

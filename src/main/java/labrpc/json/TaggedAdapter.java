@@ -44,9 +44,10 @@ final class TaggedAdapter extends NullSafeAdapter {
     this.permitted = permitted;
     TaggedAdapter elements =
         declared == Object.class ? this : new TaggedAdapter(where, Object.class, Map.of());
-    lists = Adapters.collection(ArrayList::new, elements);
-    sets = Adapters.collection(LinkedHashSet::new, elements);
-    maps = Adapters.map(LinkedHashMap::new, elements, elements);
+    LossCheck check = new LossCheck(where, declared);
+    lists = Adapters.collection(ArrayList::new, elements, check);
+    sets = Adapters.collection(LinkedHashSet::new, elements, check);
+    maps = Adapters.map(LinkedHashMap::new, elements, elements, check);
   }
 
   @Override

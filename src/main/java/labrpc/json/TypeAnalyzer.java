@@ -12,6 +12,8 @@ import java.lang.reflect.WildcardType;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Collection;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -103,7 +105,13 @@ final class TypeAnalyzer {
 
   /** A value's class. For an enum constant with a body, this is the enum, not its subclass. */
   static Class<?> classOf(Object value) {
-    return value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
+    return value instanceof Enum ? enumOrSelf(value.getClass()) : value.getClass();
+  }
+
+  /** The enum, given the class of a constant with a body. Any other type is returned unchanged. */
+  static Class<?> enumOrSelf(Class<?> type) {
+    Class<?> superclass = type.getSuperclass();
+    return superclass != null && superclass.isEnum() ? superclass : type;
   }
 
   static boolean isJdkClass(Class<?> type) {
@@ -150,26 +158,38 @@ final class TypeAnalyzer {
     if (type.isPrimitive() || SCALARS.contains(type)) {
       return scalar(type);
     }
-    if (type.isEnum()) {
-      return Adapters.enumeration(type);
+    if (enumOrSelf(type).isEnum()) {
+      return Adapters.enumeration(enumOrSelf(type));
     }
     if (type == Optional.class) {
       return Adapters.optional(adapter(arguments[0], where));
     }
-    if (isJdkClass(type) && Collection.class.isAssignableFrom(type)) {
-      return Adapters.collection(
-          Containers.collectionFactory(type, where), adapter(arguments[0], where));
+    if (type == EnumSet.class || type == EnumMap.class) {
+      Class<?> plain = type == EnumSet.class ? Set.class : Map.class;
+      return new EnumContainerAdapter(
+          where, erasure(arguments[0]), container(plain, arguments, where));
     }
-    if (isJdkClass(type) && Map.class.isAssignableFrom(type)) {
-      TypeAdapter<Object> values = adapter(arguments[1], where);
-      return arguments[0] == String.class
-          ? Adapters.stringMap(Containers.mapFactory(type, where), values)
-          : Adapters.map(Containers.mapFactory(type, where), adapter(arguments[0], where), values);
+    if (isJdkClass(type)
+        && (Collection.class.isAssignableFrom(type) || Map.class.isAssignableFrom(type))) {
+      return container(type, arguments, where);
     }
     if (type == Object.class || Modifier.isAbstract(type.getModifiers())) {
       return tagged(type, where);
     }
     return struct(type, where);
+  }
+
+  private TypeAdapter<Object> container(Class<?> type, Type[] arguments, String where) {
+    LossCheck check = new LossCheck(where, type);
+    if (Collection.class.isAssignableFrom(type)) {
+      return Adapters.collection(
+          Containers.collectionFactory(type, where), adapter(arguments[0], where), check);
+    }
+    TypeAdapter<Object> values = adapter(arguments[1], where);
+    var factory = Containers.mapFactory(type, where);
+    return arguments[0] == String.class
+        ? Adapters.stringMap(factory, values, check)
+        : Adapters.map(factory, adapter(arguments[0], where), values, check);
   }
 
   @SuppressWarnings("unchecked")
@@ -187,12 +207,13 @@ final class TypeAnalyzer {
   }
 
   private void addPermitted(Class<?> declared, Map<String, Registered> permitted) {
-    if (!declared.isSealed()) {
+    // An enum whose constants have bodies is implicitly sealed, and may be abstract.
+    if (!declared.isSealed() || declared.isEnum()) {
       return;
     }
     for (Class<?> subtype : declared.getPermittedSubclasses()) {
       addPermitted(subtype, permitted);
-      if (!Modifier.isAbstract(subtype.getModifiers())) {
+      if (subtype.isEnum() || !Modifier.isAbstract(subtype.getModifiers())) {
         String tag = subtype.getSimpleName();
         Registered entry = new Registered(tag, subtype, adapter(subtype, tag));
         Registered existing = permitted.putIfAbsent(tag, entry);
@@ -258,6 +279,7 @@ final class TypeAnalyzer {
       case ParameterizedType p -> (Class<?>) p.getRawType();
       case GenericArrayType a -> erasure(a.getGenericComponentType()).arrayType();
       case TypeVariable<?> v -> erasure(v.getBounds()[0]);
+      case WildcardType w -> erasure(w.getUpperBounds()[0]);
       default -> Object.class;
     };
   }

@@ -11,6 +11,7 @@ import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.List;
 import java.util.Random;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,8 +53,12 @@ class QuickJsonTest {
       writeSample(new JsonWriter(expected), text, text.hashCode());
       writeSample(quick.beginArray(), text, text.hashCode());
       quick.endArray();
-      assertThat(new String(quick.finish(), UTF_8))
-          .isEqualTo(new String(("[" + expected + "]").getBytes(UTF_8), UTF_8));
+      // Gson leaves unpaired surrogates to the charset, which cannot encode them.
+      String escaped =
+          Pattern.compile("\\p{Cs}")
+              .matcher("[" + expected + "]")
+              .replaceAll(it -> "\\\\u%04x".formatted((int) it.group().charAt(0)));
+      assertThat(new String(quick.finish(), UTF_8)).isEqualTo(escaped);
     }
   }
 

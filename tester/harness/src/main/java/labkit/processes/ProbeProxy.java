@@ -34,6 +34,11 @@ final class ProbeProxy extends Probe {
   }
 
   @Override
+  protected void warned(String text) {
+    testProcess.warned(shortened(text));
+  }
+
+  @Override
   public boolean takesAnnotations() {
     return true;
   }

@@ -20,6 +20,8 @@ public interface Reports {
   /** This and the following methods mirror {@link trace.Probe}. */
   void logged(String topic, String text);
 
+  void warned(String text);
+
   void annotated(String text);
 
   void applied(int index, String command);

@@ -10,6 +10,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.LogLine;
 import labkit.events.MessageJson;
+import labkit.events.OneLine;
 import labkit.events.TestOutput;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
@@ -25,6 +26,8 @@ final class ServerProbe extends Probe {
 
   /** How much of a persisted state the invariant monitors see: enough for the term and vote. */
   private static final int STATE_PREFIX_BYTES = 80;
+
+  private static final int MAX_WARNING_LENGTH = 400;
 
   private final EventLog events;
   private final Set<String> topics;
@@ -72,6 +75,14 @@ final class ServerProbe extends Probe {
     ThreadOwner owner = Ownership.currentOwnerOrLatestTest();
     if (owner != null && !owner.isGone()) {
       owner.testRun().parts().hiddenExceptions().onRpcNotSent(method, why);
+    }
+  }
+
+  @Override
+  protected void warned(String text) {
+    ThreadOwner owner = Ownership.currentOwnerOrLatestTest();
+    if (owner != null) {
+      owner.testRun().warn(OneLine.of(text, MAX_WARNING_LENGTH));
     }
   }
 

@@ -66,6 +66,13 @@ final class NodeReports implements Reports {
   }
 
   @Override
+  public void warned(String text) {
+    if (!owner.isGone()) {
+      Probe.installed().warnOnce(text); // once for the test, rather than for each node
+    }
+  }
+
+  @Override
   public void annotated(String text) {
     probe.annotated(text);
   }
