@@ -176,7 +176,7 @@ final class LastEvents {
       case Event.Returned returned when operations.contains(returned.operation()) ->
           line(Kind.OPERATION, "returns", entry);
       case Event.Applied _ when conflict.filter(some -> some.involves(entry)).isPresent() ->
-          line(Kind.APPLY, "failures", entry);
+          line(Kind.APPLY, "applied commands", entry);
       case Event.Saved saved when saved.hasNewSnapshot() -> line(Kind.SNAPSHOT, "snapshots", entry);
       case Event.SnapshotApplied _ -> line(Kind.SNAPSHOT, "snapshots", entry);
       case Event.Annotated _ -> line(Kind.NOTE, "annotations", entry);
