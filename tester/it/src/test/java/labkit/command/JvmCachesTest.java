@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Pattern;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -15,13 +16,27 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class JvmCachesTest {
 
+  private static final Pattern MACHINE_CODE = Pattern.compile("Loaded \\d+ AOT code entries");
+
   @Test
   void aRecordedCacheHoldsNoMachineCode(@TempDir Path folder) throws Exception {
+    Path control = folder.resolve("control.aot");
+    java(
+        List.of(
+            "-XX:+UnlockDiagnosticVMOptions",
+            "-XX:+AOTAdapterCaching",
+            "-XX:AOTCacheOutput=" + control));
+    assertThat(loadingLog(control))
+        .as("a cache that has machine code")
+        .containsPattern(MACHINE_CODE);
+
     Path cache = folder.resolve("version.aot");
     java(JvmCaches.recordingOptions(cache));
+    assertThat(loadingLog(cache)).doesNotContainPattern(MACHINE_CODE);
+  }
 
-    assertThat(java(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "-Xlog:aot+codecache*")))
-        .doesNotContainPattern("Loaded \\d+ AOT code entries");
+  private static String loadingLog(Path cache) throws IOException, InterruptedException {
+    return java(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "-Xlog:aot+codecache*"));
   }
 
   private static String java(List<String> options) throws IOException, InterruptedException {

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import fixtures.StandingStill;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.CompletableFuture;
 import labkit.cluster.Cluster;
 import labkit.cluster.Outcome;
 import labkit.cluster.TestRun;
@@ -102,12 +102,14 @@ class DeadlockWatchTest {
   }
 
   private static Optional<RealTimeDeadlock> find(Runnable server) {
-    AtomicReference<Optional<RealTimeDeadlock>> found = new AtomicReference<>(Optional.empty());
-    Outcome.of(() -> {
-      startOne(server);
-      Thread.sleep(SETTLE_TIME);
-      found.set(DeadlockWatch.find(TestRun.current()).stream().findFirst());
-    });
-    return found.get();
+    CompletableFuture<Optional<RealTimeDeadlock>> found = new CompletableFuture<>();
+    Outcome outcome =
+        Outcome.of(() -> {
+          startOne(server);
+          Thread.sleep(SETTLE_TIME);
+          found.complete(DeadlockWatch.find(TestRun.current()).stream().findFirst());
+        });
+    assertThat(found).as("the detector's result, in a run with %s", outcome).isCompleted();
+    return found.resultNow();
   }
 }
