@@ -14,10 +14,23 @@ final class GuardedModel<S, I, O> implements Model<S, I, O> {
           + " need equals and hashCode (arrays and ArrayDeque lack them; use a List)";
 
   private final Model<S, I, O> model;
+  private final Runnable onStep;
+  private final long modelFingerprint;
   private long steps;
 
-  GuardedModel(Model<S, I, O> model) {
+  GuardedModel(Model<S, I, O> model, Runnable onStep) {
     this.model = model;
+    this.onStep = onStep;
+    modelFingerprint = Fingerprint.ofFields(model);
+  }
+
+  /** Call this before blaming the service. Backtracking cannot undo changes to a model's fields. */
+  void requireUnchangedFields() {
+    if (Fingerprint.ofFields(model) != modelFingerprint) {
+      throw bug(
+          "it",
+          "modified its own fields; keep everything in the state that step returns, or mark a harmless field transient");
+    }
   }
 
   @Override
@@ -44,10 +57,15 @@ final class GuardedModel<S, I, O> implements Model<S, I, O> {
   }
 
   private Step<S, O> stepOnce(S state, I input) {
-    int hash = state.hashCode();
+    onStep.run();
+    long stateFingerprint = Fingerprint.of(state);
+    long inputFingerprint = Fingerprint.of(input);
     Step<S, O> step = call(() -> model.step(state, input), () -> describeStep(state, input));
-    if (state.hashCode() != hash) {
+    if (Fingerprint.of(state) != stateFingerprint) {
       throw bug("step for " + show(input), "modified the state; it must return a modified copy");
+    }
+    if (Fingerprint.of(input) != inputFingerprint) {
+      throw bug("step for " + show(input), "modified its input");
     }
     return step;
   }

@@ -31,7 +31,12 @@ public final class ModelChecker {
    * @throws IllegalStateException if the model breaks its contract
    */
   public static <S, I, O> ModelVerdict check(Model<S, I, O> model, List<Operation<I, O>> history) {
-    GuardedModel<S, I, O> guarded = new GuardedModel<>(model);
+    return check(model, history, () -> {});
+  }
+
+  static <S, I, O> ModelVerdict check(
+      Model<S, I, O> model, List<Operation<I, O>> history, Runnable onStep) {
+    GuardedModel<S, I, O> guarded = new GuardedModel<>(model, onStep);
     List<Partition<I, O>> partitions = partition(guarded, history);
     List<Partition<I, O>> undecided = new ArrayList<>();
     DeadEnd<S, I, O> violation = search(guarded, partitions, undecided);
@@ -46,6 +51,7 @@ public final class ModelChecker {
       }
     }
     if (violation != null) {
+      guarded.requireUnchangedFields();
       return ModelExplainer.explain(guarded, violation);
     }
     return undecided.isEmpty()

@@ -10,15 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import labkit.checker.GuardedHistory;
 import labkit.checker.History;
 import labkit.checker.Model;
-import labkit.checker.ModelChecker;
 import labkit.checker.ModelVerdict;
 import labkit.checker.Operation;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
 import labkit.events.OneLine;
+import labkit.simulator.UntimedWork;
 import org.apiguardian.api.API;
 
 /**
@@ -48,7 +49,7 @@ public final class ModelHistory<I, O> {
   private final Cluster cluster;
   private final EventLog events;
   private final Model<?, I, O> model;
-  private final History<I, O> history;
+  private final GuardedHistory<I, O> history;
 
   /** Maps an operation's id in the history to its id on the timeline, which histories share. */
   private final Map<Integer, Integer> timelineIds = new ConcurrentHashMap<>();
@@ -67,7 +68,7 @@ public final class ModelHistory<I, O> {
     this.cluster = cluster;
     this.model = Objects.requireNonNull(model, "model");
     events = cluster.run().events();
-    history = new History<>(events::nowNanos, /* startNanos= */ 0);
+    history = new GuardedHistory<>(model, events::nowNanos);
     cluster.run().parts().verdict().addDiagnosis(this::explain);
   }
 
@@ -91,7 +92,7 @@ public final class ModelHistory<I, O> {
     // The text is built even if events are off, because the author's toString takes virtual time.
     String label = OneLine.of(Objects.requireNonNull(input, "input").toString());
     int timelineId = cluster.operations().call(client, label).operation();
-    History<I, O>.Call recorded = history.call(client, input);
+    History<I, O>.Call recorded = UntimedWork.call(() -> history.call(client, input));
     timelineIds.put(recorded.id(), timelineId);
     cluster.countOperation();
     Optional<R> reply = CheckFailedError.answered(call.get(), "the call for %s", label);
@@ -100,28 +101,28 @@ public final class ModelHistory<I, O> {
       return reply;
     }
     O output = CheckFailedError.answered(toOutput.apply(reply.get()), "%s", label);
-    recorded.returned(output);
+    UntimedWork.run(() -> history.returned(recorded, output));
     Event.Answer answer = model.isAmbiguous(output) ? Event.Answer.MAYBE : Event.Answer.DONE;
     events.add(new Event.Returned(timelineId, answer, OneLine.of(output.toString())));
     return reply;
   }
 
   /**
-   * Fails the test if the history so far is not linearizable, or if the search exceeds its budget
-   * (see {@link Model}). Calls still in progress count as pending.
+   * Fails the test if the history so far is not linearizable, if no call has a known result, or if
+   * the search exceeds its budget (see {@link Model}). Calls still in progress count as pending.
+   * The check takes no virtual time.
    *
-   * <p>A service that never replies is trivially linearizable, so also check that clients get
-   * replies when they should.
+   * <p>An unanswered call is never a violation, so also check that clients get replies when they
+   * should.
    *
-   * @throws IllegalStateException if the model breaks its contract
+   * @throws IllegalStateException if the model breaks its contract, or a recorded value has been
+   *     modified
    */
   public void checkLinearizable() {
-    List<Operation<I, O>> operations = history.operations();
-    if (operations.stream().allMatch(it -> it.output().map(model::isAmbiguous).orElse(true))) {
-      cluster.run().warn("no operation has a known result, so the history proves nothing");
-      return;
+    if (UntimedWork.call(history::provesNothing)) {
+      throw CheckFailedError.fatal("%s", GuardedHistory.PROVES_NOTHING);
     }
-    switch (ModelChecker.check(model, operations)) {
+    switch (check()) {
       case ModelVerdict.Legal _ -> cluster.run().passed("the history is linearizable");
       case ModelVerdict.Illegal illegal -> {
         hasFailed = true;
@@ -135,11 +136,17 @@ public final class ModelHistory<I, O> {
     }
   }
 
+  private ModelVerdict check() {
+    ModelVerdict verdict = UntimedWork.call(() -> history.check(UntimedWork::countStep));
+    if (verdict instanceof ModelVerdict.Undecided) {
+      UntimedWork.markOverBudget();
+    }
+    return verdict;
+  }
+
   /** Puts any violation before the message of a failed check, which saw only a consequence. */
   private String explain(String checkMessage) {
-    if (!hasFailed
-        && ModelChecker.check(model, history.operations())
-            instanceof ModelVerdict.Illegal illegal) {
+    if (!hasFailed && check() instanceof ModelVerdict.Illegal illegal) {
       recordViolation(illegal);
       return illegal.message() + "\nthe check that failed: " + checkMessage;
     }

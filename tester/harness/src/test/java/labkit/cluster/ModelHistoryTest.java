@@ -102,13 +102,13 @@ class ModelHistoryTest {
   }
 
   @Test
-  void warnsIfNothingWasAnswered() {
-    String output =
-        Outcome.passes(() -> {
+  void failsIfNothingWasAnswered() {
+    Outcome outcome =
+        Outcome.of(() -> {
           var history = open();
           loseReply(history, "a");
           history.checkLinearizable();
         });
-    assertThat(output).contains("proves nothing");
+    assertThat(outcome.message()).contains("proves nothing");
   }
 }

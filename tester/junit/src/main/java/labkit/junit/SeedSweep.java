@@ -182,7 +182,8 @@ final class SeedSweep {
             .map(harness::groupingKey),
         run.virtualTime(),
         run.switches(),
-        run.injections());
+        run.injections(),
+        run.untimedWork());
   }
 
   private Verdict failed(List<String> lines, Throwable failure, boolean isJvmReusable) {

@@ -4,12 +4,12 @@ import static org.apiguardian.api.API.Status.STABLE;
 
 import java.util.Objects;
 import java.util.function.Supplier;
+import labkit.checker.GuardedHistory;
 import labkit.checker.History;
 import labkit.checker.Model;
-import labkit.checker.ModelChecker;
 import labkit.checker.ModelVerdict;
 import labkit.simulator.Simulation;
-import labkit.simulator.hooks.HappensBeforeHooks;
+import labkit.simulator.UntimedWork;
 import org.apiguardian.api.API;
 
 /**
@@ -35,9 +35,7 @@ import org.apiguardian.api.API;
 @API(status = STABLE)
 public final class SimulatedHistory<I, O> {
 
-  private final Model<?, I, O> model;
-  private final History<I, O> history =
-      new History<>(SimulatedHistory::virtualNanos, /* startNanos= */ 0);
+  private final GuardedHistory<I, O> history;
 
   /**
    * Creates an empty history.
@@ -45,7 +43,9 @@ public final class SimulatedHistory<I, O> {
    * @param model the specification of the object under test, which must be in its initial state
    */
   public SimulatedHistory(Model<?, I, O> model) {
-    this.model = Objects.requireNonNull(model, "model");
+    history =
+        new GuardedHistory<>(
+            Objects.requireNonNull(model, "model"), SimulatedHistory::virtualNanos);
   }
 
   /**
@@ -61,31 +61,34 @@ public final class SimulatedHistory<I, O> {
    */
   public O call(int client, I input, Supplier<O> call) {
     requireSimulation();
-    History<I, O>.Call recorded = history.call(client, input);
+    History<I, O>.Call recorded = UntimedWork.call(() -> history.call(client, input));
     O output = call.get();
-    recorded.returned(output);
+    UntimedWork.run(() -> history.returned(recorded, output));
     return output;
   }
 
   /**
-   * Checks the history so far. Calls still in progress count as pending.
+   * Checks the history so far. Calls still in progress count as pending. The check takes no virtual
+   * time.
    *
-   * @throws AssertionError if the history is not linearizable, or the search exceeds its budget
-   * @throws IllegalStateException if the model breaks its contract, or outside a {@link
-   *     SimulatedTest}
+   * @throws AssertionError if the history is not linearizable, a call returned null, no call has a
+   *     known result, or the search exceeds its budget
+   * @throws IllegalStateException if the model breaks its contract, or a recorded value has been
+   *     modified, or outside a {@link SimulatedTest}
    */
   public void checkLinearizable() {
     requireSimulation();
-    // The model reads values that other threads handed over through the history's invisible lock.
-    HappensBeforeHooks.ignoreEdges();
-    try {
-      switch (ModelChecker.check(model, history.operations())) {
-        case ModelVerdict.Legal _ -> {}
-        case ModelVerdict.Illegal illegal -> throw new AssertionError(illegal.message());
-        case ModelVerdict.Undecided(String message) -> throw new AssertionError(message);
+    switch (UntimedWork.call(() -> history.check(UntimedWork::countStep))) {
+      case ModelVerdict.Legal _ -> {
+        if (UntimedWork.call(history::provesNothing)) {
+          throw new AssertionError(GuardedHistory.PROVES_NOTHING);
+        }
       }
-    } finally {
-      HappensBeforeHooks.stopIgnoringEdges();
+      case ModelVerdict.Illegal illegal -> throw new AssertionError(illegal.message());
+      case ModelVerdict.Undecided(String message) -> {
+        UntimedWork.markOverBudget();
+        throw new AssertionError(message);
+      }
     }
   }
 

@@ -61,7 +61,15 @@ final class TestLauncher {
     @Override
     public void executionFinished(TestIdentifier test, TestExecutionResult result) {
       hasTestRun |= test.isTest();
-      result.getThrowable().ifPresent(thrown::add);
+      boolean isAborted = result.getStatus() == TestExecutionResult.Status.ABORTED;
+      result.getThrowable().map(it -> isAborted ? asAborted(it) : it).ifPresent(thrown::add);
+    }
+
+    /** Jupiter also aborts on JUnit 4's exception, which AssertJ throws if JUnit 4 is present. */
+    private static Throwable asAborted(Throwable cause) {
+      return cause instanceof TestAbortedException
+          ? cause
+          : new TestAbortedException(cause.getMessage(), cause);
     }
   }
 

@@ -58,6 +58,9 @@ class SimulatedTestTest {
     "Failing#opensSocket, not supported in simulation: Socket",
     "Failing#exits, not supported in simulation: System.exit",
     "Models#lostUpdate, 'expected 2, but found 1'",
+    "Models#swallowedNull, returned null",
+    "Models#noResults, proves nothing",
+    "Models#undecided, why: not minimized",
     "Models#dataRace, data race: Models.unguarded",
     "Failing$Cleanup, cleanup failed"
   })
@@ -73,6 +76,11 @@ class SimulatedTestTest {
     Launch launch = Launch.of("Models#checksWithoutJoining");
     assertThat(launch.results()).hasSize(1);
     assertThat(launch.thrown()).isEmpty();
+  }
+
+  @Test
+  void checkingAHistoryTakesNoVirtualTime() {
+    assertThat(Launch.of("Models#checksInNoTime").output()).contains("5 of 5 seeds passed");
   }
 
   @Test
@@ -146,6 +154,13 @@ class SimulatedTestTest {
     Launch mixed = Launch.of("Lifecycle$Conditions#sometimesApplies");
     assertThat(mixed.thrown()).isEmpty();
     assertThat(mixed.output()).contains("failed an assumption");
+  }
+
+  @Test
+  void abortsOnAJUnit4Assumption() {
+    assertThat(failureOf(Launch.of("Lifecycle$Conditions#failsAJUnit4Assumption")))
+        .isInstanceOf(TestAbortedException.class)
+        .hasMessage("no database");
   }
 
   @Test

@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import labkit.junit.SimulatedTest;
+import org.junit.internal.AssumptionViolatedException;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -88,6 +89,11 @@ public final class Lifecycle {
     @SimulatedTest
     void neverApplies() {
       assumeTrue(false, "no database");
+    }
+
+    @SimulatedTest(seeds = 2)
+    void failsAJUnit4Assumption() {
+      throw new AssumptionViolatedException("no database");
     }
 
     @SimulatedTest(seeds = 20)

@@ -1,9 +1,12 @@
 package simulated.junit;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static simulated.junit.Failing.both;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
 import labkit.checker.Model;
@@ -74,5 +77,49 @@ public class Models {
   @Test
   void notSimulated() {
     increment(0, counter::incrementAndGet);
+  }
+
+  @SimulatedTest(seeds = 1)
+  @SuppressWarnings("NullAway") // the bug under test
+  void swallowedNull() {
+    increment(0, counter::incrementAndGet);
+    CompletableFuture.runAsync(() -> increment(1, () -> null)).exceptionally(_ -> null).join();
+    history.checkLinearizable();
+  }
+
+  @SimulatedTest(seeds = 1)
+  void noResults() {
+    history.checkLinearizable();
+  }
+
+  @SimulatedTest(seeds = 5)
+  void checksInNoTime() {
+    history.call(0, Collections.nCopies(10_000, 1), () -> 10_000);
+    long start = System.nanoTime();
+    history.checkLinearizable();
+    long end = System.nanoTime();
+    assertEquals(System.nanoTime() - end, end - start, "only reading the clock takes time");
+  }
+
+  /** Its states are large, so that it exhausts the search's budget quickly. */
+  private static final class Log implements Model<String, Integer, Boolean> {
+    @Override
+    public String initial() {
+      return ".".repeat(100_000);
+    }
+
+    @Override
+    public Step<String, Boolean> step(String log, Integer entry) {
+      return new Step<>(log + entry, true);
+    }
+  }
+
+  @SimulatedTest(seeds = 1)
+  void undecided() {
+    var appends = new SimulatedHistory<>(new Log());
+    for (int entry = 0; entry < 2500; entry++) {
+      appends.call(0, entry, () -> true);
+    }
+    appends.checkLinearizable();
   }
 }

@@ -45,6 +45,9 @@ final class SimulatedThread extends RunQueue.Entry
   /** Null if race detection is off. */
   final @Nullable ThreadState raceState;
 
+  /** Whether the thread is doing {@link UntimedWork}. */
+  boolean isUntimed;
+
   /** When the thread last stopped running. */
   private long lastRanNanos;
 
@@ -199,7 +202,7 @@ final class SimulatedThread extends RunQueue.Entry
 
   /** Returns whether the schedule chose to preempt the thread here. If so, it tries to yield. */
   boolean tryPreempt() {
-    if (InitializerHooks.initializerDepth() > 0) {
+    if (isUntimed || InitializerHooks.initializerDepth() > 0) {
       return false;
     }
     long nanos = scheduler.queue.decidePreemption(this);

@@ -60,7 +60,8 @@ public final class Simulation {
       Optional<String> difference,
       List<Injection> injections,
       List<DataRace> races,
-      Set<String> unsupportedCalls) {}
+      Set<String> unsupportedCalls,
+      UntimedWork.Cost untimedWork) {}
 
   /** The system property that enables race detection at JVM startup. */
   public static final String RACES_PROPERTY = "simulator.races";
@@ -208,7 +209,8 @@ public final class Simulation {
         log.difference(),
         scheduler.choices.recorded(),
         RaceDetector.races(),
-        scheduler.warnings.unsupportedCalls());
+        scheduler.warnings.unsupportedCalls(),
+        new UntimedWork.Cost(scheduler.untimedSteps, scheduler.isUntimedWorkOverBudget));
   }
 
   private static void runCapturingFailure(AtomicReference<@Nullable Throwable> failure, Body body) {

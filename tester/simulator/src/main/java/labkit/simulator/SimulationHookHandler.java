@@ -116,7 +116,7 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void onBackEdge() {
-    if (InitializerHooks.initializerDepth() > 0) {
+    if (InitializerHooks.initializerDepth() > 0 || scheduler.running().isUntimed) {
       return;
     }
     scheduler.timers.advance(OperationCosts.LOOP_ITERATION_NANOS);

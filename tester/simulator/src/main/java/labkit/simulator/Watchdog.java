@@ -34,7 +34,7 @@ public final class Watchdog {
   private final Consumer<Throwable> onHang;
 
   private @Nullable SimulatedThread lastThread;
-  private long lastSwitchCount;
+  private long lastProgress;
   private long lastSwitchNanos = System.nanoTime();
   private long cpuNanosAtLastSwitch = cpuNanos();
 
@@ -84,10 +84,10 @@ public final class Watchdog {
     blockedTime = isProcessRunnable() ? blockedTime : blockedTime.plus(interval);
     Scheduler scheduler = Simulation.schedulerOrNull();
     SimulatedThread running = scheduler == null ? null : scheduler.runningOrNull();
-    long switches = scheduler == null ? 0 : scheduler.log.switches();
-    if (running == null || running != lastThread || switches != lastSwitchCount) {
+    long progress = scheduler == null ? 0 : scheduler.log.switches() + scheduler.untimedSteps;
+    if (running == null || running != lastThread || progress != lastProgress) {
       lastThread = running;
-      lastSwitchCount = switches;
+      lastProgress = progress;
       lastSwitchNanos = System.nanoTime();
       cpuNanosAtLastSwitch = cpuNanos();
       blockedTime = Duration.ZERO;

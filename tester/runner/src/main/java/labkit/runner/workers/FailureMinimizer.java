@@ -15,6 +15,7 @@ import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
 import labkit.simulator.Injection;
 import labkit.simulator.InjectionRecordingLevel;
+import labkit.simulator.UntimedWork;
 
 /**
  * Finds the few injected faults and delays that a simulated failure needs. It first injects
@@ -54,9 +55,23 @@ public final class FailureMinimizer {
    * @param failureKey equal for the same kind of failure; empty if the run passed
    * @param time the run's virtual time
    * @param switches the run's cost in thread switches, scaled up if the run used a lot of CPU time
+   * @param modelChecks the cost of checking histories against a model, which causes no switches
    */
   public record Result(
-      Optional<String> failureKey, Duration time, long switches, List<Injection> injected) {
+      Optional<String> failureKey,
+      Duration time,
+      long switches,
+      List<Injection> injected,
+      UntimedWork.Cost modelChecks) {
+
+    /** The run's whole cost, in thread switches. */
+    long cost() {
+      long checks =
+          modelChecks.isOverBudget()
+              ? UNDECIDED_CHECK_SWITCHES
+              : modelChecks.steps() / MODEL_STEPS_PER_SWITCH;
+      return switches + checks;
+    }
 
     Set<ChoiceKind> kinds() {
       Set<ChoiceKind> kinds = EnumSet.noneOf(ChoiceKind.class);
@@ -64,6 +79,13 @@ public final class FailureMinimizer {
       return kinds;
     }
   }
+
+  // Rough equivalents in CPU time.
+  private static final int MODEL_STEPS_PER_SWITCH = 20;
+  private static final int UNDECIDED_CHECK_SWITCHES = 400_000;
+
+  private static final String UNDECIDED_VERDICT =
+      "not minimized, because each rerun could repeat a linearizability search that ran out of budget";
 
   /** A longer list would not help the user, because most of its items merely shift the timing. */
   private static final int MAX_LISTED = 5;
@@ -113,6 +135,9 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explain() {
+    if (original.modelChecks().isOverBudget()) {
+      return FailureExplanation.of(Kind.INCONCLUSIVE, UNDECIDED_VERDICT, seed, "");
+    }
     if (reproduce(seed, AllowedInjections.NONE).isPresent()) {
       return explainNothingInjected(seed);
     }
@@ -288,7 +313,7 @@ public final class FailureMinimizer {
       long runSeed, AllowedInjections allowed, InjectionRecordingLevel recording, Duration limit) {
     Result result = test.run(runSeed, allowed, recording, limit);
     runs++;
-    switches += result.switches();
+    switches += result.cost();
     return result;
   }
 
@@ -299,7 +324,7 @@ public final class FailureMinimizer {
   /** Assumes that each further run costs as much as the original. */
   private boolean canAfford(int moreRuns) {
     return runs + moreRuns <= budget.runs()
-        && switches + moreRuns * original.switches() <= budget.switches();
+        && switches + moreRuns * original.cost() <= budget.switches();
   }
 
   private static AllowedInjections allowOnly(List<Injection> injections) {

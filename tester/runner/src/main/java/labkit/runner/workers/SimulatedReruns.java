@@ -264,7 +264,8 @@ record SimulatedReruns(
         failureExtractor
             .apply(run)
             .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).groupingKey(), ";"));
-    return new FailureMinimizer.Result(key, run.virtualTime(), switches, run.injections());
+    return new FailureMinimizer.Result(
+        key, run.virtualTime(), switches, run.injections(), run.untimedWork());
   }
 
   /** A run's cost in thread switches, or its CPU time converted to switches if that is more. */

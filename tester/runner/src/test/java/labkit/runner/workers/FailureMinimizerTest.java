@@ -19,6 +19,7 @@ import labkit.runner.workers.FailureMinimizer.TestRerun;
 import labkit.simulator.ChoiceKind;
 import labkit.simulator.Injection;
 import labkit.simulator.InjectionRecordingLevel;
+import labkit.simulator.UntimedWork;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,6 +29,22 @@ import org.junit.jupiter.params.provider.ValueSource;
 class FailureMinimizerTest {
 
   private static final long SEED = 7;
+
+  @Test
+  void doesNotMinimizeARunWithAnUndecidedHistory() {
+    FakeFailingTest test = new FakeFailingTest(50, _ -> true).withUndecidedHistory(_ -> true);
+    assertThat(explain(test).kind()).isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(test.runs).isEqualTo(1);
+  }
+
+  @Test
+  void undecidedRerunsSoonSpendTheBudget() {
+    FakeFailingTest test =
+        new FakeFailingTest(50, it -> it.size() == 50).withUndecidedHistory(it -> it.size() < 50);
+    assertThat(FailureMinimizer.minimize(test, SEED, Budget.QUICK).kind())
+        .isEqualTo(Kind.INCONCLUSIVE);
+    assertThat(test.runs).isEqualTo(3);
+  }
 
   @Test
   void needsOneRerunIfNoFaultIsRequired() {
@@ -145,7 +162,8 @@ class FailureMinimizerTest {
               Optional.of(isOther ? "another failure" : "it failed"),
               result.time(),
               result.switches(),
-              result.injected());
+              result.injected(),
+              UntimedWork.Cost.NONE);
         };
 
     assertThat(ids(FailureMinimizer.minimize(test, SEED, Budget.THOROUGH)))

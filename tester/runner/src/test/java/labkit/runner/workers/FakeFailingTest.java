@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import labkit.runner.workers.FailureMinimizer.Result;
 import labkit.runner.workers.FailureMinimizer.TestRerun;
@@ -15,6 +16,7 @@ import labkit.simulator.AllowedInjections;
 import labkit.simulator.ChoiceKind;
 import labkit.simulator.Injection;
 import labkit.simulator.InjectionRecordingLevel;
+import labkit.simulator.UntimedWork;
 
 /** A stand-in for a failing test, with numbered choices and a known condition for failing. */
 final class FakeFailingTest implements TestRerun {
@@ -24,6 +26,7 @@ final class FakeFailingTest implements TestRerun {
   private final Map<Long, Predicate<Set<Integer>>> withOtherSeeds = new HashMap<>();
   private final Set<Integer> dependentChoices = new HashSet<>();
   private long switches = 100;
+  private Function<Set<Integer>, UntimedWork.Cost> modelChecks = _ -> UntimedWork.Cost.NONE;
   int runs;
 
   /**
@@ -54,6 +57,11 @@ final class FakeFailingTest implements TestRerun {
     return this;
   }
 
+  FakeFailingTest withUndecidedHistory(Predicate<Set<Integer>> isUndecided) {
+    modelChecks = injected -> new UntimedWork.Cost(1, isUndecided.test(injected));
+    return this;
+  }
+
   static long id(int choice) {
     return Long.MIN_VALUE + 1_000_003L * choice;
   }
@@ -80,6 +88,7 @@ final class FakeFailingTest implements TestRerun {
         failed ? Optional.of("it failed") : Optional.empty(),
         Duration.ofSeconds(1),
         switches,
-        taken);
+        taken,
+        modelChecks.apply(injected));
   }
 }
