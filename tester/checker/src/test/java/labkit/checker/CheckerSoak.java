@@ -39,6 +39,10 @@ final class CheckerSoak {
   /** Usage: {@code CheckerSoak <histories> <seed>}. */
   public static void main(String[] args) {
     long count = Long.parseLong(args[0]);
+    if (count < 1) {
+      System.err.println("N must be at least 1, not " + count);
+      System.exit(2);
+    }
     long seed = Long.parseLong(args[1]);
     CheckerSoak soak = new CheckerSoak(seed, 9, 12);
     soak.run(count);
