@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,9 +37,9 @@ class GradebookFilesTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"windows-1252", "UTF-8", "UTF-16LE"})
-  void keepsTheFormatOfARosterFromExcel(String encoding) throws IOException {
+  void keepsTheFormatOfARosterFromExcel(Charset encoding) throws IOException {
     GradedCourse course = course();
-    String mark = encoding.startsWith("UTF") ? "\uFEFF" : "";
+    String mark = encoding.name().startsWith("UTF") ? "\uFEFF" : "";
     String roster =
         mark
             + "Fall, 2026;;;\r\n;;;\r\nName;Student ID;Lab 3;Lab 4\r\n\"Zoë; \"\"Z\"\"\";ada;1,50;A?\r\n\r\nB;42;=1+1;B?\r\n";
@@ -56,7 +57,7 @@ class GradebookFilesTest {
         "sep=;\nFall\n"
             + CANVAS.replace(',', ';')
             + "Points Possible;;;;12,5\n;;;;\nZoë;1;ada;A;;\n";
-    course.export(saved.getBytes("windows-1252"), DEFAULTS);
+    course.export(saved.getBytes(Charset.forName("windows-1252")), DEFAULTS);
     assertThat(course.graded)
         .content(UTF_8)
         .isEqualTo(CANVAS + "Points Possible,,,,\"12,5\"\nZoë,1,ada,A,9.38\n");

@@ -34,7 +34,7 @@ final class Sheet {
   private static final int MAX_ROWS = 100_000;
   private static final int MAX_CELLS = 3_000_000;
   private static final int MAX_ROWS_ABOVE_HEADER = 50;
-  private static final String DELIMITERS = ",;\t|";
+  private static final List<Character> DELIMITERS = List.of(',', ';', '\t', '|');
   private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern SPACES = Pattern.compile("[\\s\\h]+");
 
@@ -141,7 +141,7 @@ final class Sheet {
 
   private Header findHeader(String text, Predicate<String> isIdHeading) throws IOException {
     List<Header> candidates = new ArrayList<>();
-    for (char candidate : DELIMITERS.toCharArray()) {
+    for (char candidate : DELIMITERS) {
       // Lenient, because valid quoting looks broken when it is read with the wrong delimiter.
       CSVFormat lenient = format(candidate).setLenientEof(true).setTrailingData(true).get();
       try (CSVParser parser = CSVParser.parse(StringUtils.left(text, 1 << 18), lenient)) {
