@@ -29,13 +29,15 @@ import labkit.runner.UsageException;
  * @param otherIds the submissions in the folder that are not being regraded and keep their grades
  * @param droppedIds the students who no longer have a submission
  * @param supersededIds extra rows that earlier kits created for students who are being regraded
+ * @param isLateBatch whether the other submissions were missing, rather than left out on request
  */
 record EarlierGrading(
     ResultsFolder resultsFolder,
     Map<String, Owner> owners,
     List<String> otherIds,
     List<String> droppedIds,
-    List<String> supersededIds) {
+    List<String> supersededIds,
+    boolean isLateBatch) {
 
   /** For grading some of a batch's submissions, which leaves all other rows alone. */
   static EarlierGrading forSome(ResultsFolder resultsFolder, Batch batch, Collection<String> ids)
@@ -43,7 +45,8 @@ record EarlierGrading(
     Map<String, Owner> owners = new TreeMap<>(batch.owners());
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
-    return new EarlierGrading(resultsFolder, owners, others, List.of(), List.of());
+    return new EarlierGrading(
+        resultsFolder, owners, others, List.of(), List.of(), /* isLateBatch= */ false);
   }
 
   /**
@@ -59,12 +62,11 @@ record EarlierGrading(
     Set<String> stored = resultsFolder.roster().folders().keySet();
     long present = batch.rows().stream().filter(stored::contains).count();
     if (missing.size() <= present) {
-      return new EarlierGrading(resultsFolder, batch.owners(), List.of(), missing, superseded);
+      return new EarlierGrading(
+          resultsFolder, batch.owners(), List.of(), missing, superseded, /* isLateBatch= */ false);
     }
-    System.err.printf(
-        "most students in %s have no submission this time, so their earlier grades stay in the tables: %s%n",
-        resultsFolder.path(), String.join(", ", missing));
-    return new EarlierGrading(resultsFolder, batch.owners(), missing, List.of(), superseded);
+    return new EarlierGrading(
+        resultsFolder, batch.owners(), missing, List.of(), superseded, /* isLateBatch= */ true);
   }
 
   /**
@@ -77,6 +79,11 @@ record EarlierGrading(
     noteJdkUpdate(current);
     DefaultFiles.hideFromGit(resultsFolder.path());
     storePlan(plan, requested, requestedFile, current, testList);
+    if (isLateBatch) {
+      System.err.printf(
+          "most students in %s have no submission this time, so their earlier grades stay in the tables: %s%n",
+          resultsFolder.path(), String.join(", ", otherIds));
+    }
     resultsFolder.enroll(owners);
     setAside(droppedIds, "they have no submission");
     setAside(supersededIds, "their students now have one row each");
