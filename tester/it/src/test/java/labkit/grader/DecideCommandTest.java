@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Files;
 import java.util.List;
 import labkit.grader.GradeCommand.Output;
+import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.SubmissionResult.Status;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -45,6 +46,17 @@ class DecideCommandTest extends StoredResultsTestBase {
     decide("2", "Sent again");
     assertThat(result("ada").points()).hasValue(2);
     assertThat(out.resolve("grading.log")).content().contains("Sent by email");
+  }
+
+  @Test
+  void appliesToAnEarlierKitsRowAndSurvivesTheUpgrade() throws Exception {
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
+        .write(out.resolve("ada"));
+    assertThat(decide("1", "Shared state").status()).isZero();
+
+    storeIntake(Status.GRADED, "files", "upload");
+    merge();
+    assertThat(result("ada").points()).hasValue(1);
   }
 
   @Test

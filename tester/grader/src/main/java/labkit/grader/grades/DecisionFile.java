@@ -35,7 +35,7 @@ public record DecisionFile(
   }
 
   public void write(Path folder) throws IOException {
-    JsonFile.write(folder.resolve(NAME), this);
+    JsonFile.writeCompact(folder.resolve(NAME), this);
   }
 
   /** Applies the folder's decision, if it has one. One that no longer holds calls for a review. */
