@@ -101,10 +101,18 @@ record EditGuard(ResultsFolder results) {
     Path folder = row.resolve(folderName);
     for (Path file : new GraderFiles(row).editsIn(folder)) {
       byte[] next = submission.files().get(FileNames.displayPath(folder.relativize(file)));
-      if (next == null || !Arrays.equals(next, Files.readAllBytes(file))) {
+      if (next == null || !isCopyOf(next, file, row)) {
         throw GraderFiles.refusal(file);
       }
     }
+  }
+
+  /** A row has no intake while it is compiled, when a crash or a full disk can cut a file short. */
+  private static boolean isCopyOf(byte[] source, Path file, Path row) throws IOException {
+    byte[] stored = Files.readAllBytes(file);
+    int mismatch = Arrays.mismatch(source, stored);
+    return mismatch < 0
+        || (mismatch == stored.length && Files.notExists(row.resolve(IntakeFile.NAME)));
   }
 
   /** Call this right after compiling. */

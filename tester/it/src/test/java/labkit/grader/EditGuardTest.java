@@ -75,6 +75,15 @@ class EditGuardTest extends StoredResultsTestBase {
     assertThat(result("ada").points()).hasValue(4);
   }
 
+  @Test
+  void resumesAfterASourceFileWasCutShort() throws Exception {
+    Files.delete(out.resolve("ada/intake.json"));
+    Path file =
+        Files.writeString(FileTree.withParents(out.resolve("ada/src/raft/Raft.java")), "package r");
+    run();
+    assertThat(file).hasSameTextualContentAs(submissions.resolve("ada/raft/Raft.java"));
+  }
+
   private void assertKept(Path file, String command) throws Exception {
     String before = Files.readString(file);
     Output output = execute(command);
