@@ -47,12 +47,12 @@ events-bench:
 
 # The timeline of a large run, in a browser.
 page-bench:
-	@$(BENCH) labkit.report.PageBenchmark
+	@$(BENCH) labkit.viewer.PageBenchmark
 
 # A click in the playground: in the simulator process and in a browser.
 play-bench:
 	@$(call GREP_OUTPUT,$(call IN_LAB,SCRIPT=figure-8 raft1) @build/sim.args -Xmn300m bench.PlayBenchmark,"^|")
-	@$(BENCH) labkit.report.ClickBenchmark
+	@$(BENCH) labkit.viewer.ClickBenchmark
 
 # Servers as processes: a restart, 20,000 Puts, and the IN_TURN tests with and without processes. PART selects which.
 PART ?= restarts puts tests

@@ -81,7 +81,7 @@ lint:
 # ---- Generated files: the manual's pictures (or only PICTURE) and the golden files of the kit's tests.
 
 pictures: tools
-	@$(TOOL) labkit.report.ManualPictures $(PICTURE)
+	@$(TOOL) labkit.viewer.ManualPictures $(PICTURE)
 
 golden scenarios:
 	@$(MAVEN) $(if $(TEST),-Dtest='$(TEST)',-Dsuite=golden) $(MODULE:%=-pl tester/% -am) -Dgolden.write=true test

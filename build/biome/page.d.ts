@@ -211,7 +211,7 @@ type ElementById<Id> = Id extends 'lanes' | 'overview'
 type FindElement = <Id extends string>(id: Id) => ElementById<Id>;
 
 /** The viewer, as the playground and the tests see it. */
-declare var page: typeof import('../../tester/analysis/src/main/resources/labkit/report/page/main.js').viewer;
+declare var page: typeof import('../../tester/viewer/src/main/resources/labkit/viewer/page/main.js').viewer;
 
 /** The playground, as the tests see it. */
 declare var play: object;

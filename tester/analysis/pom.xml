@@ -8,7 +8,7 @@
     <relativePath>../..</relativePath>
   </parent>
   <artifactId>labkit-analysis</artifactId>
-  <description>Turns the events of a run into a timeline, checks invariants on them, and writes the reports.</description>
+  <description>Turns the events of a run into a timeline, checks invariants on them, and writes the text reports.</description>
 
   <dependencies>
     <dependency>
@@ -31,19 +31,6 @@
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>
-    </dependency>
-    <dependency>
-      <!-- Only for the copy of axe-core that it bundles. -->
-      <groupId>com.deque.html.axe-core</groupId>
-      <artifactId>selenium</artifactId>
-      <version>4.11.1</version>
-      <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
   </dependencies>
 </project>

@@ -54,7 +54,7 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
-      <artifactId>labkit-analysis</artifactId>
+      <artifactId>labkit-viewer</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
       <scope>test</scope>

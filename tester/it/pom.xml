@@ -86,6 +86,13 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-viewer</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-harness</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>

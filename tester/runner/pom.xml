@@ -18,6 +18,11 @@
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
+      <artifactId>labkit-viewer</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
       <artifactId>labkit-compiler</artifactId>
       <version>${project.version}</version>
     </dependency>

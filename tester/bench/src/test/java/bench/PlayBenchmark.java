@@ -8,11 +8,11 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import labkit.report.PlaygroundPage;
 import labkit.runner.execution.ScriptRunner;
 import labkit.runner.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptFile;
 import labkit.timeline.RunSummary;
+import labkit.viewer.PlaygroundPage;
 
 /** Measures the time from an edit of a playground script until the page's data is written. */
 final class PlayBenchmark {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
-record FirstProblem(
+public record FirstProblem(
     long sinceNanos,
     long detectedNanos,
     boolean isSure,
@@ -37,7 +37,7 @@ record FirstProblem(
     Set<RecordedRpc> messages) {
 
   /** The violation that best explains the failure, if the invariant monitors found any. */
-  static Optional<FirstProblem> fromMonitors(Timeline timeline) {
+  public static Optional<FirstProblem> fromMonitors(Timeline timeline) {
     return timeline.topViolation().map(violation -> of(timeline, violation));
   }
 
@@ -145,7 +145,7 @@ record FirstProblem(
    * A deadlock, with the unanswered calls between its servers. The last of these calls to arrive
    * completed the cycle.
    */
-  static Optional<FirstProblem> fromDeadlock(Timeline timeline) {
+  public static Optional<FirstProblem> fromDeadlock(Timeline timeline) {
     return timeline
         .deadlock()
         .map(deadlock -> {
@@ -162,7 +162,7 @@ record FirstProblem(
   }
 
   /** The first uncaught exception on any server and, if a handler threw it, its request. */
-  static Optional<FirstProblem> fromException(Timeline timeline) {
+  public static Optional<FirstProblem> fromException(Timeline timeline) {
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw(int server, String exception)) {
         Set<RecordedRpc> messages = new LinkedHashSet<>();
@@ -182,7 +182,7 @@ record FirstProblem(
   }
 
   /** Each involved server's last restart before the problem. Initial starts do not count. */
-  List<RecordedEvent> recentRestarts(Timeline timeline) {
+  public List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
           List<RecordedEvent> starts =

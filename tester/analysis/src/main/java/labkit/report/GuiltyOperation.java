@@ -20,7 +20,7 @@ import labkit.timeline.service.Finding;
  * Chooses the operation whose story a failed run's page opens with. There is none if something else
  * went wrong first, such as an election, because the cluster diagram explains that better.
  */
-final class GuiltyOperation {
+public final class GuiltyOperation {
 
   private static final Pattern MENTIONS_OPERATION = Pattern.compile("\\b(Get|Put|submit)\\b");
 
@@ -42,7 +42,8 @@ final class GuiltyOperation {
   }
 
   /** Returns its position in call order. */
-  static Optional<Integer> of(Timeline timeline, ClientRequests requests, List<Finding> findings) {
+  public static Optional<Integer> of(
+      Timeline timeline, ClientRequests requests, List<Finding> findings) {
     return timeline.operations().isEmpty()
         ? Optional.empty()
         : new GuiltyOperation(timeline, requests, findings).find();

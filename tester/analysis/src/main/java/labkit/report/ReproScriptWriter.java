@@ -25,7 +25,7 @@ import labkit.timeline.Timeline;
  * the playground. Message timing differs in the script, so actions that may fail start with {@code
  * try}, which lets the script continue.
  */
-final class ReproScriptWriter {
+public final class ReproScriptWriter {
 
   /** The snapshot threshold in bytes, as in the course's tests. */
   private static final int MAX_RAFT_STATE = 1000;
@@ -56,7 +56,7 @@ final class ReproScriptWriter {
   }
 
   /** Returns the script to write to {@code file}, or empty if no script can express the run. */
-  static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
+  public static Optional<ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scriptCommand();
     boolean isAlreadyScript = timeline.events(Event.ScriptLine.class).findAny().isPresent();
     if (command == null || isAlreadyScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
@@ -70,7 +70,7 @@ final class ReproScriptWriter {
     lines.add("# Message timing differs from the test, so your code may pass this script.");
     lines.addAll(new ReproScriptWriter(timeline).translateRun());
     return Optional.of(
-        new PageData.ReproScript(
+        new ReproScript(
             String.join("\n", lines) + "\n", command.runCommand(file), command.playCommand(file)));
   }
 

@@ -1,50 +1,19 @@
 package labkit.report;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OneLine;
-import labkit.events.ThreadSentence;
 import labkit.events.Violation;
-import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
 /** Describes the result of a run for its HTML timeline, text log, trace and script. */
-final class ResultText {
-
-  private static final int MAX_LINE_LENGTH = 500;
-  private static final int MAX_LINES = 300;
-  private static final int MAX_DETAILS = 50;
+public final class ResultText {
 
   private ResultText() {}
 
-  static PageData.Verdict verdict(Timeline timeline, RunSummary summary) {
-    List<String> lines =
-        summary.lines().stream()
-            .limit(MAX_LINES)
-            .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
-            .toList();
-    List<PageData.Finding> findings = new ArrayList<>();
-    RpcCounts.ifLimitExceeded(timeline)
-        .ifPresent(counts -> findings.add(new PageData.Finding(RpcCounts.HEADING, counts.lines())));
-    timeline.warnings().forEach(warned -> findings.add(finding(warned)));
-    return new PageData.Verdict(summary.result(), sentence(timeline, summary), lines, findings);
-  }
-
-  private static PageData.Finding finding(Event.Warned warned) {
-    return new PageData.Finding(
-        line(warned.summary()),
-        warned.details().stream().limit(MAX_DETAILS).map(ResultText::line).toList());
-  }
-
-  private static String line(ThreadSentence sentence) {
-    return OneLine.of(sentence.text(), MAX_LINE_LENGTH);
-  }
-
   /** The result in one line, with the cause of any failure. */
-  static String sentence(Timeline timeline, RunSummary summary) {
+  public static String sentence(Timeline timeline, RunSummary summary) {
     return OneLine.of(
         switch (summary.result()) {
           case PASSED ->
@@ -64,7 +33,7 @@ final class ResultText {
         .or(() -> FirstProblem.fromException(timeline).map(FirstProblem::label));
   }
 
-  static String describeNotLinearizable(Event.NotLinearizable result) {
+  public static String describeNotLinearizable(Event.NotLinearizable result) {
     return "history is not linearizable: " + result.kind();
   }
 
@@ -79,11 +48,11 @@ final class ResultText {
   }
 
   /** The violation that best explains the failure, unless it is only suspected. */
-  static Optional<Violation> certainViolation(Timeline timeline) {
+  public static Optional<Violation> certainViolation(Timeline timeline) {
     return timeline.topViolation().filter(Violation::isSure);
   }
 
-  static Optional<String> firstLine(String text) {
+  public static Optional<String> firstLine(String text) {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst();
   }
 }

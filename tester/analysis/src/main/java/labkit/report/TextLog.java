@@ -33,7 +33,7 @@ import org.apache.commons.lang3.StringUtils;
  * after the event, the event, and the thread and line of code that caused it, if known. #881 is an
  * RPC's number, op17 a client operation's number, and t7 means term 7.
  */
-final class TextLog {
+public final class TextLog {
 
   private static final int LANE_WIDTH = 4;
   private static final int TERM_WIDTH = 4;
@@ -48,7 +48,7 @@ final class TextLog {
     servers = new ServerStates(timeline);
   }
 
-  static void write(
+  public static void write(
       Path file, Timeline timeline, RunSummary summary, EventFormatter.MessageDetail detailLevel)
       throws IOException {
     TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, detailLevel));

@@ -1,6 +1,6 @@
 package labkit.report;
 
-import static labkit.report.SampleRuns.PASSED;
+import static labkit.timeline.SyntheticRun.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -114,7 +114,7 @@ class TextLogTest {
 
   @Test
   void printsDetailsBelowAWarning() throws IOException {
-    script.start(1).add(SampleRuns.deadlock());
+    script.start(1).add(SyntheticRun.deadlock());
     assertThat(written(PASSED))
         .endsWith(
             "  0.001000s test                warning: deadlock: raft of server-0-0 waits for itself, in the end",

@@ -12,6 +12,8 @@ import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.ThreadSentence;
+import labkit.events.ThreadSentence.ServerThread;
 import labkit.events.TraceLevel;
 
 /**
@@ -19,6 +21,9 @@ import labkit.events.TraceLevel;
  * Messages use the reference solution's JSON, written with single quotes.
  */
 public final class SyntheticRun {
+
+  public static final RunSummary PASSED =
+      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true);
 
   private static final long STEP_NANOS = 1_000_000;
 
@@ -225,5 +230,20 @@ public final class SyntheticRun {
     String reason = lines.length == 0 ? "" : lines[0];
     return new RunSummary(
         RunSummary.Result.FAILED, reason, List.of(lines), "make SEED=17 kvraft1", true);
+  }
+
+  public static Event deadlock() {
+    ServerThread raft = thread("raft", 0);
+    ServerThread handler = thread("handler", 1);
+    return new Event.Warned(
+        Event.Warning.DEADLOCK,
+        ThreadSentence.of("deadlock: ", raft, " waits for itself, in the end"),
+        List.of(
+            ThreadSentence.of(raft, " waits for the reply of ", handler),
+            ThreadSentence.of(handler, " waits for a lock")));
+  }
+
+  public static ServerThread thread(String name, int server) {
+    return new ServerThread(server, name, name + " of server-0-" + server);
   }
 }

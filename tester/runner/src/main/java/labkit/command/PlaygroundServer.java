@@ -21,9 +21,9 @@ import java.util.regex.Pattern;
 import labkit.RequestOrigin;
 import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
-import labkit.report.PlaygroundPage;
 import labkit.runner.ScriptPlayer;
 import labkit.script.ScriptFile;
+import labkit.viewer.PlaygroundPage;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
 

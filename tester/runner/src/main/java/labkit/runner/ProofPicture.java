@@ -11,8 +11,8 @@ import labkit.checker.KvOutput;
 import labkit.checker.Operation;
 import labkit.cluster.KvHistoryRecorder;
 import labkit.events.Event;
-import labkit.report.HistoryPage;
-import labkit.report.RunFiles;
+import labkit.viewer.HistoryPage;
+import labkit.viewer.RunFiles;
 import org.apache.commons.lang3.StringUtils;
 
 /** Draws the operations that prove a saved history non-linearizable, for {@code make check}. */

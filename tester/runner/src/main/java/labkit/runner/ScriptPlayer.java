@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.report.PlaygroundPage;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.ScriptSupport;
@@ -20,6 +19,7 @@ import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
+import labkit.viewer.PlaygroundPage;
 import org.apache.commons.lang3.StringUtils;
 
 /**

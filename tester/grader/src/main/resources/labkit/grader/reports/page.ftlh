@@ -10,7 +10,7 @@
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
 <title>${title}</title>
 <style>
-<#include "/report/theme.css" parse=false>
+<#include "/viewer/theme.css" parse=false>
 <#include "style.css" parse=false>
 </style>
 </head>

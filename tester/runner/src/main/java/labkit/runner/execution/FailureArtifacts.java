@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.RecordedRun;
 import labkit.report.FailureSummary;
-import labkit.report.PlaygroundPage;
-import labkit.report.RunFiles;
 import labkit.simulator.Simulation;
 import labkit.timeline.EventFormatter.MessageDetail;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ScriptCommand;
 import labkit.timeline.SimilarRun;
+import labkit.viewer.PlaygroundPage;
+import labkit.viewer.RunFiles;
 import org.jspecify.annotations.Nullable;
 
 /**

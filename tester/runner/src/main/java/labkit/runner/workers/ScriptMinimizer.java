@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import labkit.GeneratedFolder;
-import labkit.report.RunFiles;
 import labkit.script.ScriptFile;
+import labkit.viewer.RunFiles;
 import org.apache.commons.lang3.Strings;
 
 /** Shrinks a failing script (a scenario of faults and requests) by removing unneeded lines. */

@@ -1,0 +1,272 @@
+package labkit.viewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.UUID;
+import mutants.SolutionSources;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A student drives a cluster in the playground, and edits their Raft while it is open. */
+class PlayPageTest extends BrowserTest {
+
+  @TempDir private static Path solution;
+
+  private static PlayCommand play;
+
+  @BeforeAll
+  static void start() throws IOException {
+    SolutionSources.writeReference(solution);
+    play = PlayCommand.start("SOLUTION=" + solution, "raft1");
+    browser().open(play.address(), 1600, 900);
+    browser().await("play.shown.version > 0");
+  }
+
+  @AfterAll
+  static void end() {
+    if (play != null) {
+      play.close();
+    }
+  }
+
+  static void awaitRun() {
+    browser().await("!play.isRunning");
+    browser().frame();
+  }
+
+  /** Clicks a server or a message, and then an action in its menu. */
+  static void choose(String selector, String action) {
+    browser().clickOn(selector);
+    int position = texts("#menu button").indexOf(action);
+    assertThat(position).as(action + " in " + textOf("menu")).isNotNegative();
+    browser().clickOn("#menu button:nth-child(" + (position + 1) + ")");
+    awaitRun();
+  }
+
+  private static void runScript(String script) {
+    browser().evaluate("document.activeElement.blur()");
+    browser()
+        .evaluate("document.getElementById('script').value = `%s`; play.run()".formatted(script));
+    browser().frame();
+  }
+
+  private static String script() {
+    return text("document.getElementById('script').value");
+  }
+
+  @Test
+  void actionsWriteTheScriptWithoutLettingTimePass() {
+    runScript("elect S0");
+    choose("[data-server='1']", "Elect");
+    choose("[data-server='0']", "Crash");
+    choose("[data-server='2']", "Select");
+    browser().clickOn("#partition");
+    awaitRun();
+    assertThat(script()).isEqualTo("elect S0\nelect S1\ncrash S0\npartition S2 | S0 S1\n");
+    assertThat(texts(".server .role")).containsExactly("crashed", "leader", "follower");
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  @Test
+  void theKeyboardActsOnAServerAndKeepsItsFocus() {
+    runScript("elect S0");
+    browser().evaluate("document.querySelector('[data-server]').focus()");
+    press("Enter", "Enter");
+    awaitRun();
+    assertThat(script()).contains("submit S0 x1");
+    assertThat(logRow(0).getFirst()).isEqualTo("1 x1");
+    assertThat(text("document.activeElement.dataset.server")).isEqualTo("0");
+  }
+
+  @Test
+  void droppingAMessageChangesNothingBeforeIt() {
+    runScript("latency 0.01\nelect S0\nwait 0.5");
+    press("ArrowLeft", "m", "m", "m", "m", "m", "m");
+    int index = (int) number("document.querySelector('.flight').dataset.message");
+    String before =
+        "JSON.stringify(play.shown.data.messages.sentMicros.slice(0, %d))".formatted(index);
+    String expected = text(before);
+    choose(".flight .halo", "Drop");
+    browser().clickOn("[data-wait='0.2']");
+    awaitRun();
+    assertThat(script()).contains("lose appendEntries from S0 to S").doesNotContain("wait 0.5");
+    assertThat(number("play.shown.data.messages.deliveredMicros[" + index + "]")).isNegative();
+    assertThat(text(before)).isEqualTo(expected);
+  }
+
+  @Test
+  void actingInThePastForksAndUndoRestoresTheFuture() {
+    String original = "elect S0\n\n# my own words\ncrash S1\nwait 0.2\n";
+    runScript(original);
+    press("ArrowLeft", "ArrowLeft");
+    choose("[data-server='2']", "Crash");
+    assertThat(script()).isEqualTo("elect S0\ncrash S2\n");
+    assertThat(text("[...play.drafts.values()]")).contains(original);
+    reload();
+    browser().press("z", Chromium.CTRL);
+    awaitRun();
+    assertThat(script()).isEqualTo(original);
+    assertThat(texts(".server .role")).containsExactly("leader", "crashed", "follower");
+    browser().press("z", Chromium.CTRL | Chromium.SHIFT);
+    assertThat(script()).isEqualTo("elect S0\ncrash S2\n");
+  }
+
+  @Test
+  void playKeepsTheClockRunningPastTheEnd() {
+    runScript("latency 0.01");
+    assertThat(textOf("result")).isEqualTo("nothing run yet");
+    browser().evaluate(element("speed") + ".value = 10");
+    click("play");
+    browser().await("page.cursor.micros > 1100000 && document.querySelector('.server.leader')");
+    click("play");
+    awaitRun();
+    assertThat(script()).matches("latency 0.01\nwait [0-9.]+ # Play\n");
+    click("undo");
+    awaitRun();
+    assertThat(script()).isEqualTo("latency 0.01");
+  }
+
+  @Test
+  void explainsWhyALaggingServerCannotBeElected() {
+    runScript("elect S0\npartition S0 S1 | S2\nsubmit S0 x\nwait 0.05\nheal");
+    browser().clickOn("[data-server='2']");
+    assertThat(texts("#menu button:disabled")).contains("Elect");
+    assertThat(textOf("menu")).contains("behind that of S0 and S1");
+    press("Escape");
+  }
+
+  @Test
+  void anExampleOpensAtItsQuestionAndFitsAPhone() {
+    openScript("label === 'figure-8'");
+    awaitRun();
+    assertThat(textOf("caption")).startsWith("Question: Figure 8");
+    browser().resize(390, 800);
+    browser().frame();
+    double width = number("document.body.scrollWidth");
+    browser().resize(1600, 900);
+    browser().frame();
+    assertThat(width).isLessThanOrEqualTo(390);
+  }
+
+  @Test
+  void anActionReplacesALineThatFailed() {
+    runScript("crash S0\nsubmit S0 x\nheal");
+    assertThat(textOf("result")).isEqualTo("failed");
+    choose("[data-server='0']", "Restart");
+    assertThat(script()).isEqualTo("crash S0\nrestart S0\n");
+  }
+
+  @Test
+  void hasNoAccessibilityFindings() {
+    runScript("latency 0.01\nelect S0\n\n# <b>A caption\nsubmit S0 <i>\nwait 0.005");
+    assertThat(textOf("caption")).startsWith("<b>A caption");
+    browser().clickOn("[data-server='0']");
+    assertNoAxeFindings();
+    press("Escape", "e");
+    browser().prefer("dark");
+    assertNoAxeFindings();
+    click("show-steps");
+  }
+
+  private static void reload() {
+    browser().follow("({ click: () => location.reload() })");
+    browser().await("play.shown.version > 0");
+  }
+
+  @Test
+  void anEditedSolutionRunsTheSameScript() throws IOException {
+    runScript("elect S0\nsubmit S0 x");
+    Path raft = solution.resolve("raft/Raft.java");
+    String original = Files.readString(raft);
+    String anchor = "return new StartResult(log.lastIndex()";
+    assertThat(original).contains(anchor);
+
+    Files.writeString(raft, original.replace(anchor, "retur new StartResult(log.lastIndex()"));
+    browser()
+        .await("document.getElementById('error').textContent.includes('error: not a statement')");
+
+    Files.writeString(raft, original.replace(anchor, "System.exit(3); " + anchor));
+    browser().await("document.getElementById('error').textContent.includes('System.exit(3)')");
+
+    Files.writeString(
+        raft, original.replace(anchor, "System.out.println(\"<b>hello\"); " + anchor));
+    browser().await("document.getElementById('printed').textContent === '<b>hello'");
+    assertThat(script()).isEqualTo("elect S0\nsubmit S0 x");
+  }
+
+  /** WSL 2 relays only IPv4 sockets to the browser on Windows. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theServerListensOnAnIpv4Socket() throws IOException {
+    assertThat(Files.readString(Path.of("/proc/net/tcp")))
+        .contains("0100007F:%04X 00000000:0000 0A".formatted(play.address().getPort()));
+  }
+
+  @Test
+  void buttonsKeepComments() {
+    runScript("servers 3 # few\nelect S0 # first\nwait 1 # settle");
+    browser().evaluate("document.querySelector('[data-wait]').click()");
+    assertThat(script()).endsWith("wait 1 # settle\nwait 0.05\n");
+
+    browser()
+        .evaluate(
+            "document.getElementById('count').value = 5, document.getElementById('count').onchange()");
+    assertThat(script()).startsWith("servers 5 # few\nelect S0 # first\n");
+
+    assertThat(
+            text("play.withActionAt('wait 1 # why', 'heal', 500100, [{line: 1, startMicros: 0}])"))
+        .isEqualTo("wait 0.5 # why\nheal\nwait 0.5\n");
+  }
+
+  @Test
+  void aDraftSurvivesReloadOpeningAScriptAndClosingTheTab() {
+    String draft = "wait 0.1 # " + UUID.randomUUID();
+    click("show-editor");
+    browser().evaluate("document.getElementById('script').select()");
+    browser().type(draft);
+
+    reload();
+    assertThat(script()).isEqualTo(draft);
+
+    openScript("label === 'minority'");
+    assertThat(script()).doesNotContain(draft).contains("partition");
+
+    browser().await("play.unsent.size === 0");
+    browser().open(play.address(), 1600, 900);
+    browser().await("play.shown.version > 0");
+    // Playgrounds share their drafts, so the newest one may be another test's.
+    openScript("label.startsWith('Draft') && label.includes('" + draft.substring(0, 20) + "')");
+    assertThat(script()).isEqualTo(draft);
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  private static void openScript(String condition) {
+    browser()
+        .evaluate(
+            "[...document.getElementById('scripts').options].find(({ label }) => %s).selected = true"
+                .formatted(condition));
+    browser().evaluate("document.getElementById('scripts').onchange()");
+  }
+
+  @Test
+  void aScriptThatIsTooLargeIsRefusedAndStaysInTheEditor() {
+    browser().evaluate("document.getElementById('script').value = '#'.repeat(300000); play.run()");
+    assertThat(textOf("error")).contains("100,000");
+
+    browser().evaluate("document.getElementById('name').value = 'large'; play.save()");
+    assertThat(textOf("saved")).isEqualTo("Not saved.");
+    assertThat(script()).hasSize(300_000);
+
+    runScript("wait 1");
+    browser().await("play.unsent.size === 0");
+    browser().open(play.address(), 1600, 900); // clears the errors from the browser's console
+    browser().await("play.shown.version > 0");
+  }
+}

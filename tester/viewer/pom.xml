@@ -1,0 +1,51 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>raftlab</groupId>
+    <artifactId>raft-lab-kit</artifactId>
+    <version>1.2.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>labkit-viewer</artifactId>
+  <description>Builds a run's HTML timeline and the playground's page.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-analysis</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.google.code.gson</groupId>
+      <artifactId>gson</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-core</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-analysis</artifactId>
+      <version>${project.version}</version>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <!-- Only for the copy of axe-core that it bundles. -->
+      <groupId>com.deque.html.axe-core</groupId>
+      <artifactId>selenium</artifactId>
+      <version>4.11.1</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+  </dependencies>
+</project>

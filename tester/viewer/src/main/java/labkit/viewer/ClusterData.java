@@ -1,0 +1,129 @@
+package labkit.viewer;
+
+import com.google.gson.JsonArray;
+import java.util.List;
+import java.util.Map;
+import labkit.timeline.LogCommands;
+import labkit.timeline.ServerRole;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The JSON data for the cluster view, the part of a run's HTML page that draws the servers and
+ * their logs at a chosen moment. Each {@code event} is an index into the run's events, which orders
+ * changes that share a timestamp.
+ *
+ * @param logs the segments of all logs; {@link State#log} is an index into this list
+ * @param calledEvents for each of {@link PageData#operations}, the event of its call
+ * @param returnedEvents likewise, the event of its return; -1 if it never returned
+ * @param script null if the run is a test rather than a script
+ * @param problem null if nothing is known to have gone wrong at a specific moment
+ * @param areLogsReadable false if the solution's RPCs do not reveal what is in its logs
+ */
+public record ClusterData(
+    List<History> servers,
+    List<LinkedSegment> logs,
+    List<Commands> commands,
+    List<Partition> partitions,
+    List<Reach> reaches,
+    List<Integer> calledEvents,
+    List<Integer> returnedEvents,
+    List<Step> steps,
+    @Nullable ScriptOutline script,
+    @Nullable Problem problem,
+    boolean areLogsReadable) {
+
+  /** Stands for an empty log, or for the missing predecessor of a log's first segment. */
+  static final int NO_SEGMENT = -1;
+
+  /** One server's states, in order; {@code number} is its ID. Only Raft servers have a log. */
+  public record History(int number, boolean hasLog, List<State> states) {}
+
+  /**
+   * A server's state from some event on. Numbers are -1 where they are unknown.
+   *
+   * @param vote the server that it voted for
+   * @param snapshot the last index that its snapshot covers; 0 if it has no snapshot
+   * @param log the index in {@link ClusterData#logs} of the log's last segment; -1 if it is empty
+   * @param match a leader's matchIndex by follower; null for other roles
+   */
+  public record State(
+      int event,
+      long atMicros,
+      ServerRole role,
+      int term,
+      int vote,
+      int snapshot,
+      int log,
+      int commit,
+      int applied,
+      @Nullable Map<Integer, Integer> match) {
+
+    boolean hasSameRoleAndTerm(State other) {
+      return role == other.role && term == other.term;
+    }
+
+    State withLog(int lastSegment) {
+      return new State(
+          event, atMicros, role, term, vote, snapshot, lastSegment, commit, applied, match);
+    }
+
+    State withTime(int otherEvent, long micros) {
+      return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
+    }
+  }
+
+  /**
+   * Log entries from one term. Logs are linked lists of segments, so that thousands of states can
+   * share their common prefixes. To save space, each segment is serialized as an array.
+   *
+   * @param term 0 if it is unknown
+   * @param previous the index in {@link ClusterData#logs} of the preceding segment; -1 if none
+   */
+  public record LinkedSegment(int first, int last, int term, int previous) {
+
+    JsonArray toJson() {
+      JsonArray fields = new JsonArray();
+      List.of(first, last, term, previous).forEach(fields::add);
+      return fields;
+    }
+  }
+
+  /** The commands in a group's logs, from the event at which the group was created. */
+  public record Commands(int group, int event, List<LogCommands.Entry> entries) {}
+
+  /** A group's running servers, split into sides. Fewer than two sides means no partition. */
+  public record Partition(int event, long atMicros, int group, List<List<Integer>> sides) {}
+
+  /** The servers that a client can reach; null if it can reach all of them. */
+  public record Reach(int event, long atMicros, int client, @Nullable List<Integer> servers) {}
+
+  /**
+   * A stop for the view's step buttons: the end of a script line, or a notable event of a test.
+   *
+   * @param event the last event of the step
+   * @param atMicros when the step ended
+   * @param line the script line, from 1; 0 for any other step
+   */
+  public record Step(int event, long atMicros, long startMicros, int line, String text) {}
+
+  /**
+   * The first thing that went wrong.
+   *
+   * @param label what kind of problem it is, such as {@code First violation}
+   * @param indexes the log indexes involved
+   * @param shard the shard involved; -1 if there is none
+   * @param isEarlyCommit whether its servers wrongly treat those entries as committed
+   * @param isFailure whether this is the test's failure itself, rather than an earlier cause
+   */
+  public record Problem(
+      int event,
+      long atMicros,
+      String label,
+      String headline,
+      String evidence,
+      List<Integer> servers,
+      List<Integer> indexes,
+      int shard,
+      boolean isEarlyCommit,
+      boolean isFailure) {}
+}

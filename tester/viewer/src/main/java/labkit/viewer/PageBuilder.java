@@ -1,0 +1,189 @@
+package labkit.viewer;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import labkit.events.Event;
+import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
+import labkit.events.RecordedRun;
+import labkit.report.GuiltyOperation;
+import labkit.report.ReproScript;
+import labkit.report.ResultText;
+import labkit.timeline.ClientRequests;
+import labkit.timeline.EventFormatter;
+import labkit.timeline.FirstDifference;
+import labkit.timeline.RecordedRpc;
+import labkit.timeline.RpcCounts;
+import labkit.timeline.RunSummary;
+import labkit.timeline.ShardOwners;
+import labkit.timeline.SimilarRun;
+import labkit.timeline.Timeline;
+import labkit.timeline.service.ScriptedNames;
+import labkit.timeline.service.ServiceHistory;
+import labkit.viewer.PageData.Check;
+import labkit.viewer.PageData.Mark;
+import labkit.viewer.PageData.Operation;
+import labkit.viewer.PageData.Outcome;
+import shardkv.ShardConfig;
+
+/** Builds the {@link PageData} for a run's HTML timeline, which has a lane (row) per server. */
+final class PageBuilder {
+
+  private static final int MAX_KEY_LENGTH = 40;
+
+  private PageBuilder() {}
+
+  static PageData build(Timeline timeline, RunSummary summary) {
+    return build(timeline, summary, Optional.empty(), Optional.empty());
+  }
+
+  /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
+  static PageData build(
+      Timeline timeline,
+      RunSummary summary,
+      Optional<SimilarRun> similar,
+      Optional<ReproScript> script) {
+    PageServers servers = new PageServers(timeline);
+    ClientRequests requests = new ClientRequests(timeline);
+    ServiceHistory service = ServiceHistory.of(timeline, requests);
+    Optional<Integer> guilty = GuiltyOperation.of(timeline, requests, service.findings());
+    PageFocus focus = new PageFocus(timeline, servers, requests, guilty); // where the page opens
+    RecordedRun recording = timeline.recording();
+    List<Operation> operations =
+        timeline.operations().values().stream()
+            .map(call -> operation(call, service.names()))
+            .toList();
+    List<Check> testSteps = testSteps(timeline);
+    List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
+    PageThinning thinning = // limits the page's size by omitting the least important items
+        new PageThinning(timeline, focus, marks, operations.size() + testSteps.size());
+    List<PageData.Server> lanes = thinning.thinLanes(servers.lanes());
+    List<ShardOwners.Shard> shards =
+        List.copyOf(ShardOwners.of(timeline, ShardConfig.SHARDS).values());
+    List<RecordedRpc> rpcs = thinning.withoutOmitted(timeline.rpcs().all());
+    PageData.Focus initialFocus = focus.toData(rpcs);
+    return new PageData(
+        new PageData.Run(
+            recording.test(),
+            Long.toString(recording.seed()),
+            summary.isSimulated(),
+            summary.replayCommand(),
+            script.orElse(null)),
+        PageVerdict.of(timeline, summary),
+        initialFocus,
+        timeline.endMicros(),
+        lanes,
+        groups(timeline),
+        shards,
+        shards.isEmpty() ? Map.of() : shardsOfKeys(timeline),
+        operations.stream().map(Operation::client).distinct().sorted().toList(),
+        operations,
+        thinning.withoutOmitted(marks),
+        new PageMessages(rpcs, requests, timeline).columns(),
+        PageBands.of(timeline),
+        testSteps,
+        servers.history().toData(thinning, ClusterProblem.of(timeline, initialFocus)),
+        PageService.toData(timeline, service, rpcs, guilty),
+        thinning.notes(),
+        similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
+  }
+
+  private static Optional<PageData.Comparison> comparison(
+      Timeline timeline, SimilarRun similar, RunSummary summary) {
+    Timeline other = Timeline.of(similar.recording());
+    RunSummary passed =
+        new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
+    return FirstDifference.of(timeline, other)
+        .map(it ->
+            new PageData.Comparison(
+                similar.label(), it.atMicros(), it.here(), it.there(), build(other, passed)));
+  }
+
+  private static List<PageData.Group> groups(Timeline timeline) {
+    List<PageData.Group> groups = new ArrayList<>();
+    Map<Integer, Long> addedMicros = new TreeMap<>();
+    for (RecordedEvent entry : timeline.entries()) {
+      switch (entry.event()) {
+        case Event.GroupAdded(int group, int _) -> addedMicros.put(group, entry.micros());
+        case Event.GroupRemoved(int group) when addedMicros.containsKey(group) ->
+            groups.add(new PageData.Group(group, addedMicros.remove(group), entry.micros()));
+        default -> {}
+      }
+    }
+    addedMicros.forEach((group, micros) -> groups.add(new PageData.Group(group, micros, null)));
+    return groups;
+  }
+
+  private static Map<String, Integer> shardsOfKeys(Timeline timeline) {
+    Map<String, Integer> shards = new TreeMap<>();
+    for (Timeline.ClientCall call : timeline.operations().values()) {
+      String key = call.called().key();
+      if (!key.isEmpty()) {
+        shards.put(shortenKey(key), ShardConfig.shardOf(key));
+      }
+    }
+    return shards;
+  }
+
+  static String shortenKey(String key) {
+    return OneLine.of(key, MAX_KEY_LENGTH);
+  }
+
+  private static Operation operation(Timeline.ClientCall call, ScriptedNames names) {
+    Event.Called called = call.called();
+    Optional<Event.Returned> answer = call.returned().map(Timeline.Return::event);
+    return new Operation(
+        called.client(),
+        call.entry().micros(),
+        call.returned().map(returned -> returned.entry().micros()).orElse(null),
+        shortenKey(called.key()),
+        OneLine.of(names.describeCall(called.text())),
+        answer.map(it -> OneLine.of(names.describeResult(it.text()))).orElse(""),
+        answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
+  }
+
+  /** The items in the test's own lane: its actions and checks, and any failure or violation. */
+  private static List<Check> testSteps(Timeline timeline) {
+    List<Check> steps = new ArrayList<>();
+    EventFormatter formatter = new EventFormatter(timeline);
+    ResultText.certainViolation(timeline)
+        .map(it -> failedStep(it.sinceNanos() / 1000, it.title(), it.evidence()))
+        .ifPresent(steps::add);
+    for (RecordedEvent entry : timeline.entries()) {
+      long atMicros = entry.micros();
+      switch (entry.event()) {
+        case Event.Step(String what, Event.StepResult result) ->
+            steps.add(new Check(atMicros, OneLine.of(what), result, null));
+        case Event.GroupAdded _,
+            Event.GroupRemoved _,
+            Event.ClientReachChanged _,
+            Event.ScriptLine _ -> {
+          String text = formatter.describe(entry.event());
+          steps.add(new Check(atMicros, text, Event.StepResult.NONE, null));
+        }
+        case Event.Failed(String why) -> {
+          String counts =
+              RpcCounts.ifLimitExceeded(timeline).map(it -> ": " + it.line()).orElse("");
+          steps.add(failedStep(atMicros, ResultText.firstLine(why).orElse("failed") + counts, why));
+        }
+        case Event.NotLinearizable verdict -> {
+          String proof = String.join("\n", verdict.explanation());
+          steps.add(failedStep(atMicros, ResultText.describeNotLinearizable(verdict), proof));
+        }
+        default -> {}
+      }
+    }
+    steps.sort(Comparator.comparingLong(Check::atMicros));
+    return steps;
+  }
+
+  private static Check failedStep(long atMicros, String text, String fullText) {
+    String shown = OneLine.of(text);
+    return new Check(
+        atMicros, shown, Event.StepResult.FAILED, ProblemMarks.extraDetails(fullText, shown));
+  }
+}

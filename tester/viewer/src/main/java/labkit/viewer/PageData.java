@@ -1,0 +1,265 @@
+package labkit.viewer;
+
+import com.google.gson.Gson;
+import com.google.gson.GsonBuilder;
+import com.google.gson.JsonSerializer;
+import java.util.List;
+import java.util.Map;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.report.ReproScript;
+import labkit.timeline.RaftMessage;
+import labkit.timeline.RunSummary;
+import labkit.timeline.ServerRole;
+import labkit.timeline.ShardOwners;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The data behind a run's HTML timeline. The page's scripts receive it as JSON with the same field
+ * names. Times are in microseconds since the test started, and lists are in chronological order.
+ * Long strings are already truncated, but may contain any characters.
+ *
+ * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
+ * the servers' states and logs over time, {@code service} follows the operations through those
+ * logs, {@code notes} say what was omitted, and {@code beside} is a run that is shown next to this
+ * one.
+ */
+public record PageData(
+    Run run,
+    Verdict verdict,
+    Focus focus,
+    long endMicros,
+    List<Server> servers,
+    List<Group> groups,
+    List<ShardOwners.Shard> shards,
+    Map<String, Integer> shardsOfKeys,
+    List<Integer> clients,
+    List<Operation> operations,
+    List<Mark> marks,
+    Messages messages,
+    List<Band> bands,
+    List<Check> checks,
+    ClusterData cluster,
+    ServiceData service,
+    List<String> notes,
+    @Nullable Comparison beside) {
+
+  private static final Gson GSON =
+      new GsonBuilder()
+          .disableHtmlEscaping()
+          .registerTypeAdapter(
+              ClusterData.LinkedSegment.class,
+              (JsonSerializer<ClusterData.LinkedSegment>) (it, _, _) -> it.toJson())
+          .create();
+
+  /**
+   * A passing run that differs only slightly from this one.
+   *
+   * @param label describes the passing run in a few words
+   * @param atMicros the time of the first difference
+   * @param here what happens at that time in this run
+   * @param there what happens instead in the passing run, whose data is {@code run}
+   */
+  public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
+
+  /**
+   * Identifies the run. The seed is a string, because it may not fit in a JavaScript number, and
+   * {@code replay} is the command that repeats the run.
+   */
+  public record Run(
+      String test,
+      String seed,
+      boolean isSimulated,
+      String replay,
+      @Nullable ReproScript asScript) {}
+
+  /**
+   * How the run ended.
+   *
+   * @param sentence what went wrong, in one line
+   * @param lines the explanation, as printed by the runner
+   * @param found listed below the verdict: warnings, and the RPC counts if there were too many
+   */
+  public record Verdict(
+      RunSummary.Result result, String sentence, List<String> lines, List<Finding> found) {}
+
+  public record Finding(String sentence, List<String> details) {}
+
+  /**
+   * What the timeline shows and highlights when it opens.
+   *
+   * @param wrongMicros when something first went wrong; -1 if unknown
+   * @param operations the highlighted operations, as indexes into {@link PageData#operations}
+   * @param waiting indexes of operations left pending at the failure: symptoms, not causes
+   * @param key the key that the highlighted operations share; empty if there is none
+   * @param messages the highlighted messages, as indexes into {@link PageData#messages}
+   * @param labels a label for each highlighted message; empty to label it with only its reply
+   * @param isAboutRpcs whether the test failed for too many RPCs; if so, heartbeats are shown
+   */
+  public record Focus(
+      long fromMicros,
+      long toMicros,
+      long wrongMicros,
+      List<Integer> operations,
+      List<Integer> waiting,
+      String key,
+      List<Integer> messages,
+      List<String> labels,
+      boolean isAboutRpcs) {}
+
+  /** A server's lane: the changes to its role, its known commit index and its applied index. */
+  public record Server(
+      int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
+
+  /**
+   * A server's role from some time on. The term is 0 if it is unknown, and {@code isCutOff} says
+   * whether a partition separates the server from the majority.
+   */
+  public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}
+
+  /** A shard group's lifetime. {@code toMicros} is null if the group was never removed. */
+  public record Group(int number, long fromMicros, @Nullable Long toMicros) {}
+
+  /** A log index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
+  public record Progress(long atMicros, int index) {
+    static final int UNKNOWN = -1;
+  }
+
+  /**
+   * A client operation.
+   *
+   * @param client the client's number; -1 for the test itself
+   * @param toMicros when it returned; null if it did not
+   * @param key empty if it has none
+   * @param what the call, such as {@code Put("a", version 4)}
+   * @param answer its result as text; empty if there was none
+   */
+  public record Operation(
+      int client,
+      long fromMicros,
+      @Nullable Long toMicros,
+      String key,
+      String what,
+      String answer,
+      Outcome result) {}
+
+  /** Whether an operation was executed, certainly was not, may have been, or never returned. */
+  public enum Outcome {
+    DONE,
+    REFUSED,
+    MAYBE,
+    PENDING
+  }
+
+  /**
+   * An instantaneous event in a server's lane, or in the test's lane if the server is -1.
+   *
+   * @param text one line, as in the text log
+   * @param code the thread and the line of code that caused it; empty if unknown
+   * @param more further details; null if there are none
+   * @param shard null unless this is a sharding violation; then its shard, or -1 for none
+   */
+  public record Mark(
+      long atMicros,
+      int server,
+      MarkKind kind,
+      String text,
+      String code,
+      @Nullable String more,
+      @Nullable Integer shard) {
+
+    public Mark(long atMicros, int server, MarkKind kind, String text) {
+      this(atMicros, server, kind, text, "", null, null);
+    }
+
+    Mark withText(String newText) {
+      return new Mark(atMicros, server, kind, newText, code, more, shard);
+    }
+  }
+
+  /** Every kind but ERROR can be filtered out. START is a server's start; LOG is a debug line. */
+  public enum MarkKind {
+    ERROR,
+    START,
+    CRASH,
+    ELECTION,
+    SAVE,
+    SNAPSHOT,
+    APPLY,
+    ANNOTATION,
+    LOG
+  }
+
+  /**
+   * The RPCs, stored as columns because one JSON object per RPC would make up most of the file.
+   * Element i of each array belongs to RPC i, and a time of -1 means never.
+   *
+   * @param kinds all methods; {@code kind} holds indexes into this
+   * @param parties all senders and receivers; {@code from} and {@code to} hold indexes into this
+   * @param sentMicros when the request was sent
+   * @param deliveredMicros when the request arrived
+   * @param answeredMicros when the reply was sent
+   * @param arrivedMicros when the reply arrived
+   * @param lostMicros when the request or the reply was lost
+   * @param operation a client RPC's index into {@link PageData#operations}; otherwise -1
+   * @param shard the shard that it moves; otherwise -1
+   * @param empty 1 for an idle heartbeat (no entries, no new commit index); otherwise 0
+   * @param agreed 1 if the receiver granted or accepted the request, 0 if not, and -1 if unknown
+   * @param code the thread and the line of code that sent it; empty if unknown
+   * @param what the request in one line: {@code appendEntries t7 [12..14] commit 11}
+   * @param outcome the reply in one line, or why there is none
+   * @param request the request's JSON, truncated
+   * @param reply the reply's JSON, truncated; empty if there is none
+   */
+  public record Messages(
+      List<MessageKind> kinds,
+      List<Caller> parties,
+      int[] kind,
+      int[] from,
+      int[] to,
+      long[] sentMicros,
+      long[] deliveredMicros,
+      long[] answeredMicros,
+      long[] arrivedMicros,
+      long[] lostMicros,
+      int[] operation,
+      int[] shard,
+      int[] empty,
+      int[] agreed,
+      String[] code,
+      String[] what,
+      String[] outcome,
+      String[] request,
+      String[] reply) {}
+
+  /** An RPC method's name. {@code what} is the RPC from the Raft paper that it implements. */
+  public record MessageKind(String name, RaftMessage.Kind what) {}
+
+  /**
+   * A period during which the network is partitioned, unreliable or otherwise faulty.
+   *
+   * @param toMicros null if it lasts until the end of the run
+   * @param sides the sides of a partition; otherwise empty
+   */
+  public record Band(
+      long fromMicros,
+      @Nullable Long toMicros,
+      BandKind kind,
+      String text,
+      List<List<Integer>> sides) {}
+
+  public enum BandKind {
+    PARTITION,
+    UNRELIABLE,
+    LONG_REORDERING,
+    LONG_DELAYS,
+    DUPLICATING
+  }
+
+  /** An action or check in the test's lane. {@code more} has further details, or is null. */
+  public record Check(long atMicros, String text, Event.StepResult result, @Nullable String more) {}
+
+  String toJson() {
+    return GSON.toJson(this);
+  }
+}

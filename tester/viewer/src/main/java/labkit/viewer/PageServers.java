@@ -1,0 +1,252 @@
+package labkit.viewer;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import labkit.events.Event;
+import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
+import labkit.timeline.CommandConflict;
+import labkit.timeline.EventFormatter;
+import labkit.timeline.RecordedRpc;
+import labkit.timeline.RecordedRpcs;
+import labkit.timeline.Restart;
+import labkit.timeline.ServerRole;
+import labkit.timeline.ServerState;
+import labkit.timeline.ServerStates;
+import labkit.timeline.Timeline;
+import labkit.viewer.PageData.Mark;
+import labkit.viewer.PageData.MarkKind;
+import labkit.viewer.PageData.Phase;
+import labkit.viewer.PageData.Progress;
+
+/** Builds each server's lane (its row in the timeline) and marks (the icons for its events). */
+final class PageServers {
+
+  private static final String STARTED = "started";
+
+  private final ServerStates servers;
+  private final ClusterHistory history;
+  private final RecordedRpcs rpcs;
+  private final EventFormatter formatter;
+  private final Optional<CommandConflict> conflict; // two commands applied at the same index
+  private final Map<Long, Restart> restarts; // by the number of their Started event
+
+  /** Servers whose start was evicted from the event log, so their lanes do not begin as down. */
+  private final Set<Integer> startEvicted;
+
+  private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
+  private final List<Mark> marks = new ArrayList<>();
+  private long lastProgressNanos;
+  private boolean hasFailed;
+
+  PageServers(Timeline timeline) {
+    servers = new ServerStates(timeline);
+    history = new ClusterHistory(timeline, servers);
+    rpcs = timeline.rpcs();
+    formatter = new EventFormatter(timeline);
+    conflict = CommandConflict.of(timeline);
+    restarts = Restart.findAll(timeline);
+    startEvicted = serversWithEvictedStart(timeline);
+    for (int server : servers.ids()) {
+      lanes.put(
+          server,
+          new PageData.Server(server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+    }
+    timeline.entries().forEach(this::update);
+  }
+
+  List<PageData.Server> lanes() {
+    return List.copyOf(lanes.values());
+  }
+
+  ClusterHistory history() {
+    return history;
+  }
+
+  List<Mark> marks() {
+    return marks;
+  }
+
+  /**
+   * The time of the last progress before the failure: a change of role or term, a start, a crash, a
+   * partition, an apply, or a reply to anything but a heartbeat.
+   */
+  long lastProgressNanos() {
+    return lastProgressNanos;
+  }
+
+  private static Set<Integer> serversWithEvictedStart(Timeline timeline) {
+    Map<Integer, Event> firstEvents = new HashMap<>();
+    for (RecordedEvent entry : timeline.entries()) {
+      entry
+          .event()
+          .laneServer()
+          .ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
+    }
+    firstEvents.values().removeIf(first -> first instanceof Event.Started);
+    return firstEvents.keySet();
+  }
+
+  private void update(RecordedEvent entry) {
+    servers.update(entry);
+    history.update(entry);
+    hasFailed |= Timeline.isFailure(entry.event());
+    if (isProgress(entry.event())) {
+      recordProgress(entry);
+    }
+    entry.event().laneServer().ifPresent(server -> updateLane(server, entry));
+    if (entry.event() instanceof Event.PartitionChanged
+        || entry.event() instanceof Event.GroupAdded) {
+      servers.ids().forEach(server -> updateLane(server, entry));
+    }
+    addMarkIfShown(entry);
+  }
+
+  private boolean isProgress(Event event) {
+    return switch (event) {
+      case Event.Started _,
+          Event.Crashed _,
+          Event.Exited _,
+          Event.PartitionChanged _,
+          Event.Applied _,
+          Event.SnapshotApplied _ ->
+          true;
+      case Event.Answered _, Event.Arrived _ ->
+          rpcs.get(RecordedRpc.rpcNumberOf(event))
+              .filter(rpc -> !rpc.request().isHeartbeat())
+              .isPresent();
+      default -> false;
+    };
+  }
+
+  private void recordProgress(RecordedEvent entry) {
+    if (!hasFailed) {
+      lastProgressNanos = entry.nanos();
+    }
+  }
+
+  private void updateLane(int server, RecordedEvent entry) {
+    long atMicros = entry.micros();
+    ServerState state = servers.stateOf(server);
+    PageData.Server lane = Objects.requireNonNull(lanes.get(server));
+    if (lane.roles().isEmpty()) {
+      ServerRole ifUp = state.role() == ServerRole.RUNNING ? state.role() : ServerRole.FOLLOWER;
+      ServerRole first = startEvicted.contains(server) ? ifUp : ServerRole.DOWN;
+      lane.roles().add(new Phase(0, first, 0, false));
+    }
+    Phase before = lane.roles().getLast();
+    Phase now = new Phase(atMicros, state.role(), Math.max(0, state.term()), state.isCutOff());
+    boolean isNewRoleOrTerm = before.role() != now.role() || before.term() != now.term();
+    if (isNewRoleOrTerm || before.isCutOff() != now.isCutOff()) {
+      if (before.atMicros() == atMicros && lane.roles().size() > 1) {
+        lane.roles().removeLast(); // a phase of zero length would be invisible
+      }
+      lane.roles().add(now);
+      recordProgress(entry);
+      if (isNewRoleOrTerm && (state.isCandidate() || state.isLeader())) {
+        marks.add(new Mark(atMicros, server, MarkKind.ELECTION, state.roleAndTerm()));
+      }
+    }
+    if (servers.hasLog(server)) {
+      addIfChanged(lane.commit(), atMicros, state.knownCommit());
+      addIfChanged(lane.applied(), atMicros, state.applied());
+    }
+  }
+
+  private static void addIfChanged(List<Progress> points, long atMicros, int index) {
+    int before = points.isEmpty() ? Progress.UNKNOWN : points.getLast().index();
+    int now = Math.max(index, Progress.UNKNOWN);
+    if (now != before) {
+      points.add(new Progress(atMicros, now));
+    }
+  }
+
+  /** In the mark of a server's last start, replaces "started" with what it found on its disk. */
+  private void addRestoredState(Event.StateRestored restored) {
+    for (int i = marks.size() - 1; i >= 0; i--) {
+      Mark start = marks.get(i);
+      if (start.server() == restored.server() && start.kind() == MarkKind.START) {
+        String found = describeRestored(restored, servers.stateOf(restored.server()));
+        marks.set(i, start.withText(found + start.text().substring(STARTED.length())));
+        return;
+      }
+    }
+  }
+
+  private void addMarkIfShown(RecordedEvent entry) {
+    switch (entry.event()) {
+      case Event.Started(int server) -> {
+        Optional<Restart> restart = Optional.ofNullable(restarts.get(entry.number()));
+        String text =
+            STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse("");
+        String details = restart.map(Restart::describeBeforeAndAfter).orElse(null);
+        marks.add(new Mark(entry.micros(), server, MarkKind.START, text, "", details, null));
+      }
+      case Event.StateRestored restored -> addRestoredState(restored);
+      case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH);
+      case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION);
+      case Event.Saved saved -> {
+        MarkKind kind = saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE;
+        addMark(entry, saved.server(), kind, describeSave(saved, servers.stateOf(saved.server())));
+      }
+      case Event.Applied it when conflict.isPresent() && conflict.get().involves(entry) -> {
+        String text = formatter.describe(it) + roleSuffix(servers.stateOf(it.server()));
+        addMark(entry, it.server(), MarkKind.ERROR, text);
+      }
+      case Event.Applied it -> addMark(entry, it.server(), MarkKind.APPLY);
+      case Event.Conflict(int index, int first, int second) -> {
+        if (conflict.isPresent() && conflict.get().secondApply().isEmpty()) {
+          String before = first == second ? "its earlier one" : "S" + first + "'s";
+          String text = "applied a command at index " + index + " that differs from " + before;
+          addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.stateOf(second)));
+        }
+      }
+      case Event.SnapshotApplied it -> addMark(entry, it.server(), MarkKind.SNAPSHOT);
+      case Event.PeriodicTaskFailed it -> addMark(entry, it.server(), MarkKind.ERROR);
+      case Event.Threw it -> addMark(entry, it.server(), MarkKind.ERROR);
+      case Event.Logged it -> addMark(entry, it.server(), MarkKind.LOG);
+      case Event.Annotated(int server, String text) ->
+          addMark(entry, server, MarkKind.ANNOTATION, OneLine.of(text));
+      default -> {}
+    }
+  }
+
+  private void addMark(RecordedEvent entry, int server, MarkKind kind) {
+    addMark(entry, server, kind, formatter.describe(entry.event()));
+  }
+
+  private void addMark(RecordedEvent entry, int server, MarkKind kind, String text) {
+    String shown = OneLine.of(text);
+    String details =
+        text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.extraDetails(text, shown) : null;
+    marks.add(
+        new Mark(entry.micros(), server, kind, shown, entry.describePosition(), details, null));
+  }
+
+  private static String describeRestored(Event.StateRestored restored, ServerState state) {
+    return restored.snapshotBytes() > 0
+        ? "starts with a snapshot" + state.describeSnapshot()
+        : String.format(Locale.ROOT, "starts with %,d B", restored.stateBytes());
+  }
+
+  private static String roleSuffix(ServerState state) {
+    return " (as " + state.roleAndTerm() + (state.isCutOff() ? ", isolated)" : ")");
+  }
+
+  // Shorter than in the text log, because there are many saves.
+  private static String describeSave(Event.Saved saved, ServerState state) {
+    if (!saved.hasNewSnapshot()) {
+      return String.format(Locale.ROOT, "persisted %,d B", saved.stateBytes());
+    }
+    String upTo = state.describeSnapshot();
+    String comma = upTo.isEmpty() ? "" : ",";
+    return String.format(Locale.ROOT, "snapshot%s%s %,d B", upTo, comma, saved.snapshotBytes());
+  }
+}

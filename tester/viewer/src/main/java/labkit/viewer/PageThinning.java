@@ -1,0 +1,198 @@
+package labkit.viewer;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.IdentityHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiPredicate;
+import java.util.function.ToLongFunction;
+import labkit.events.DroppedEvents;
+import labkit.timeline.RecordedRpc;
+import labkit.timeline.Timeline;
+import labkit.viewer.PageData.Mark;
+import labkit.viewer.PageData.Progress;
+
+/**
+ * Limits the size of the HTML timeline. It omits the least important kinds of item first, starting
+ * farthest from the focus (the range that the timeline opens at). Items in the focus are omitted
+ * last, and errors, highlighted RPCs and items near the failure's cause never are.
+ */
+final class PageThinning {
+
+  /** A larger page is slow to open. */
+  private static final int MAX_EVENTS = 100_000;
+
+  /** Roughly how many of a server's states, or points of a graph, are kept outside the focus. */
+  private static final int MAX_POINTS = 4000;
+
+  private static final String STATES_THINNED_NOTE =
+      "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
+
+  /** The kinds of item. Those with the lowest rank are omitted first. */
+  private enum Kind {
+    HEARTBEAT(0, "heartbeats"),
+    SAVE(1, "state saves"),
+    MESSAGE(2, "messages"),
+    APPLY(2, "applied commands"),
+    OTHER(3, "marks");
+
+    private final int rank;
+    private final String label;
+
+    Kind(int rank, String label) {
+      this.rank = rank;
+      this.label = label;
+    }
+  }
+
+  /** An RPC or mark (an instantaneous event) that may be omitted. Distance is from the focus. */
+  private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
+
+    boolean isInFocus() {
+      return distanceMicros == 0;
+    }
+  }
+
+  private final PageFocus focus;
+  private final long endMicros;
+  private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final List<String> notes = new ArrayList<>();
+
+  /** Chooses what to omit. {@code fixedCount} counts the operations and test steps, which stay. */
+  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedCount) {
+    this.focus = focus;
+    this.endMicros = timeline.endMicros();
+    notes.addAll(DroppedEvents.notes(timeline.recording().log()));
+    List<Item> items = new ArrayList<>();
+    int eventCount = marks.size();
+    for (RecordedRpc rpc : timeline.rpcs().all()) {
+      eventCount += rpc.eventCount();
+      if (!focus.isEvidence(rpc) && !focus.isNearCause(rpc.sentMicros())) {
+        Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
+        items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.eventCount(), rpc));
+      }
+    }
+    for (Mark mark : marks) {
+      if (mark.kind() != PageData.MarkKind.ERROR && !focus.isNearCause(mark.atMicros())) {
+        items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
+      }
+    }
+    omit(items, eventCount - Math.max(0, MAX_EVENTS - fixedCount));
+  }
+
+  <T> List<T> withoutOmitted(Collection<T> all) {
+    return all.stream().filter(item -> !omitted.contains(item)).toList();
+  }
+
+  /** Downsamples the commit and applied graphs in each server's lane (row), and notes any loss. */
+  List<PageData.Server> thinLanes(List<PageData.Server> all) {
+    List<PageData.Server> lanes = new ArrayList<>();
+    int omittedPoints = 0;
+    for (PageData.Server lane : all) {
+      List<Progress> commit = thinned(lane.commit(), Progress::atMicros, (_, _) -> false);
+      List<Progress> applied = thinned(lane.applied(), Progress::atMicros, (_, _) -> false);
+      lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied));
+      omittedPoints +=
+          lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
+    }
+    if (omittedPoints > 0) {
+      addNote(omittedPoints, "updates of commitIndex and lastApplied", 0);
+    }
+    return lanes;
+  }
+
+  /** Downsamples a long list of one server's states, but keeps every change of role or term. */
+  List<ClusterData.State> thinStates(List<ClusterData.State> all) {
+    List<ClusterData.State> kept =
+        thinned(all, ClusterData.State::atMicros, (a, b) -> !a.hasSameRoleAndTerm(b));
+    if (kept.size() < all.size() && !notes.contains(STATES_THINNED_NOTE)) {
+      notes.add(STATES_THINNED_NOTE);
+    }
+    return kept;
+  }
+
+  // Keeps every nth point, the last one, those in the focus, and each major change.
+  private <T> List<T> thinned(
+      List<T> points, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
+    int stride = Math.ceilDiv(points.size(), MAX_POINTS);
+    List<T> kept = new ArrayList<>();
+    for (int i = 0; i < points.size(); i++) {
+      boolean isInFocus = focus.distanceMicros(microsOf.applyAsLong(points.get(i))) == 0;
+      if (i % stride == 0
+          || i == points.size() - 1
+          || isInFocus
+          || isMajorChange.test(points.get(i - 1), points.get(i))) {
+        kept.add(points.get(i));
+      }
+    }
+    return kept;
+  }
+
+  /** Notes for the reader about what the event log dropped and what this class omitted. */
+  List<String> notes() {
+    return notes;
+  }
+
+  /** Omits items until that many events are gone, and adds notes about them. */
+  private void omit(List<Item> items, int excessEvents) {
+    int remaining = excessEvents;
+    if (remaining <= 0) {
+      return;
+    }
+    items.sort(
+        Comparator.comparing(Item::isInFocus)
+            .thenComparingInt(item -> item.kind().rank)
+            .thenComparing(Comparator.comparingLong(Item::distanceMicros).reversed()));
+    Map<Kind, Integer> outsideFocus = new EnumMap<>(Kind.class);
+    Map<Kind, Integer> insideFocus = new EnumMap<>(Kind.class);
+    Map<Kind, Long> nearestMicros = new EnumMap<>(Kind.class);
+    for (Item item : items) {
+      if (remaining <= 0) {
+        break;
+      }
+      remaining -= item.eventCount();
+      omitted.add(item.value());
+      (item.isInFocus() ? insideFocus : outsideFocus).merge(item.kind(), 1, Integer::sum);
+      nearestMicros.put(item.kind(), item.distanceMicros());
+    }
+    outsideFocus.forEach(
+        (kind, count) -> addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
+    String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
+    insideFocus.forEach((kind, count) ->
+        notes.add(
+            counted(count, kind.label) + between + " are also omitted because there are too many"));
+  }
+
+  /** {@code nearestMicros} is the distance from the focus to the nearest omitted item. */
+  private void addNote(int count, String label, long nearestMicros) {
+    long fromMicros = focus.fromMicros() - nearestMicros;
+    long toMicros = focus.toMicros() + nearestMicros;
+    String before = fromMicros > 0 ? seconds(" before", fromMicros) : "";
+    String after =
+        toMicros < endMicros ? seconds(before.isEmpty() ? " after" : " and after", toMicros) : "";
+    String why = " are omitted to keep the timeline small; see the text log for them";
+    notes.add(counted(count, label) + before + after + why);
+  }
+
+  private static String counted(int count, String label) {
+    return String.format(Locale.ROOT, "%,d %s", count, label);
+  }
+
+  private static String seconds(String prefix, long micros) {
+    return String.format(Locale.ROOT, "%s %.3f s", prefix, micros / 1e6);
+  }
+
+  private static Kind kind(Mark mark) {
+    return switch (mark.kind()) {
+      case SAVE -> Kind.SAVE;
+      case APPLY -> Kind.APPLY;
+      case ERROR, START, CRASH, ELECTION, SNAPSHOT, ANNOTATION, LOG -> Kind.OTHER;
+    };
+  }
+}

@@ -1,0 +1,121 @@
+package labkit.viewer;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
+import labkit.Sha256;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes a run's timeline as one HTML file that works offline in any browser.
+ *
+ * <p>The data is compressed and Base64-encoded, so no value from the run can be parsed as HTML. The
+ * content security policy allows only the page's own script and style.
+ */
+final class PageWriter {
+
+  private static final String RESOURCE_FOLDER = "/labkit/viewer/";
+
+  private static final List<String> STYLES =
+      List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css");
+
+  private static final String MAIN_MODULE = "main.js";
+
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
+
+  private static volatile @Nullable String linkedScript;
+
+  private PageWriter() {}
+
+  /** Writes through a temporary file, so that other processes never see a partial page. */
+  static void write(Path file, PageData data) throws IOException {
+    Path folder = file.toAbsolutePath().getParent();
+    if (folder == null) {
+      throw new IOException("cannot write the timeline to " + file);
+    }
+    Files.createDirectories(folder);
+    Path temporary =
+        folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid() + ".unfinished");
+    try {
+      Files.writeString(temporary, html(compress(data.toJson()), "", ""));
+      Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+
+  /** The page for the browser playground: no data, and extra HTML that may call its server. */
+  static String playground(String extraHtml) throws IOException {
+    return html("", "'self'", extraHtml);
+  }
+
+  /** {@code origin} is an extra source for the security policy to allow; empty for none. */
+  private static String html(String data, String origin, String extraHtml) throws IOException {
+    StringBuilder styles = new StringBuilder();
+    for (String name : STYLES) {
+      styles.append(resource(name));
+    }
+    String style = styles.toString();
+    String script = script();
+    String policy =
+        "default-src 'none'; base-uri 'none'; form-action 'none'; script-src '%s' %s; style-src '%s' %s; connect-src %s"
+            .formatted(
+                hash(script), origin, hash(style), origin, origin.isEmpty() ? "'none'" : origin);
+    Map<String, String> parts =
+        Map.of(
+            "policy", policy,
+            "style", style,
+            "script", script,
+            "data", data,
+            "extension", extraHtml);
+    return PLACEHOLDER
+        .matcher(resource("page/page.html"))
+        .replaceAll(placeholder ->
+            Matcher.quoteReplacement(Objects.requireNonNull(parts.get(placeholder.group(1)))));
+  }
+
+  private static String script() throws IOException {
+    String script = linkedScript;
+    if (script == null) {
+      script = PageScript.link(MAIN_MODULE, name -> resource("page/" + name));
+      linkedScript = script;
+    }
+    return script;
+  }
+
+  private static String resource(String name) throws IOException {
+    try (InputStream in = PageWriter.class.getResourceAsStream(RESOURCE_FOLDER + name)) {
+      if (in == null) {
+        throw new IOException("the kit is missing " + RESOURCE_FOLDER + name);
+      }
+      // Normalize line endings as the browser does, so that the security policy's hashes match.
+      return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
+    }
+  }
+
+  private static String compress(String data) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (OutputStream out = new GZIPOutputStream(bytes)) {
+      out.write(data.getBytes(StandardCharsets.UTF_8));
+    }
+    return Base64.getEncoder().encodeToString(bytes.toByteArray());
+  }
+
+  /** The hash that allows an inline script or style in the content security policy. */
+  private static String hash(String text) {
+    byte[] digest = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
+    return "sha256-" + Base64.getEncoder().encodeToString(digest);
+  }
+}

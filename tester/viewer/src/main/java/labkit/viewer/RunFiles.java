@@ -1,0 +1,69 @@
+package labkit.viewer;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import labkit.GeneratedFolder;
+import labkit.ProjectLayout;
+import labkit.events.RecordedRun;
+import labkit.report.ReproScript;
+import labkit.report.ReproScriptWriter;
+import labkit.report.TextLog;
+import labkit.timeline.EventFormatter;
+import labkit.timeline.RunSummary;
+import labkit.timeline.SimilarRun;
+import labkit.timeline.Timeline;
+import org.apache.commons.lang3.StringUtils;
+
+/** Writes a run's HTML timeline, text log, Perfetto trace and a script that reproduces it. */
+public final class RunFiles {
+
+  public static final Path FOLDER = ProjectLayout.CURRENT.timelines();
+  private static final int MAX_NAME_LENGTH = 80;
+
+  private RunFiles() {}
+
+  /** There is no script if the run cannot be expressed as one. */
+  public record WrittenFiles(Path page, Path log, Path trace, Optional<Path> script) {}
+
+  /** The files go in {@code folder}, unless {@code pageFile} gives the HTML timeline's path. */
+  public record Destination(Path folder, Optional<Path> pageFile) {}
+
+  /** Names the files after the test and seed. The timeline also shows any similar passing run. */
+  public static WrittenFiles write(
+      RecordedRun recording,
+      RunSummary summary,
+      Destination destination,
+      EventFormatter.MessageDetail messageDetail,
+      Optional<SimilarRun> similarRun)
+      throws IOException {
+    String test =
+        StringUtils.left(recording.test().replaceAll("[^A-Za-z0-9_-]", "_"), MAX_NAME_LENGTH);
+    Path page =
+        destination.pageFile.orElse(
+            destination.folder.resolve(test + "-" + recording.seed() + ".html"));
+    String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
+    Files.createDirectories(page.toAbsolutePath().getParent());
+    Timeline timeline = Timeline.of(recording);
+    // People edit scripts and annotate logs.
+    GeneratedFolder generated = GeneratedFolder.open(destination.folder);
+    Path script = generated.writableName(page.resolveSibling(baseName + ".play"));
+    Optional<ReproScript> reproScript = ReproScriptWriter.of(timeline, summary, script);
+    WrittenFiles files =
+        new WrittenFiles(
+            page,
+            generated.writableName(page.resolveSibling(baseName + ".log")),
+            page.resolveSibling(baseName + ".trace.json.gz"),
+            reproScript.map(_ -> script));
+    TextLog.write(files.log(), timeline, summary, messageDetail);
+    generated.record(files.log());
+    PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
+    if (reproScript.isPresent()) {
+      Files.writeString(script, reproScript.get().text());
+      generated.record(script);
+    }
+    TraceEvents.write(files.trace(), timeline, summary);
+    return files;
+  }
+}

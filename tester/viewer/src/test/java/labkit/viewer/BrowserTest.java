@@ -1,0 +1,174 @@
+package labkit.viewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import labkit.RequiredTools;
+import labkit.timeline.SyntheticRun;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The base class for tests that open pages in a real browser. They are skipped without one. */
+@Tag("long")
+abstract class BrowserTest {
+
+  static final int WIDTH = 1366;
+  static final int HEIGHT = 768;
+
+  private static Optional<Chromium> started = Optional.empty();
+
+  @TempDir Path folder;
+
+  @BeforeAll
+  static void startBrowser() throws IOException {
+    started = Chromium.start();
+    if (started.isEmpty()) {
+      System.err.println(Chromium.MISSING);
+    }
+    RequiredTools.require(started.isPresent(), Chromium.MISSING);
+  }
+
+  @AfterAll
+  static void stopBrowser() {
+    started.ifPresent(Chromium::close);
+  }
+
+  static Chromium browser() {
+    return started.orElseThrow();
+  }
+
+  Path write(PageData data) throws IOException {
+    Path page = folder.resolve("page.html");
+    PageWriter.write(page, data);
+    return page;
+  }
+
+  /** Opens the timeline of a run. */
+  void open(PageData data, int width, int height) throws IOException {
+    browser().open(URI.create(write(data).toUri() + "#view=timeline"), width, height);
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  void open(PageData data) throws IOException {
+    open(data, WIDTH, HEIGHT);
+  }
+
+  void open(SyntheticRun failed) throws IOException {
+    open(PageBuilder.build(failed.timeline(), SyntheticRun.failed("wrong")));
+  }
+
+  /** Evaluates a JavaScript expression in the page. */
+  static double number(String expression) {
+    return browser().number(expression);
+  }
+
+  /** Like {@link #number}, as a string. An array's elements are separated by commas. */
+  static String text(String expression) {
+    return browser().text("String(" + expression + ")");
+  }
+
+  static String element(String id) {
+    return "document.getElementById('" + id + "')";
+  }
+
+  static String textOf(String id) {
+    return text(element(id) + ".textContent");
+  }
+
+  /** The text of each element that matches a CSS selector. */
+  static List<String> texts(String selector) {
+    return browser()
+        .evaluate("[...document.querySelectorAll(`" + selector + "`)].map((it) => it.textContent)")
+        .getAsJsonArray()
+        .asList()
+        .stream()
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
+  static int count(String selector) {
+    return texts(selector).size();
+  }
+
+  /** The cells in a row of the log grid, counted from 0. */
+  static List<String> logRow(int row) {
+    return texts("#log-grid tbody tr:nth-child(" + (row + 1) + ") td");
+  }
+
+  /** Asserts that axe-core finds nothing serious or critical. */
+  static void assertAccessible() {
+    assertThat(Accessibility.findings(browser()))
+        .allMatch(it -> it.matches("(?s)(minor|moderate) .*"));
+  }
+
+  static void assertNoAxeFindings() {
+    assertThat(Accessibility.findings(browser())).isEmpty();
+  }
+
+  static boolean isHidden(String id) {
+    return browser().evaluate(element(id) + ".hidden").getAsBoolean();
+  }
+
+  static double height(String lane) {
+    return number("page.lane('" + lane + "').height");
+  }
+
+  /** The labels that are drawn next to highlighted items. */
+  static String labels() {
+    return text("page.drawn.labels.join('\\n')");
+  }
+
+  /** An item's position in the window. */
+  record Point(double x, double y) {}
+
+  static Point positionOf(String type, int index) {
+    String point = "page.placeOf('" + type + "', " + index + ")";
+    return new Point(number(point + ".x"), number(point + ".y") + canvasTop());
+  }
+
+  static double canvasWidth() {
+    return number(element("lanes") + ".clientWidth");
+  }
+
+  static double canvasTop() {
+    return number(element("lanes") + ".getBoundingClientRect().top");
+  }
+
+  static void press(String... keys) {
+    List.of(keys).forEach(browser()::press);
+  }
+
+  /** Searches for a text, and goes to the first hit. */
+  static void find(String text) {
+    press("/");
+    browser().type(text);
+    press("Enter");
+  }
+
+  static void click(String id) {
+    browser().evaluate(element(id) + ".click()");
+    browser().frame();
+  }
+
+  static void click(Point point) {
+    browser().click(point.x, point.y);
+  }
+
+  /** A JavaScript expression for the filter whose label ends with this name. */
+  static String chip(String name) {
+    return "[...document.querySelectorAll('.chip')].find(it => it.textContent.endsWith('%s'))"
+        .formatted(name);
+  }
+
+  static void toggle(String name) {
+    browser().evaluate(chip(name) + ".querySelector('input').click()");
+    browser().frame();
+  }
+}

@@ -1,0 +1,114 @@
+package labkit.viewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.GoldenFile;
+import labkit.events.Event;
+import labkit.report.TextLog;
+import labkit.timeline.EventFormatter;
+import labkit.timeline.ServerTable;
+import labkit.timeline.SyntheticRun;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The reports of a run with several groups of servers. */
+@Tag("golden")
+class GroupsOfServersTest {
+
+  @TempDir Path folder;
+
+  /** Group 0 has one server. In group 2, S201 leads and S200 is isolated. */
+  static SyntheticRun run() {
+    SyntheticRun script = new SyntheticRun().start(1).add(new Event.GroupAdded(2, 3));
+    for (int server = 200; server < 203; server++) {
+      script.add(new Event.Started(server));
+    }
+    script.requestVote(201, 202, 7, 11).vote(202, 7).arrive(201);
+    script.appendEntries(201, 202, 7, 11, 3, 11).accept(202, 7).arrive(201);
+    script.partition(List.of(List.of(200), List.of(201, 202)));
+    return script.add(new Event.Crashed(0));
+  }
+
+  @Test
+  void theTableNamesTheServersOfAllGroups() {
+    GoldenFile.assertMatches(
+        "failure-summary/servers-in-groups", String.join("\n", ServerTable.of(run().timeline())));
+  }
+
+  /** A new group elects its second server. */
+  private static void elect(SyntheticRun script, int group) {
+    int first = 100 * group;
+    script.add(new Event.GroupAdded(group, 3));
+    for (int server = first; server < first + 3; server++) {
+      script.add(new Event.Started(server));
+    }
+    for (int other : new int[] {first, first + 2}) {
+      script.requestVote(first + 1, other, 2, 0).vote(other, 2).arrive(first + 1);
+    }
+    for (int other : new int[] {first, first + 2}) {
+      script.appendEntries(first + 1, other, 2, 0, 0, 0).accept(other, 2).arrive(first + 1);
+    }
+  }
+
+  @Test
+  void collapsesAUniformGroupInALargeCluster() {
+    SyntheticRun script = new SyntheticRun().start(1);
+    for (int group = 1; group <= 4; group++) {
+      elect(script, group);
+    }
+    script.add(new Event.Crashed(300));
+    assertThat(ServerTable.of(script.timeline()))
+        .hasSize(1 + 1 + 3 + 3)
+        .contains("group 2  S201 leads     2  S201      empty           0        0")
+        .anyMatch(line -> line.startsWith("S300     down"))
+        .anyMatch(line -> line.startsWith("S301     leader"));
+  }
+
+  @Test
+  void thePageHasALaneForEachServerOfAGroup() {
+    PageData page = PageBuilder.build(run().timeline(), SyntheticRun.failed("no"));
+    assertThat(page.servers())
+        .extracting(PageData.Server::number)
+        .containsExactly(0, 200, 201, 202);
+    assertThat(page.servers().get(1).roles().getLast().isCutOff()).isTrue();
+    assertThat(page.servers().getFirst().roles()).noneMatch(PageData.Phase::isCutOff);
+  }
+
+  @Test
+  void aBandShowsThePartitionsOfAllGroups() {
+    SyntheticRun script = run().partition(List.of(List.of(0), List.of(1)));
+    script.partition(List.of(List.of(200, 201, 202))).partition(List.of(List.of(0, 1)));
+    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).bands())
+        .extracting(PageData.Band::text)
+        .containsExactly(
+            "partition S200 | S201 S202",
+            "partition S0 | S1; S200 | S201 S202",
+            "partition S0 | S1");
+  }
+
+  @Test
+  void reusedGroupNumberStartsWithFreshState() {
+    SyntheticRun script = run().add(new Event.Crashed(201)).add(new Event.GroupAdded(2, 3));
+    script.add(new Event.Started(201));
+    assertThat(ServerTable.of(script.timeline()))
+        .contains("S201    follower      -  -         -               0        0");
+    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).marks())
+        .filteredOn(mark -> mark.server() == 201 && mark.kind() == PageData.MarkKind.START)
+        .extracting(PageData.Mark::text, PageData.Mark::more)
+        .containsOnly(org.assertj.core.api.Assertions.tuple("started", null));
+  }
+
+  @Test
+  void theLogNamesGroupsAndTheirServers() throws IOException {
+    Path log = folder.resolve("run.log");
+    SyntheticRun script = run().partition(List.of(List.of(200, 201, 202)));
+    TextLog.write(
+        log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.MessageDetail.SHORT);
+    GoldenFile.assertMatches("text-log/groups", Files.readString(log));
+  }
+}

@@ -1,0 +1,122 @@
+package labkit.viewer;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.net.URI;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.events.Event;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** An operation's story, the replicas' values and the checker's proof, in a browser. */
+class StoryViewTest extends BrowserTest {
+
+  private void openCluster(ServiceRun run) throws IOException {
+    browser().open(write(run.page()), 1280, 720);
+  }
+
+  @AfterEach
+  void assertNoScriptErrors() {
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  @Test
+  void aFailureOpensWithEachAttemptOfTheGuiltyOperation() throws IOException {
+    openCluster(ServiceRun.retriedPut(Event.Answer.REFUSED, "ErrVersion"));
+    assertThat(textOf("story-title")).startsWith("C0: Put").endsWith("ErrVersion");
+    List<String> attempts = texts("#story .attempts > li");
+    assertThat(attempts).hasSize(3);
+    assertThat(attempts.get(0)).contains("S0", "ErrWrongLeader", "index 1", "returns OK");
+    assertThat(attempts.get(1)).contains("S2").doesNotContain("index");
+    assertThat(attempts.get(2)).contains("S1", "index 2", "returns ErrVersion");
+    assertThat(texts("thead .wrong")).containsExactly("▼ 1", "▼ 2");
+    assertThat(texts("tbody tr:nth-child(2) .outcome"))
+        .containsExactly("v0 → OK", "v0 → ErrVersion");
+    assertNoAxeFindings();
+  }
+
+  @Test
+  void aCallALogCellAndABarEachOpenTheStory() throws IOException {
+    openCluster(ServiceRun.retriedPut(Event.Answer.MAYBE, "ErrMaybe"));
+    for (String selector : List.of("#calls button", "td[data-operation]")) {
+      assertThat(isHidden("story")).isTrue();
+      browser().clickOn(selector);
+      browser().frame();
+      assertThat(isHidden("story")).isFalse();
+      assertThat(count("td.followed")).isPositive();
+      press("Escape");
+    }
+    press("t");
+    click(positionOf("operation", 0));
+    assertThat(count("#details .attempts > li")).isEqualTo(3);
+    assertThat(number("page.drawn.followedMessages")).isEqualTo(3);
+    assertNoAxeFindings();
+  }
+
+  @Test
+  void foldsALongSearchForTheLeader() throws IOException {
+    ServiceRun service = new ServiceRun();
+    service.callGet(0);
+    for (int i = 0; i < 30; i++) {
+      service.reply(service.deliver(0, 1, ServiceRun.get()), 0, 1, "{'err':'ErrWrongLeader'}");
+    }
+    service.run.at(5);
+    browser().open(URI.create(write(service.page()).toUri() + "#view=cluster"), 1280, 720);
+    assertThat(texts("#story summary b")).containsExactly("Attempts 1–29");
+    assertThat(count("#story [data-message]")).isEqualTo(30);
+    assertNoAxeFindings();
+  }
+
+  @Test
+  void marksTheReplicaWhoseReplyDisagreesWithItsLog() throws IOException {
+    openCluster(ServiceRun.staleAfterSnapshot());
+    assertThat(texts("td.value span")).containsOnly("version 2");
+    assertThat(texts("td.value.wrong small")).containsExactly("✗ replied v1");
+    assertThat(texts("td.snapshot small")).containsExactly("1–2, its own", "1–2, from S0");
+    double replied = number("page.cursor.micros");
+    browser().clickOn(".finding button");
+    browser().frame();
+    assertThat(number("page.cursor.micros")).isLessThan(replied);
+    assertThat(count("td.value.wrong")).isZero();
+  }
+
+  @Test
+  void drawsOnlyTheProofsOperationsInOrder() throws IOException {
+    openCluster(ServiceRun.staleAfterSnapshot());
+    assertThat(texts("#proof-bars span"))
+        .containsExactly(
+            "C0: Put(\"k\", \"b\", version 1) → OK", "✗ C1: Get(\"k\") → \"a\", version 1");
+    String bars = "[...document.querySelectorAll('#proof rect')].map(it => it.getBBox())";
+    assertThat(number(bars + "[0].x + " + bars + "[0].width")).isLessThan(number(bars + "[1].x"));
+    browser().prefer("dark");
+    assertNoAxeFindings();
+    browser().clickOn("#proof-bars button");
+    browser().frame();
+    assertThat(textOf("story-title")).startsWith("C0: Put");
+  }
+
+  @Test
+  void showsTheIndexAtWhichASubmitWaits() throws IOException {
+    openCluster(ServiceRun.overwrittenSubmit());
+    assertThat(textOf("story-body")).contains("overwritten by Inc from term 2");
+    assertThat(texts("#calls em")).contains("→ waiting at index 2…");
+  }
+
+  @Test
+  void aSavedHistoryShowsItsProofAlone() throws IOException {
+    HistoryPage history = new HistoryPage();
+    history.add(1, new Event.Called(0, 0, "k", "Put(<img src=x>)"));
+    history.add(1, new Event.Returned(0, Event.Answer.DONE, "OK"));
+    history.add(-5, new Event.Called(1, 1, "k", "Get"));
+    history.add(1e300, new Event.Returned(1, Event.Answer.REFUSED, "ErrNoKey"));
+    Path page = folder.resolve("proof.html");
+    history.write(page, "h", new Event.NotLinearizable("lost", List.of("k", "why"), List.of(0, 1)));
+    browser().open(page, 1280, 720);
+    assertThat(texts("#proof-bars span"))
+        .containsExactly("C0: Put(<img src=x>) → OK", "✗ C1: Get → ErrNoKey");
+    assertThat(number(element("proof") + ".offsetWidth")).isGreaterThan(1200);
+    assertNoAxeFindings();
+  }
+}
