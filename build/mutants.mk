@@ -34,9 +34,9 @@ marks-of-mistakes: mutant-grades
 DRAWN := src/test/fixtures/drawn
 DESIGN_SEEDS := $(or $(SEEDS),$(if $(SEED),$(SEED)-$(SEED)),1-20)
 # torture4 includes the torture tests of Lab 3.
-DESIGN_LABS := kvsrv1 lock1 torture2 raft1 rsm1 kvraft1 torture4 shardkv torture5
-# The default plan has all script and contract tests, and the torture tests that tests.txt puts in a part.
-DESIGN_TESTS = Script|Contract$(shell sed -n 's/^\(Test[A-Za-z0-9]*\) in .*/|\1$$/p' \
+DESIGN_LABS := kvsrv1 lock1 torture2 raft1 rsm1 kvraft1 torture4 shardkv torture5 production
+# The default plan has all script, contract and Lab 6 tests, and the torture tests that tests.txt puts in a part.
+DESIGN_TESTS = Script|Contract|6[ABC]$$$(shell sed -n 's/^\(Test[A-Za-z0-9]*\) in .*/|\1$$/p' \
   tester/grader/src/main/resources/labkit/grader/grades/tests.txt | tr -d '\n')
 
 # Continues after a lab has failed, so that one long run reports everything.
@@ -46,10 +46,10 @@ designs:
 	done; \
 	[ -z "$$failed" ] || { echo "Random designs failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
 
-# The sample for CI. Torture tests and Lab 5 cost the most, so they get one design.
+# The sample for CI. Torture tests and Labs 5 and 6 cost the most, so they get one design.
 quick-designs:
 	@$(AGAIN) SEEDS=1-2 DESIGN_LABS='kvsrv1 raft1 rsm1 kvraft1' designs
-	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv' designs
+	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv production' designs
 
 show-designs: tools
 	@classes=$$(sh lab SOLUTION=$(DRAWN) class-path shardkv kvraft1 | paste -s -d : -) && \
