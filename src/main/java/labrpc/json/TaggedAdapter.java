@@ -64,7 +64,7 @@ final class TaggedAdapter extends NullSafeAdapter {
     Registered registered = registered(type);
     out.beginObject();
     if (registered != null) {
-      out.name(registered.tag());
+      ((QuickWriter) out).quotedName(registered.quotedTag());
       registered.adapter().write(out, value);
     } else {
       String tag = containerTag(value, type);

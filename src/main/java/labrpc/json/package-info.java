@@ -4,7 +4,7 @@
  *
  * <p>Reading order: {@link labrpc.json.Json}, then {@code TypeAnalyzer} (which types can be
  * serialized), {@code StructAdapter}, {@code TaggedAdapter} with {@code RegisteredTypes}, and
- * {@code Adapters}.
+ * {@code Adapters}. {@code EncodedElements} is a cache that only affects speed.
  */
 @NullMarked
 package labrpc.json;

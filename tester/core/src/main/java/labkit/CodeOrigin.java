@@ -104,7 +104,12 @@ public enum CodeOrigin {
 
   /** These count as {@link #KIT}, although their packages would be classified otherwise. */
   private static final List<String> UNSIMULATED_KIT_PREFIXES =
-      List.of("labkit.cluster.raft.RetainedObjects", "labrpc.json.MemberHandles", "runner.");
+      List.of(
+          "labkit.cluster.raft.RetainedObjects",
+          "labrpc.json.EncodedElements",
+          "labrpc.json.Immutability",
+          "labrpc.json.MemberHandles",
+          "runner.");
 
   /** The kit's classes in packages that are otherwise the user's. */
   private static final Set<String> SIMULATED_CLASSES =

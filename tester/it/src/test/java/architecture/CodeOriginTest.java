@@ -59,7 +59,11 @@ class CodeOriginTest {
    * not simulated. The second is a cache that all runs share.
    */
   private static final Set<String> OBSERVERS =
-      Set.of("labkit.cluster.raft.RetainedObjects", "labrpc.json.MemberHandles");
+      Set.of(
+          "labkit.cluster.raft.RetainedObjects",
+          "labrpc.json.EncodedElements",
+          "labrpc.json.Immutability",
+          "labrpc.json.MemberHandles");
 
   /** Everything else is user code: the contracts, and what students write in the same packages. */
   private static final List<String> KIT_PREFIXES = List.of("labkit.", "labrpc.", "runner.");
