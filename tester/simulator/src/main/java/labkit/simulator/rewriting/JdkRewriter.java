@@ -12,6 +12,7 @@ import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.LabelTarget;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
@@ -110,20 +111,24 @@ public final class JdkRewriter {
     boolean callsWait =
         owner.startsWith("java/util/Timer")
             || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
+    JdkMonitorRewriter monitors = new JdkMonitorRewriter(original, callsWait);
     CodeTransform base =
-        (builder, element) -> rewriteInstruction(builder, owner, callsWait, element);
+        (builder, element) -> rewriteInstruction(builder, owner, monitors, element);
     boolean detectsRaces = instrumentation != RaceInstrumentation.NONE;
     code.transform(
         original, detectsRaces ? ConcurrencyRewriter.withEdges(base, owner, original) : base);
   }
 
   private static void rewriteInstruction(
-      CodeBuilder code, String owner, boolean callsWait, CodeElement element) {
+      CodeBuilder code, String owner, JdkMonitorRewriter monitors, CodeElement element) {
     // Classes such as Thread keep their real monitors, because the simulator is built on them.
     boolean keepsMonitors = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
-      case MonitorInstruction monitor when !keepsMonitors ->
-          rewriteMonitor(code, callsWait, monitor);
+      case MonitorInstruction monitor when !keepsMonitors -> monitors.rewrite(code, monitor);
+      case LabelTarget target -> {
+        monitors.onLabel(target.label());
+        code.with(target);
+      }
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // Dropped: this handler covers itself, and would retry a throwing monitor hook forever.
       }
@@ -172,22 +177,6 @@ public final class JdkRewriter {
     return owner.equals("java/util/concurrent/ThreadLocalRandom")
         || owner.equals("java/util/SplittableRandom")
         || owner.startsWith("jdk/internal/random/");
-  }
-
-  /**
-   * Enters the simulated monitor first, so that a simulated thread never blocks on the real one.
-   * Real threads still need the real monitor.
-   */
-  private static void rewriteMonitor(
-      CodeBuilder code, boolean callsWait, MonitorInstruction monitor) {
-    boolean enters = monitor.opcode() == Opcode.MONITORENTER;
-    if (callsWait) {
-      // The thread must not hold the real monitor while it is in wait().
-      HookEmitter.call(code, enters ? "enterSubstituteMonitor" : "exitSubstituteMonitor");
-    } else {
-      HookEmitter.call(code.dup(), enters ? "monitorEnter" : "monitorExit");
-    }
-    code.with(monitor);
   }
 
   private static boolean readsImmutableCollectionsField(FieldInstruction field, String name) {
