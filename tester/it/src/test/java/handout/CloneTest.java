@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import labkit.GeneratedFolder;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -43,7 +44,11 @@ class CloneTest {
 
   @Test
   void cloneHasEveryFile() {
-    assertThat(clone.files()).containsAll(HandoutCopy.shared().files());
+    // The checksums only tell `make handout` whether it may replace the original folder.
+    assertThat(HandoutCopy.shared().files())
+        .filteredOn(file -> !file.endsWith(GeneratedFolder.CHECKSUMS))
+        .isNotEmpty()
+        .isSubsetOf(clone.files());
   }
 
   @Test
