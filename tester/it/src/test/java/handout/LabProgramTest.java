@@ -115,7 +115,12 @@ class LabProgramTest {
             .start();
     try {
       awaitText(out, "FAIL: 0 tests passed, 1 failed: TestBasic4A");
+      // An editor or Git may remove files for a moment, in the middle of a build.
+      Path tests = handout.folder().resolve("src/test");
+      Path away = Files.move(tests, tests.resolveSibling("away"));
+      awaitText(out, "NoSuchFileException");
       handout.withReference();
+      Files.move(away, tests);
       awaitText(out, "PASS: 1 tests passed");
       Files.writeString(handout.folder().resolve("src/main/java/rsm/Mine.java"), "no Java");
       awaitText(out, "Mine.java:1: error:");
@@ -128,6 +133,6 @@ class LabProgramTest {
   }
 
   private static void awaitText(Path file, String text) {
-    await().atMost(TIMEOUT).until(() -> Files.readString(file, UTF_8).contains(text));
+    await().atMost(TIMEOUT).untilAsserted(() -> assertThat(file).content(UTF_8).contains(text));
   }
 }

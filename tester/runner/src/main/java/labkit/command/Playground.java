@@ -1,6 +1,7 @@
 package labkit.command;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
@@ -67,7 +68,7 @@ final class Playground {
   }
 
   /** Publishes a new version of the solution to the page: its script runner, or its errors. */
-  private void compile() throws IOException {
+  private void compile() {
     try {
       SolutionBuild build = labRun.newBuild().inNewFolder();
       ScriptPlayer player = new ScriptPlayer(labRun.simulatedFlags(build), project.target());
@@ -79,8 +80,11 @@ final class Playground {
         player.close();
         solution.publishVersion(buildErrors.lines().toList());
       }
-    } catch (SolutionRejectedException | Worker.NotStartedException e) {
-      solution.publishVersion(List.of(String.valueOf(e.getMessage())));
+    } catch (SolutionRejectedException
+        | Worker.NotStartedException
+        | IOException
+        | UncheckedIOException e) {
+      solution.publishVersion(List.of(Watch.describe(e)));
     }
   }
 

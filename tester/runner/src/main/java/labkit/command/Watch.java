@@ -3,6 +3,7 @@ package labkit.command;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import labkit.runner.Flags;
@@ -44,14 +45,14 @@ final class Watch {
   }
 
   /** Runs until the user ends the process. */
-  void run() throws IOException, InterruptedException {
+  void run() throws InterruptedException {
     try {
       while (true) {
         files.takeSnapshot(); // the baseline for detecting the next change
         try {
           runRound();
-        } catch (SolutionRejectedException e) { // for example a file whose name is not allowed
-          screen.showCompileErrors(String.valueOf(e.getMessage()));
+        } catch (SolutionRejectedException | IOException | UncheckedIOException e) {
+          screen.showCompileErrors(describe(e));
           prepared = null;
         }
         files.awaitChange();
@@ -94,7 +95,7 @@ final class Watch {
   }
 
   /** Returns the error messages instead of printing them; empty on success. */
-  static String compileAndCollectErrors(SolutionBuild build) throws IOException {
+  static String compileAndCollectErrors(SolutionBuild build) {
     PrintStream err = System.err;
     ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
     System.setErr(new PrintStream(diagnostics, true, StandardCharsets.UTF_8));
@@ -102,10 +103,22 @@ final class Watch {
       // Picks up the current sources, but keeps the output folder that the worker already uses.
       build.inSameFolder().compile();
       return "";
-    } catch (SolutionRejectedException e) {
-      return diagnostics + String.valueOf(e.getMessage());
+    } catch (SolutionRejectedException | IOException | UncheckedIOException e) {
+      return diagnostics + describe(e);
     } finally {
       System.setErr(err);
     }
+  }
+
+  /**
+   * Says why a build failed. A file error must not end the watch, because editors and Git remove a
+   * file for a moment when they replace it.
+   */
+  static String describe(Exception problem) {
+    return switch (problem) {
+      case IOException _ -> "Cannot read or write a file: " + problem;
+      case UncheckedIOException _ -> "Cannot read or write a file: " + problem.getCause();
+      default -> String.valueOf(problem.getMessage());
+    };
   }
 }
