@@ -3,6 +3,7 @@ package labkit.grader;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import labkit.HomeFolder;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.ArgSpec;
@@ -32,7 +33,7 @@ final class MakeVariables {
    */
   static Path resolvePath(String path) {
     String folder = StringUtils.defaultString(System.getenv("GRADE_FROM"));
-    return Path.of(folder).resolve(path);
+    return Path.of(folder).resolve(HomeFolder.expand(path));
   }
 
   /** The value of the option's variable; null unless it was given on the command line. */

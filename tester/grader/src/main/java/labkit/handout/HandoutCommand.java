@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
+import labkit.HomeFolder;
 import labkit.Lab;
 import labkit.ProjectLayout;
 import labkit.command.ShellWord;
@@ -34,7 +35,7 @@ public final class HandoutCommand {
 
   public static void main(String[] arguments) {
     ProjectLayout project = ProjectLayout.CURRENT;
-    Path out = expandHome(arguments[0]);
+    Path out = Path.of(HomeFolder.expand(arguments[0]));
     try {
       run(project, selectLabs(project, arguments[1]), new HandoutFolder(out));
     } catch (UsageException | SolutionRejectedException e) {
@@ -42,14 +43,6 @@ public final class HandoutCommand {
     } catch (IOException e) {
       exitWithError("Cannot write the handout to %s: %s".formatted(out, describe(e)));
     }
-  }
-
-  /** Unlike bash, zsh and dash leave the tilde in {@code OUT=~/labs} alone. */
-  private static Path expandHome(String path) {
-    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
-    return path.equals("~") || path.startsWith("~/")
-        ? Path.of(home, path.substring(1))
-        : Path.of(path);
   }
 
   // Here a part is a lab number, such as 3. A Lab is one test target, such as raft1.

@@ -65,7 +65,7 @@ record ServeCommand(List<Lab> labs, Variables variables, UserShell shell) {
         new Layout(
             servers,
             number(Variable.PORT, 1, Layout.MAX_PORT).orElse(DEFAULT_PORT),
-            variables.get("DATA").map(PathResolver::expandHome).orElse(Path.of(DEFAULT_DATA)));
+            variables.get("DATA").map(Path::of).orElse(Path.of(DEFAULT_DATA)));
     List<Integer> replicas =
         number(Variable.REPLICA, 0, servers - 1)
             .map(List::of)

@@ -12,6 +12,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.HomeFolder;
 import labkit.ProjectLayout;
 import labkit.runner.Flags;
 import labkit.runner.Typos;
@@ -84,6 +85,7 @@ public record Variables(Map<String, String> values, Set<String> typed, List<Stri
     if (watchFlag.find()) {
       accepted.putAll(Map.of("RUN", watchFlag.replaceAll(""), "WATCH", "1"));
     }
+    PathResolver.replacePaths(accepted, HomeFolder::expand);
     return new Variables(Map.copyOf(accepted), typed, List.copyOf(notes));
   }
 

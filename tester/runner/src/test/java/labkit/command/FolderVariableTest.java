@@ -60,7 +60,11 @@ class FolderVariableTest {
 
   @Test
   void expandsLeadingTilde() {
+    String home = System.getenv().getOrDefault("HOME", System.getProperty("user.home"));
     assertThat(resolvedIn(Path.of("/course"), "FOLDER=~/books"))
-        .containsEntry("FOLDER", Path.of(System.getProperty("user.home"), "books").toString());
+        .containsEntry("FOLDER", Path.of(home, "books").toString());
+    assertThat(Variables.of(Map.of("DATA", "~", "LIBS", "~a.jar:~/b.jar"), Map.of()).values())
+        .containsEntry("DATA", home)
+        .containsEntry("LIBS", "~a.jar:" + home + "/b.jar");
   }
 }
