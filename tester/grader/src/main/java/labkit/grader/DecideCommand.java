@@ -91,6 +91,11 @@ final class DecideCommand extends GraderCommand.Subcommand {
 
   /** Empty for a removal. */
   private Optional<DecisionFile> parseDecision(IntakeFile intake, SubmissionResult result) {
+    for (String word : reasonWords) {
+      if (word.matches("--?[a-z]\\S*")) {
+        throw new UsageException("unknown option " + word + "; see build/grade help decide");
+      }
+    }
     String reason = String.join(" ", reasonWords).strip();
     if (isRemoval ? !points.isEmpty() : reason.isEmpty()) {
       throw new UsageException(

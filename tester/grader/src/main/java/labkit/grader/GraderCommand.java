@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import labkit.KitVersion;
 import labkit.ProjectLayout;
@@ -122,6 +123,9 @@ public final class GraderCommand {
             .setUsageHelpWidth(100)
             .setParameterExceptionHandler((e, _) -> handleUsageError(e))
             .setExecutionExceptionHandler((e, _, _) -> handleException(e));
+    // A reason such as "-5 for shared state" is not an option.
+    Objects.requireNonNull(line.getSubcommands().get("decide"))
+        .setUnmatchedOptionsArePositionalParams(true);
     line.getCommandSpec().version("raft-lab-kit " + KitVersion.number());
     line.getCommandSpec().usageMessage().footerHeading("%nExample:%n");
     line.getSubcommands().values().stream()

@@ -42,6 +42,7 @@ class DecideCommandTest extends StoredResultsTestBase {
     decide("1", "Sent by email");
     storeIntake(Status.REFUSED, "", "second");
     assertNeedsReview();
+    assertThat(result("ada").why().getFirst()).startsWith("the upload or the code to grade");
 
     decide("2", "Sent again");
     assertThat(result("ada").points()).hasValue(2);
@@ -78,6 +79,21 @@ class DecideCommandTest extends StoredResultsTestBase {
     decide("1", "Shared state");
     grade("export", "autolab", out.toString());
     assertThat(out.resolve("ada/exports/autolab.txt")).content().contains("{\"3A\":1.0}");
+  }
+
+  @Test
+  void aReasonMayStartWithAMinusSign() throws Exception {
+    assertThat(decide("1", "-3 for shared state").status()).isZero();
+    assertThat(result("ada").decision()).isEqualTo("-3 for shared state");
+    assertThat(decide("1", "why", "--force").status()).isEqualTo(2);
+  }
+
+  @Test
+  void expandsALeadingTilde() throws Exception {
+    assertThat(grade("decide", "~/no-such-results", "ada", "1", "why").err())
+        .startsWith("/")
+        .contains("/no-such-results ")
+        .doesNotContain("~");
   }
 
   @Test

@@ -50,7 +50,8 @@ public record DecisionFile(
     }
     DecisionFile decision = stored.get();
     if (!decision.isFor(current)) {
-      return forReview(result, "the submission has changed since " + decision.describe());
+      return forReview(
+          result, "the upload or the code to grade has changed since " + decision.describe());
     }
     if (!decision.plan.equals(result.plan().name()) || decision.maxPoints != result.maxPoints()) {
       return forReview(result, "the plan's name or total has changed since " + decision.describe());
