@@ -14,6 +14,7 @@ import labkit.grader.gradebook.Findings;
 import labkit.grader.gradebook.Findings.Kind;
 import labkit.grader.gradebook.GradebookOptions;
 import labkit.grader.grades.AboutFile;
+import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.ReplaysFile;
 import labkit.grader.grades.ReplaysFile.Replay;
 import labkit.grader.grades.ReplaysFile.SeedSource;
@@ -87,6 +88,19 @@ class GradebookMatchingTest {
     assertThat(LmsImporters.pages(course.manualFeedback)).containsOnlyKeys("105_row8.html");
     GoldenFile.assertMatches(
         "gradebook-findings", findings.text().replace(course.input.getParent() + "/", ""));
+  }
+
+  @Test
+  void leavesOutAnOldGradeIfGradingAResubmissionWasInterrupted() throws IOException {
+    course.grade(Map.of("done", 1, "compiling", 2, "running", 3));
+    Files.delete(course.out.resolve("compiling").resolve(IntakeFile.NAME));
+    new IntakeFile("running", "late", "new files", "kit", Status.GRADED, List.of())
+        .write(course.out.resolve("running"));
+
+    Findings findings = course.export("ID\ndone\ncompiling\nrunning");
+
+    assertThat(LmsImporters.grades(course.graded, "ID", "Grade")).containsOnlyKeys("done");
+    assertThat(findings.lines(Kind.NOT_FILLED_IN)).hasSize(2);
   }
 
   @Test
@@ -236,6 +250,8 @@ class GradebookMatchingTest {
         Samples.result(
             "twin", new TestResult("TestInitialElection3A", "3A", 1, 3, 0, 1, 0, 0, 5, failures));
     result.write(course.out.resolve("twin"));
+    new IntakeFile("twin", "class", result.submissionHash(), "kit", Status.GRADED, List.of())
+        .write(course.out.resolve("twin"));
     new ReplaysFile(
             result.submissionHash(),
             List.of(

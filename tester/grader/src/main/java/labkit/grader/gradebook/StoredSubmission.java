@@ -11,6 +11,7 @@ import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.AboutFile;
 import labkit.grader.grades.ClassResults;
+import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.StudentsFile;
@@ -20,7 +21,8 @@ import labkit.grader.submissions.LmsUpload;
 /**
  * A submission in the results folder, with everything that says whose it is.
  *
- * @param result empty if it is missing or damaged
+ * @param result empty if it is missing or damaged, or if grading was interrupted before it could be
+ *     replaced
  * @param upload empty unless an LMS identified the author by a number of its own
  * @param authorIds otherwise, each author's IDs: a student number and an email address, or the
  *     username that the submission was named after
@@ -44,9 +46,11 @@ record StoredSubmission(
       String id = each.getKey();
       Path folder = all.resultsFolder().resolve(id);
       Owner owner = owners.getOrDefault(id, new Owner(id, ""));
+      Optional<String> files = IntakeFile.read(folder).map(IntakeFile::submissionHash);
+      Optional<SubmissionResult> current =
+          each.getValue().filter(result -> files.equals(Optional.of(result.submissionHash())));
       submissions.add(
-          new StoredSubmission(
-              id, each.getValue(), uploads.find(folder, owner), authorIds(folder, owner)));
+          new StoredSubmission(id, current, uploads.find(folder, owner), authorIds(folder, owner)));
     }
     return submissions;
   }
