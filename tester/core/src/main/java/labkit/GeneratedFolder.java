@@ -67,14 +67,21 @@ public final class GeneratedFolder {
   }
 
   /**
+   * Records contents that the kit is about to write. Recording them first means that a crash cannot
+   * leave a file that looks like a person's.
+   */
+  public void record(Path file, byte[] contents) throws IOException {
+    append(HexFormat.of().formatHex(digestOfName(file).digest(contents)));
+  }
+
+  /**
    * Writes a file atomically, unless that would replace someone's work.
    *
    * @return whether the file now has these contents
    */
   public boolean tryWrite(Path file, byte[] contents) throws IOException {
-    // Record it first, so that a crash cannot leave a file that looks like a person's.
     Files.createDirectories(file.toAbsolutePath().getParent());
-    append(HexFormat.of().formatHex(digestOfName(file).digest(contents)));
+    record(file, contents);
     if (isChanged(file)) {
       return false;
     }

@@ -17,6 +17,7 @@ import labkit.grader.grades.Plan;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RosterFile.Owner;
 import labkit.grader.grades.TestList;
+import labkit.grader.submissions.BatchReader;
 import labkit.grader.submissions.Roster.Batch;
 import labkit.runner.UsageException;
 
@@ -28,6 +29,7 @@ import labkit.runner.UsageException;
  * @param owners the students who are about to be graded, by ID
  * @param otherIds the submissions in the folder that are not being regraded and keep their grades
  * @param droppedIds the students who no longer have a submission
+ * @param otherBatchIds the students of other batches, who stay unless the plan, kit or key changes
  * @param supersededIds extra rows that earlier kits created for students who are being regraded
  * @param isLateBatch whether the other submissions were missing, rather than left out on request
  */
@@ -36,6 +38,7 @@ record EarlierGrading(
     Map<String, Owner> owners,
     List<String> otherIds,
     List<String> droppedIds,
+    List<String> otherBatchIds,
     List<String> supersededIds,
     boolean isLateBatch) {
 
@@ -46,14 +49,15 @@ record EarlierGrading(
     owners.keySet().retainAll(ids);
     List<String> others = resultsFolder.ids().stream().filter(id -> !ids.contains(id)).toList();
     return new EarlierGrading(
-        resultsFolder, owners, others, List.of(), List.of(), /* isLateBatch= */ false);
+        resultsFolder, owners, others, List.of(), List.of(), List.of(), /* isLateBatch= */ false);
   }
 
   /**
    * For grading a whole batch. Students who are missing from it have dropped the course, unless
-   * most are missing, as in a batch of late submissions.
+   * they belong to another batch, or most are missing, as in a batch of late submissions.
    */
-  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch) throws IOException {
+  static EarlierGrading forAll(ResultsFolder resultsFolder, Batch batch, Path source)
+      throws IOException {
     List<String> before = new ArrayList<>(resultsFolder.ids());
     List<String> superseded = before.stream().filter(batch.supersededRows()::contains).toList();
     before.removeAll(superseded);
@@ -62,11 +66,26 @@ record EarlierGrading(
     Set<String> stored = resultsFolder.roster().folders().keySet();
     long present = batch.rows().stream().filter(stored::contains).count();
     if (missing.size() <= present) {
+      List<String> elsewhere =
+          BatchReader.rowsOfOtherBatches(source, resultsFolder.path(), batch, missing);
+      List<String> dropped = missing.stream().filter(id -> !elsewhere.contains(id)).toList();
       return new EarlierGrading(
-          resultsFolder, batch.owners(), List.of(), missing, superseded, /* isLateBatch= */ false);
+          resultsFolder,
+          batch.owners(),
+          List.of(),
+          dropped,
+          elsewhere,
+          superseded,
+          /* isLateBatch= */ false);
     }
     return new EarlierGrading(
-        resultsFolder, batch.owners(), missing, List.of(), superseded, /* isLateBatch= */ true);
+        resultsFolder,
+        batch.owners(),
+        missing,
+        List.of(),
+        List.of(),
+        superseded,
+        /* isLateBatch= */ true);
   }
 
   /**
@@ -76,6 +95,7 @@ record EarlierGrading(
   Plan resume(Plan requested, Path requestedFile, Metadata current, TestList testList)
       throws IOException {
     Plan plan = choosePlan(requested, requestedFile, current, testList);
+    boolean keepsOtherBatches = hasSameSettings(plan, current, testList);
     noteJdkUpdate(current);
     DefaultFiles.hideFromGit(resultsFolder.path());
     storePlan(plan, requested, requestedFile, current, testList);
@@ -87,7 +107,18 @@ record EarlierGrading(
     resultsFolder.enroll(owners);
     setAside(droppedIds, "they have no submission");
     setAside(supersededIds, "their students now have one row each");
+    if (!keepsOtherBatches) {
+      setAside(otherBatchIds, "their batch has yet to be graded with the new plan, kit or key");
+    }
     return plan;
+  }
+
+  private boolean hasSameSettings(Plan plan, Metadata current, TestList testList)
+      throws IOException {
+    return resultsFolder.tryReadMetadata().filter(current::hasSameKitAndKey).isPresent()
+        && PlanFile.tryRead(resultsFolder.planFile(), testList)
+            .filter(stored -> stored.hash().equals(plan.hash()))
+            .isPresent();
   }
 
   /** Instructors may edit the stored plan, so it is replaced only if no edit would be lost. */
@@ -159,8 +190,7 @@ record EarlierGrading(
       return requested;
     }
     Metadata stored = resultsFolder.readMetadata();
-    if (!stored.kitHash().equals(current.kitHash())
-        || !stored.keyHash().equals(current.keyHash())) {
+    if (!stored.hasSameKitAndKey(current)) {
       throw new UsageException(
           "%s already contains grades for %s that were computed with a different %s; choose another folder with --out"
               .formatted(

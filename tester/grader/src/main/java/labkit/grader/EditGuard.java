@@ -17,6 +17,7 @@ import labkit.grader.grades.ClassResults;
 import labkit.grader.grades.GraderFiles;
 import labkit.grader.grades.IntakeFile;
 import labkit.grader.grades.JsonFile;
+import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.grader.grades.PlanFile;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.SubmissionResult;
@@ -24,7 +25,6 @@ import labkit.grader.reports.ClassReport;
 import labkit.grader.reports.Exports;
 import labkit.grader.reports.SubmissionLink;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
 
@@ -87,22 +87,18 @@ record EditGuard(ResultsFolder results) {
   /**
    * Compiling replaces the stored sources. That loses nothing if a file is written back as it is.
    */
-  void checkSources(Submission submission, KitClasses kit) throws IOException {
-    if (!submission.isRefused()) {
-      List<String> raft = List.of("raft");
-      checkSources(submission, SOURCES);
-      checkSources(
-          kit.addGivenPackages(submission.withoutPackages(raft), raft), SOURCES_WITH_GIVEN_RAFT);
+  void checkSources(Submission submission, GradingSettings settings) throws IOException {
+    if (submission.isRefused()) {
+      return;
     }
-  }
-
-  private void checkSources(Submission submission, String folderName) throws IOException {
     Path row = results.submissionFolder(submission.id());
-    Path folder = row.resolve(folderName);
-    for (Path file : new GraderFiles(row).editsIn(folder)) {
-      byte[] next = submission.files().get(FileNames.displayPath(folder.relativize(file)));
-      if (next == null || !isCopyOf(next, file, row)) {
-        throw GraderFiles.refusal(file);
+    Map<Path, byte[]> sources = sourceFiles(submission, settings);
+    for (String folder : List.of(SOURCES, SOURCES_WITH_GIVEN_RAFT)) {
+      for (Path file : new GraderFiles(row).editsIn(row.resolve(folder))) {
+        byte[] next = sources.get(file);
+        if (next == null || !isCopyOf(next, file, row)) {
+          throw GraderFiles.refusal(file);
+        }
       }
     }
   }
@@ -115,14 +111,29 @@ record EditGuard(ResultsFolder results) {
         || (mismatch == stored.length && Files.notExists(row.resolve(IntakeFile.NAME)));
   }
 
-  /** Call this right after compiling. */
-  void recordSources(Submission submission) throws IOException {
-    if (!submission.isRefused()) {
-      Path row = results.submissionFolder(submission.id());
-      GraderFiles files = new GraderFiles(row);
-      files.record(row.resolve(SOURCES));
-      files.record(row.resolve(SOURCES_WITH_GIVEN_RAFT));
+  /** Call this before compiling, so that an interrupted run leaves nothing that looks edited. */
+  void recordSources(Submission submission, GradingSettings settings) throws IOException {
+    GeneratedFolder row = GeneratedFolder.open(results.submissionFolder(submission.id()));
+    for (Map.Entry<Path, byte[]> file : sourceFiles(submission, settings).entrySet()) {
+      row.record(file.getKey(), file.getValue());
     }
+  }
+
+  /** False if someone has removed a stored source, as a refusal tells them to. */
+  boolean hasAllSources(Submission submission, GradingSettings settings) {
+    return sourceFiles(submission, settings).keySet().stream().allMatch(Files::exists);
+  }
+
+  /** The sources that compiling a submission stores in its folder. */
+  private Map<Path, byte[]> sourceFiles(Submission submission, GradingSettings settings) {
+    Path row = results.submissionFolder(submission.id());
+    Map<Path, byte[]> files = new TreeMap<>(submission.filesAt(row.resolve(SOURCES)));
+    if (settings.rafts().contains(RaftImplementation.GIVEN)) {
+      List<String> raft = List.of("raft");
+      Submission given = settings.kit().addGivenPackages(submission.withoutPackages(raft), raft);
+      files.putAll(given.filesAt(row.resolve(SOURCES_WITH_GIVEN_RAFT)));
+    }
+    return files;
   }
 
   // ---- Folders from kits that recorded no checksums

@@ -75,6 +75,10 @@ record ResultsFolder(Path path) {
     Metadata(String kitHash, String keyHash) {
       this(kitHash, keyHash, KitVersion.number(), Runtime.version().toString());
     }
+
+    boolean hasSameKitAndKey(Metadata other) {
+      return kitHash.equals(other.kitHash) && keyHash.equals(other.keyHash);
+    }
   }
 
   /** Opens an existing results folder, and checks that this kit supports its files. */

@@ -115,7 +115,7 @@ final class RunCommand extends GraderCommand.Subcommand {
     GradingSettings settings = initialize(batch, ids);
     List<Submission> chosen = submissions.read(batch, ids, settings);
     for (Submission submission : chosen) {
-      guard.checkSources(submission, settings.kit());
+      guard.checkSources(submission, settings);
     }
     IdentityNotes notes = new IdentityNotes(results);
     for (Submission submission : chosen) {
@@ -158,7 +158,7 @@ final class RunCommand extends GraderCommand.Subcommand {
         new ResultsFolder.Metadata(requested.kit().hash(), requested.seedKey().hash());
     EarlierGrading earlier =
         only.isEmpty()
-            ? EarlierGrading.forAll(requested.resultsFolder(), batch)
+            ? EarlierGrading.forAll(requested.resultsFolder(), batch, submissions.folder)
             : EarlierGrading.forSome(requested.resultsFolder(), batch, ids);
     Plan plan = earlier.resume(requested.plan(), options.planFile, metadata, requested.testList());
     GradingSettings settings = options.withPlan(plan, requested);

@@ -106,7 +106,8 @@ final class SlurmCommand extends GraderCommand.Subcommand {
     ResultsFolder.Metadata metadata =
         new ResultsFolder.Metadata(KitClasses.open(project()).hash(), key.hash());
     Plan stored =
-        EarlierGrading.forAll(results, batch).resume(plan, options.planFile, metadata, testList);
+        EarlierGrading.forAll(results, batch, submissions.folder)
+            .resume(plan, options.planFile, metadata, testList);
     ResultCalculator.forStoredRuns(results, testList).flagOutdatedGrades(batch.rows());
     Path script = write(out, batch.rows(), settings);
     if (stored.audit() == AuditMode.NONE) { // the jobs' own warnings go to log files

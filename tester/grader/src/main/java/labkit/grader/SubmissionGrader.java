@@ -144,16 +144,17 @@ final class SubmissionGrader implements WorkQueue.JobSource {
 
   private boolean isCompiled() throws IOException {
     return !settings.classPaths(id()).isEmpty()
-        && SubmissionPreparation.isUpToDate(folder, settings.labs());
+        && SubmissionPreparation.isUpToDate(folder, settings.labs())
+        && new EditGuard(settings.resultsFolder()).hasAllSources(submission, settings);
   }
 
   private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
     EditGuard guard = new EditGuard(settings.resultsFolder());
-    guard.checkSources(submission, settings.kit());
+    guard.checkSources(submission, settings);
+    guard.recordSources(submission, settings);
     IntakeFile intake =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
             .prepare(submission, folder, allowedCode(), settings.labs());
-    guard.recordSources(submission);
     intake.write(folder);
     return intake;
   }

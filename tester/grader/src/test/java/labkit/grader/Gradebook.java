@@ -49,6 +49,10 @@ final class Gradebook {
     plan = Samples.allowing(plan, waivers);
   }
 
+  void useSeeds(int seeds) {
+    plan = plan.withSeeds(seeds);
+  }
+
   static byte[] solutionWorth(int points) {
     return TestArchives.bytes("package raft; class Raft {} // " + points);
   }
@@ -56,7 +60,7 @@ final class Gradebook {
   /** Grades a folder or zip, and returns the notes about replaced grades and similar rows. */
   List<String> grade(Path source) throws IOException {
     Batch batch = out.roster().assign(CURRENT, source);
-    EarlierGrading.forAll(out, batch)
+    EarlierGrading.forAll(out, batch, source)
         .resume(plan, out.planFile(), new ResultsFolder.Metadata(KIT, "key"), testList);
     IdentityNotes notes = new IdentityNotes(out);
     List<String> printed = new ArrayList<>();

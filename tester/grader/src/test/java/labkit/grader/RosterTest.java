@@ -14,7 +14,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import labkit.ProjectLayout;
 import labkit.grader.grades.RosterFile;
 import labkit.grader.grades.RosterFile.Owner;
@@ -62,7 +61,7 @@ class RosterTest {
   @TempDir private Path folder;
 
   private Gradebook gradebook;
-  private int exportCount;
+  private int day;
 
   @BeforeEach
   void createGradebook() throws IOException {
@@ -188,6 +187,64 @@ class RosterTest {
     assertThat(gradebook.points()).containsOnly(entry("ada", 9));
   }
 
+  @Test
+  void gradesWhatWasPulledIntoARenamedFolderOfClones() throws IOException {
+    Path clones = export("clones", Map.of("ada/raft/Raft.java", 1));
+    gradebook.grade(clones);
+    Path renamed = Files.move(clones, folder.resolve("lab3"));
+    touch(Files.write(renamed.resolve("ada/raft/Raft.java"), Gradebook.solutionWorth(9)));
+
+    gradebook.grade(renamed);
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+  }
+
+  @Test
+  void anOldExportNeverUndoesAResubmission() throws IOException {
+    Map<String, Integer> first = Map.of("ada/raft/Raft.java", 1);
+    Path original = export("class", first);
+    gradebook.grade(original);
+    gradebook.grade(export("late", Map.of("ada/raft/Raft.java", 9)));
+
+    Path moved = Files.move(original, folder.resolve("moved"));
+    gradebook.grade(moved);
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+
+    gradebook.grade(touch(moved));
+    assertThat(gradebook.points()).containsOnly(entry("ada", 9));
+
+    gradebook.grade(export("copy", first));
+    assertThat(gradebook.points()).containsOnly(entry("ada", Gradebook.IN_REVIEW));
+  }
+
+  @Test
+  void regradingABatchRemovesOnlyItsOwnMissingStudents() throws IOException {
+    Path original = export("class", Map.of("ada.zip", 1, "bob.zip", 2, "cy.zip", 3));
+    gradebook.grade(original);
+    gradebook.grade(export("late", Map.of("zed.zip", 9)));
+    Files.delete(original.resolve("cy.zip"));
+
+    gradebook.grade(original);
+    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "zed");
+
+    gradebook.grade(export("final", Map.of("ada.zip", 1, "bob.zip", 2)));
+    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob");
+  }
+
+  @Test
+  void afterThePlanChangesAnotherBatchIsSetAsideUntilItIsRegraded() throws IOException {
+    Path original = export("class", Map.of("ada.zip", 1, "bob.zip", 2));
+    Path late = export("late", Map.of("zed.zip", 9));
+    gradebook.grade(original);
+    gradebook.grade(late);
+    gradebook.useSeeds(2);
+
+    gradebook.grade(original);
+    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob");
+
+    gradebook.grade(late);
+    assertThat(gradebook.points()).containsOnlyKeys("ada", "bob", "zed");
+  }
+
   // ---- Results from earlier kits
 
   @ParameterizedTest
@@ -307,14 +364,13 @@ class RosterTest {
           upload.getKey(), isZip ? TestArchives.zip(Map.of("raft/Raft.java", solution)) : solution);
     }
     Path export = TestArchives.put(folder, name, files);
-    // Each export is newer than the last, however coarse the file system's clock is.
-    FileTime time = FileTime.from(++exportCount, TimeUnit.DAYS);
-    try (Stream<Path> all = Files.walk(export)) {
-      for (Path file : all.toList()) {
-        Files.setLastModifiedTime(file, time);
-      }
-    }
-    return export;
+    return touch(export);
+  }
+
+  /** Makes a file or folder the newest one, however coarse the file system's clock is. */
+  private Path touch(Path path) throws IOException {
+    TestArchives.setTimes(path, FileTime.from(++day, TimeUnit.DAYS));
+    return path;
   }
 
   /** Stores each submission in the row that has its points, as an earlier kit would have. */

@@ -84,6 +84,32 @@ class EditGuardTest extends StoredResultsTestBase {
     assertThat(file).hasSameTextualContentAs(submissions.resolve("ada/raft/Raft.java"));
   }
 
+  @Test
+  void acceptsAResubmissionAfterCompilingWasInterrupted() throws Exception {
+    // This folder makes the run fail after it has stored the sources.
+    Path obstacle = Files.createDirectory(out.resolve("ada/about.json"));
+    assertThat(run().status()).isEqualTo(3);
+    assertThat(out.resolve("ada/src/raft/Raft.java")).exists();
+    Files.delete(obstacle);
+
+    Path upload = Files.writeString(submissions.resolve("ada/raft/Raft.java"), "package raft; ?");
+    run();
+    assertThat(out.resolve("ada/src/raft/Raft.java")).hasSameTextualContentAs(upload);
+  }
+
+  @Test
+  @Tag("soak")
+  void restoresASourceFileThatWasMovedAway() throws Exception {
+    Files.delete(submissions.resolve("ada/raft/Raft.java"));
+    Path upload = submitPackages("ada", "raft").resolve("raft/Raft.java");
+    assertThat(run().status()).isZero();
+    Path stored = out.resolve("ada/src/raft/Raft.java");
+    Files.delete(stored);
+
+    assertThat(run().status()).isZero();
+    assertThat(stored).hasSameTextualContentAs(upload);
+  }
+
   private void assertKept(Path file, String command) throws Exception {
     String before = Files.readString(file);
     Output output = execute(command);

@@ -90,7 +90,7 @@ class RegradingTest {
   }
 
   private void gradeAll(Metadata metadata, String... ids) throws IOException {
-    EarlierGrading.forAll(out, batch(ids))
+    EarlierGrading.forAll(out, batch(ids), folder)
         .resume(requested, Path.of("my.json"), metadata, testList);
   }
 

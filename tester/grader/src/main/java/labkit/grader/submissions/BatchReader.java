@@ -16,6 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.grader.grades.JsonFile;
 import labkit.grader.grades.JsonFile.BrokenFileException;
 import labkit.grader.grades.Plan;
 import labkit.grader.submissions.Roster.Batch;
@@ -70,8 +71,45 @@ public final class BatchReader {
     return List.copyOf(messages);
   }
 
+  /**
+   * The missing rows that have only ever been in other batches. There are none if this batch is
+   * new, because it may then be a fresh export that replaces the others.
+   */
+  public static List<String> rowsOfOtherBatches(
+      Path source, Path resultsFolder, Batch batch, List<String> missing) throws IOException {
+    String name = batchName(source);
+    List<String> others = new ArrayList<>();
+    for (String row : missing) {
+      List<String> batches = storedBatches(resultsFolder, row);
+      if (!batches.isEmpty() && !batches.contains(name)) {
+        others.add(row);
+      }
+    }
+    for (String row : batch.rows()) {
+      if (others.isEmpty() || storedBatches(resultsFolder, row).contains(name)) {
+        return others;
+      }
+    }
+    return List.of();
+  }
+
+  private static List<String> storedBatches(Path resultsFolder, String row) throws IOException {
+    return JsonFile.tryRead(historyFile(resultsFolder, row), UploadHistory.class).stream()
+        .flatMap(history -> history.uploads().stream())
+        .map(Arrival::batch)
+        .toList();
+  }
+
+  private static Path historyFile(Path resultsFolder, String row) {
+    return resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
+  }
+
+  private static String batchName(Path source) throws IOException {
+    return FileNames.displayPath(source.toRealPath());
+  }
+
   private Submission readRow(String row, Submitter submitter) throws IOException {
-    Path file = resultsFolder.resolve(HISTORY_FOLDER).resolve(row + ".json");
+    Path file = historyFile(resultsFolder, row);
     String assignment = plan.name() + " " + new TreeSet<>(packages);
     List<Arrival> earlier;
     try {
@@ -83,7 +121,7 @@ public final class BatchReader {
       return SubmissionReader.read(submitter, packages)
           .forReview("the record of this student's earlier uploads cannot be read");
     }
-    String batch = FileNames.displayPath(source.toRealPath());
+    String batch = batchName(source);
     List<Arrival> uploads = UploadHistory.add(earlier, batch, submitter.readUploads(packages));
     SubmissionReader reader = new SubmissionReader(submitter, uploads, packages);
     new UploadHistory(assignment, reader.fates(), uploads).write(file);

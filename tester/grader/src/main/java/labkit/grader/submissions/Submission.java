@@ -170,11 +170,18 @@ public record Submission(
     return !FileNames.filesUnder(packageName, files).isEmpty();
   }
 
+  /** The files' contents, by the paths that they would have in this folder. */
+  public Map<Path, byte[]> filesAt(Path folder) {
+    Map<Path, byte[]> placed = new TreeMap<>();
+    files.forEach((name, contents) -> placed.put(FileNames.resolve(folder, name), contents));
+    return placed;
+  }
+
   /** Writes the files to a folder, replacing its contents. */
   void writeTo(Path folder) throws IOException {
     FileTree.delete(folder);
-    for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Files.write(FileTree.withParents(FileNames.resolve(folder, file.getKey())), file.getValue());
+    for (Map.Entry<Path, byte[]> file : filesAt(folder).entrySet()) {
+      Files.write(FileTree.withParents(file.getKey()), file.getValue());
     }
   }
 }

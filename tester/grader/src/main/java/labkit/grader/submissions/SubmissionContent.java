@@ -55,6 +55,7 @@ final class SubmissionContent {
   private long archiveBytes;
   private int entryCount;
   private int archiveDepth;
+  private long latestChangeMicros;
 
   /** Messages list the labs' packages in the order of this set. */
   SubmissionContent(Set<String> labPackages) {
@@ -98,6 +99,7 @@ final class SubmissionContent {
         if (SubmissionNames.isHidden(name)) {
           continue;
         }
+        latestChangeMicros = Math.max(latestChangeMicros, SubmissionEntry.modifiedMicros(file));
         Kind kind = Kind.of(file);
         if (kind == Kind.FOLDER) {
           addFolder(file, prefix + name + "/");
@@ -232,6 +234,11 @@ final class SubmissionContent {
   }
 
   // ---- Results
+
+  /** When anything in the folders on disk last changed, which a folder's own time does not show. */
+  long latestChangeMicros() {
+    return latestChangeMicros;
+  }
 
   Set<String> labPackages() {
     return labPackages;

@@ -134,7 +134,7 @@ record SubmissionEntry(
     return all;
   }
 
-  private static long modifiedMicros(Path file) throws IOException {
+  static long modifiedMicros(Path file) throws IOException {
     return Math.max(
         0, Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).to(TimeUnit.MICROSECONDS));
   }

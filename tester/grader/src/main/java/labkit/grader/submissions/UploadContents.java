@@ -30,7 +30,7 @@ record UploadContents(
   /**
    * The evidence for when the upload was made. See {@link LmsFileName} for the LMS's part.
    *
-   * @param receivedMicros the modification time of the file on disk
+   * @param receivedMicros its latest modification time on disk, when the grader first saw it
    */
   record Timing(Lms lms, String attempt, long attachment, Boolean late, long receivedMicros) {}
 
@@ -63,6 +63,11 @@ record UploadContents(
     String folder() {
       return FileNames.parent(path);
     }
+  }
+
+  UploadContents receivedAt(long micros) {
+    Timing changed = new Timing(timing.lms, timing.attempt, timing.attachment, timing.late, micros);
+    return new UploadContents(name, origin, changed, hash, sources, skipped, refusal, problems);
   }
 
   /** Whether this is the same upload in another export, which may disagree on its being late. */

@@ -40,15 +40,27 @@ record UploadHistory(String assignment, Map<String, Fate> files, List<Arrival> u
     all.removeIf(
         old -> old.batch.equals(batch) || uploads.stream().anyMatch(old.contents::isSameAs));
     for (UploadContents upload : uploads) {
-      int round =
+      all.add(
           earlier.stream()
-              .filter(old -> old.batch.equals(batch) && old.contents.isSameAs(upload))
-              .mapToInt(Arrival::round)
+              .filter(old -> old.contents.isSameAs(upload))
               .findFirst()
-              .orElse(nextRound);
-      all.add(new Arrival(batch, round, upload));
+              .map(old -> seenAgain(old, new Arrival(batch, nextRound, upload)))
+              .orElse(new Arrival(batch, nextRound, upload)));
     }
     return all;
+  }
+
+  /**
+   * Moving, copying or unpacking an upload again does not make it newer. A fresh copy in another
+   * batch may mean that the student went back to it, though, so it no longer counts as older
+   * either.
+   */
+  private static Arrival seenAgain(Arrival old, Arrival now) {
+    long receivedMicros = old.contents.timing().receivedMicros();
+    boolean isFreshCopy =
+        !old.batch.equals(now.batch) && now.contents.timing().receivedMicros() > receivedMicros;
+    return new Arrival(
+        now.batch, isFreshCopy ? now.round : old.round, now.contents.receivedAt(receivedMicros));
   }
 
   void write(Path file) throws IOException {

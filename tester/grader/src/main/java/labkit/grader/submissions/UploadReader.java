@@ -94,7 +94,11 @@ final class UploadReader {
         entry.path(),
         FileNames.displayPath(entry.origin()),
         new Timing(
-            name.lms(), name.attempt(), name.attachment(), name.isLate(), entry.modifiedMicros()),
+            name.lms(),
+            name.attempt(),
+            name.attachment(),
+            name.isLate(),
+            Math.max(entry.modifiedMicros(), content.latestChangeMicros())),
         hash(),
         refusal.isEmpty() ? sources : List.of(),
         skipped,

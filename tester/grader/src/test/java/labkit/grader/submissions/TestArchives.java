@@ -6,10 +6,12 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import java.util.zip.GZIPOutputStream;
 import labkit.FileTree;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
@@ -100,5 +102,14 @@ public final class TestArchives {
       }
     }
     return bytes.toByteArray();
+  }
+
+  /** Sets the modification time of a file, or of a folder and everything in it. */
+  public static void setTimes(Path path, FileTime time) throws IOException {
+    try (Stream<Path> all = Files.walk(path)) {
+      for (Path file : all.toList()) {
+        Files.setLastModifiedTime(file, time);
+      }
+    }
   }
 }

@@ -159,10 +159,7 @@ class UploadAccountingTest {
     files.put("~bob/kvsrv/Clerk.java", TestArchives.bytes("package kvsrv;"));
     Path export = TestArchives.put(folder, name + (random.nextBoolean() ? ".zip" : ""), files);
     FileTime time = FileTime.from(batch.getLast().day, TimeUnit.DAYS);
-    for (String path : files.keySet()) {
-      Files.setLastModifiedTime(
-          Files.isDirectory(export) ? export.resolve(Path.of(path).getName(0)) : export, time);
-    }
+    TestArchives.setTimes(export, time);
     return export;
   }
 
