@@ -69,6 +69,27 @@ class DefaultPlanTest {
     assertThat(DefaultPlan.of(tests, List.of("5D"), 1).parts()).hasSize(1);
   }
 
+  @Test
+  void lab6RunsTheTortureTestsOfLab3ForNoPoints() throws IOException {
+    TestList tests = TestList.read(CURRENT);
+    List<String> torture =
+        DefaultPlan.of(tests, List.of("3"))
+            .tests()
+            .map(PlannedTest::name)
+            .filter(name -> name.startsWith("TestTorture"))
+            .toList();
+    Plan plan = DefaultPlan.of(tests, List.of("6"));
+    assertThat(plan.parts().get(1).tests())
+        .filteredOn(test -> test.points() == 0)
+        .extracting(PlannedTest::name)
+        .contains("TestTortureVotes")
+        .containsExactlyElementsOf(torture);
+    assertThat(DefaultPlan.testsMissingFrom(plan, tests)).isEmpty();
+    assertThat(DefaultPlan.of(tests, List.of("3C", "6")).tests().map(PlannedTest::name))
+        .containsAll(torture)
+        .doesNotHaveDuplicates();
+  }
+
   // Otherwise a part could earn points even though every test that counts has failed.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
