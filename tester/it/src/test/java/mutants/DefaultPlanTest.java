@@ -76,7 +76,7 @@ class DefaultPlanTest {
         DefaultPlan.of(tests, List.of("3"))
             .tests()
             .map(PlannedTest::name)
-            .filter(name -> name.startsWith("TestTorture"))
+            .filter(name -> name.startsWith("TestTorture") && !name.equals("TestTortureLag3B"))
             .toList();
     Plan plan = DefaultPlan.of(tests, List.of("6"));
     assertThat(plan.parts().get(1).tests())
