@@ -158,12 +158,19 @@ class UncommittedChangeTest {
         RECOVERY, () -> c.term(swing) > term, "S%d did not start an election".formatted(next));
     Thread.sleep(10);
     c.servers.disconnect(swing);
-    c.cluster.tryAwait(SECOND, () -> c.isLeader(next));
+    // The cut may come too late, for example if votes travel as requests rather than as replies.
+    boolean[] wonAfterCut = {false};
+    c.cluster.tryAwait(
+        SECOND,
+        () -> {
+          boolean isLeader = c.isLeader(next);
+          wonAfterCut[0] |= !isLeader;
+          return isLeader;
+        });
     CompletableFuture<Outcome> change = c.operator.start(next, REMOVE, swing);
     c.cluster.tryAwait(SECOND, change::isDone);
     c.cluster.tryAwait(SECOND, c.clients.startPut("contested", List.of(next))::isDone);
-    if (change.getNow(REFUSED) == OK
-        && c.cluster.isSimulated()) { // else the cut may have been late
+    if (change.getNow(REFUSED) == OK && c.cluster.isSimulated() && wonAfterCut[0]) {
       c.cluster
           .run()
           .breaksRule(

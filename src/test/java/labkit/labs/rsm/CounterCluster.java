@@ -94,7 +94,7 @@ public final class CounterCluster {
    * executes it.
    *
    * @param among the servers to try
-   * @return the result, or empty if no server executed the operation within 10 s
+   * @return the result, or empty if no submit() returned Done within 10 s
    */
   Optional<Done> submitAny(Collection<Integer> among, Object req) throws InterruptedException {
     long deadline = System.nanoTime() + SUBMIT_LIMIT_MS * 1_000_000;
@@ -142,7 +142,7 @@ public final class CounterCluster {
   public int inc(Collection<Integer> among) throws InterruptedException {
     Optional<Done> done = submitAny(among, new Inc());
     if (done.isEmpty()) {
-      CheckFailedError.fatal("no server executed an increment within %d s", SUBMIT_LIMIT_MS / 1000);
+      CheckFailedError.fatal("no submit(Inc) returned Done within %d s", SUBMIT_LIMIT_MS / 1000);
     }
     Object reply = done.orElseThrow().value();
     return reply instanceof IncRep(int n) ? n : wrongReply("Inc", reply);
@@ -191,7 +191,7 @@ public final class CounterCluster {
     Optional<Done> done = submitAny(new Inc());
     if (done.isEmpty()) {
       return new Increment(
-          0, "\nno server executed the increment within %d s".formatted(SUBMIT_LIMIT_MS / 1000));
+          0, "\nno submit(Inc) returned Done within %d s".formatted(SUBMIT_LIMIT_MS / 1000));
     }
     Object reply = done.get().value();
     return reply instanceof IncRep(int n)

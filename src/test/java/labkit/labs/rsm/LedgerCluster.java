@@ -257,7 +257,7 @@ public final class LedgerCluster implements AttackTarget {
       }
     }
     throw CheckFailedError.fatal(
-        "no server executed an operation within %d s, although a majority is connected",
+        "no submit() returned Done within %d s, although a majority is connected",
         ELECTION.toSeconds());
   }
 

@@ -141,4 +141,12 @@ public final class UserCode {
       return new PrecompiledRaft("", Set.of());
     }
   }
+
+  /** Whether the innermost of the user's frames belongs to Raft. */
+  public static boolean isInRaft(StackTraceElement[] frames) {
+    return Arrays.stream(frames)
+        .filter(UserCode::isUserFrame)
+        .limit(1)
+        .anyMatch(frame -> frame.getClassName().startsWith("raft."));
+  }
 }

@@ -13,6 +13,7 @@ import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
+import labkit.monitors.clients.ContractRules;
 import labkit.monitors.clients.EarlyAnswers;
 import labkit.monitors.clients.JobRules;
 import labkit.monitors.clients.LockRules;
@@ -43,6 +44,7 @@ final class AllMonitors {
     all.addAll(assuming(RAFT, PersistenceRules.createMonitors()));
     all.addAll(assuming(RAFT, ApplyRules.createMonitors()));
     all.addAll(assuming(RAFT, SnapshotRules.createMonitors(operations)));
+    all.add(new ContractRules().identifiedAs(RuleId.CONTRACTS));
     all.add(new SingleServerPuts(operations));
     all.add(new ServiceAnswers(operations).identifiedAs(RuleId.SERVICE_ANSWERS));
     all.add(new EarlyAnswers());

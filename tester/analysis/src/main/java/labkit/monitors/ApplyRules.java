@@ -1,14 +1,20 @@
 package labkit.monitors;
 
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import labkit.events.Event;
+import labkit.events.LogLine;
+import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
 /** Invariants on the entries that a server applies to its service. */
@@ -63,28 +69,44 @@ final class ApplyRules {
    *
    * <p>Commands are compared field by field, so those that the kit cannot decode are skipped.
    */
-  static final class StateMachineSafety extends Monitor implements Listener.Applied {
+  static final class StateMachineSafety extends Monitor
+      implements Listener.Applied, Listener.RequestDelivered {
 
     /** {@code wrongCommit} is present if the server had no right to apply the command. */
-    private record FirstApplied(LogCommand command, int server, Optional<Evidence> wrongCommit) {}
+    private record Application(
+        LogCommand command, int server, RecordedEvent event, Optional<Evidence> wrongCommit) {}
 
-    private final List<FirstApplied> firstAppliedByIndex = new ArrayList<>();
+    private final List<Application> firstAppliedByIndex = new ArrayList<>();
+
+    /** By server, the last request with entries that began inside its snapshot. */
+    private final Map<Integer, RaftExchange> overlappingAppends = new HashMap<>();
+
+    @Override
+    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
+      if (rpc.hasKnownEntries()
+          && rpc.entryCount() > 0
+          && rpc.prevLogIndex < to.savedSnapshotIndex()) {
+        overlappingAppends.put(to.id, rpc);
+      }
+    }
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (index == firstAppliedByIndex.size() + 1) {
-        firstAppliedByIndex.add(new FirstApplied(command, server.id, blameCommit(server, index)));
+        firstAppliedByIndex.add(
+            new Application(command, server.id, facts.event(), blameCommit(server, index)));
         return;
       }
       if (index < 1 || index > firstAppliedByIndex.size()) {
         return;
       }
-      FirstApplied first = firstAppliedByIndex.get(index - 1);
+      Application first = firstAppliedByIndex.get(index - 1);
       if (first.command.isReadable()
           && command.isReadable()
           && !first.command.text().equals(command.text())) {
+        Application second = new Application(command, server.id, facts.event(), Optional.empty());
         Evidence mismatch =
-            diagnoseMismatch(facts.server(first.server), server, index)
+            diagnoseMismatch(first, server, index)
                 .because(
                     "S%d applied %s, then S%d applied %s",
                     first.server, first.command.abbreviated(), server.id, command.abbreviated());
@@ -93,18 +115,53 @@ final class ApplyRules {
                 .wrongCommit
                 .or(() -> blameCommit(server, index))
                 .map(cause -> cause.involving(first.server, server.id))
+                .or(() -> blameOffset(second, first, index))
+                .or(() -> blameOffset(first, second, index))
                 .orElse(mismatch));
       }
     }
 
     private Optional<Evidence> blameCommit(ServerFacts server, int index) {
       return facts.areIndicesOneBased() && facts.canReadSuccess()
-          ? new EntryTrace(server, index).blameCommit()
+          ? new EntryTrace(server, index).blameCommit().map(it -> it.blaming(facts.event()))
           : Optional.empty();
     }
 
+    /** Blames a server that has the right term at the index, but the command of another entry. */
+    private Optional<Evidence> blameOffset(Application suspect, Application other, int index) {
+      ServerFacts server = facts.server(suspect.server);
+      int source = otherIndexOf(suspect.command, index);
+      int term = server.log.termAt(index);
+      if (source == 0
+          || otherIndexOf(other.command, index) > 0
+          || term <= 0
+          || term != facts.server(other.server).log.termAt(index)
+          || server.log.holdsReplacementAt(index)) {
+        return Optional.empty();
+      }
+      Evidence evidence =
+          evidenceAbout(server, ViolationKind.APPLIED_MISPLACED_ENTRY, index, source)
+              .blaming(suspect.event);
+      RaftExchange rpc = overlappingAppends.get(server.id);
+      return Optional.of(
+          rpc != null && rpc.prevLogIndex < source && source <= rpc.lastCoveredIndex()
+              ? evidence.because(
+                  "at %s it got that entry in a request that began inside its snapshot",
+                  LogLine.seconds(rpc.delivery().nanos()))
+              : evidence);
+    }
+
+    /** Another index at which this command was applied, or 0. */
+    private int otherIndexOf(LogCommand command, int index) {
+      return IntStream.rangeClosed(1, firstAppliedByIndex.size())
+          .filter(i -> i != index && firstAppliedByIndex.get(i - 1).command.equals(command))
+          .findFirst()
+          .orElse(0);
+    }
+
     /** If the terms match, blames the only server whose entry replaced an earlier one, if any. */
-    private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
+    private Evidence diagnoseMismatch(Application earlier, ServerFacts second, int index) {
+      ServerFacts first = facts.server(earlier.server);
       if (first.id == second.id) {
         return evidenceAbout(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
@@ -114,6 +171,7 @@ final class ApplyRules {
           && first.log.termAt(index) == second.log.termAt(index)) {
         int culprit = wasFirstReplaced ? first.id : second.id;
         return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, culprit, index)
+            .blaming(wasFirstReplaced ? earlier.event : facts.event())
             .involving(first.id, second.id);
       }
       return Evidence.of(ViolationKind.STATE_MACHINE_SAFETY, first, second, index)

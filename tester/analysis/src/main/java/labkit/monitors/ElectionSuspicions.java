@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
@@ -40,9 +39,6 @@ final class ElectionSuspicions {
     private static final long TIE_WINDOW_NANOS = 10_000_000;
     private static final long MIN_ELECTION_TIMEOUT_NANOS = 60_000_000;
 
-    /** Matches the commands of a test script that force an election. */
-    private static final Pattern FORCED_ELECTION = Pattern.compile("(try )?(campaign|elect) .*");
-
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
     private final Map<Integer, LastElection> lastElections = new HashMap<>();
 
@@ -75,8 +71,7 @@ final class ElectionSuspicions {
         }
         case Event.NetworkModeChanged _, Event.Started _, Event.Crashed _ ->
             restartLeaderlessPeriod();
-        case Event.ScriptLine(int _, String text) ->
-            isElectionForcedByScript = FORCED_ELECTION.matcher(text).matches();
+        case Event.ScriptLine line -> isElectionForcedByScript = line.forcesElection();
         default -> {}
       }
     }

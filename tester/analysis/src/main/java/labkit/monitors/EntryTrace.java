@@ -2,10 +2,12 @@ package labkit.monitors;
 
 import java.util.Optional;
 import java.util.stream.IntStream;
+import labkit.events.RecordedEvent;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Traces a server's log entry back to the step that mishandled it: the request that delivered it,
@@ -21,8 +23,14 @@ record EntryTrace(ServerFacts server, int index) {
    *
    * @param lastKeptIndex where the step would have cut off the log
    * @param circumstance completes the phrase "lost the entry"
+   * @param step null if the kind's headline says only that the entry is gone by now
    */
-  record Removal(ViolationKind kind, int lastKeptIndex, int lastKeptTerm, String circumstance) {}
+  record Removal(
+      ViolationKind kind,
+      int lastKeptIndex,
+      int lastKeptTerm,
+      String circumstance,
+      @Nullable RecordedEvent step) {}
 
   // ---- How the entry arrived
 
@@ -38,6 +46,7 @@ record EntryTrace(ServerFacts server, int index) {
 
   Evidence blameDelivery(RaftExchange rpc) {
     return notStored(
+        rpc,
         rpc.startsInsideSnapshot() ? "that starts inside its snapshot" : "that extends its log");
   }
 
@@ -50,11 +59,12 @@ record EntryTrace(ServerFacts server, int index) {
             IntStream.rangeClosed(rpc.prevLogIndex + 1, index)
                 .anyMatch(server.log::holdsReplacementAt))
         .findFirst()
-        .map(_ -> notStored("that conflicts with its log"));
+        .map(rpc -> notStored(rpc, "that conflicts with its log"));
   }
 
-  private Evidence notStored(String which) {
+  private Evidence notStored(RaftExchange rpc, String which) {
     return Evidence.of(ViolationKind.ACKNOWLEDGED_WITHOUT_STORING, server, which, index)
+        .blaming(rpc.delivery())
         .involving(server.id);
   }
 
@@ -68,12 +78,17 @@ record EntryTrace(ServerFacts server, int index) {
                 .or(this::removalByRestart)
                 .or(this::removalByShortAppend)
                 .or(this::removalByOwnSnapshot)
-                .map(removal ->
-                    Evidence.of(
-                        removal.kind, server, index, removal.lastKeptIndex, removal.circumstance)))
+                .map(this::blame))
         .or(this::blameConflictingDelivery)
+        .map(Evidence::inferred)
         .orElseGet(() -> Evidence.of(ViolationKind.ENTRY_LOST, server, index))
         .involving(server.id);
+  }
+
+  private Evidence blame(Removal removal) {
+    Evidence evidence =
+        Evidence.of(removal.kind, server, index, removal.lastKeptIndex, removal.circumstance);
+    return removal.step == null ? evidence : evidence.blaming(removal.step);
   }
 
   /**
@@ -94,7 +109,8 @@ record EntryTrace(ServerFacts server, int index) {
                 ViolationKind.ENTRY_LOST_TO_SNAPSHOT,
                 rpc.lastIndex,
                 rpc.lastTerm,
-                "when it installed a snapshot that ends earlier"));
+                "when it installed a snapshot that ends earlier",
+                rpc.delivery()));
   }
 
   private Optional<Removal> removalByOwnSnapshot() {
@@ -107,12 +123,13 @@ record EntryTrace(ServerFacts server, int index) {
                 ViolationKind.ENTRY_LOST_TO_SNAPSHOT,
                 it.index(),
                 server.log.termAt(it.index()),
-                "when it took a snapshot that ends earlier"));
+                "when it took a snapshot that ends earlier",
+                it.save()));
   }
 
   Optional<Removal> removalByRestart() {
     return server.mayHaveLostInRestart(index)
-        ? Optional.of(new Removal(ViolationKind.ENTRY_LOST_IN_RESTART, 0, 0, "in a restart"))
+        ? Optional.of(new Removal(ViolationKind.ENTRY_LOST_IN_RESTART, 0, 0, "in a restart", null))
         : Optional.empty();
   }
 
@@ -125,7 +142,8 @@ record EntryTrace(ServerFacts server, int index) {
                 ViolationKind.ENTRY_LOST_TO_TRUNCATION,
                 end,
                 server.log.termAt(end),
-                "when it accepted an AppendEntries that ends earlier"))
+                "when it accepted an AppendEntries that ends earlier",
+                null))
         : Optional.empty();
   }
 

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
+import labkit.events.LogLine;
 import labkit.events.Plurals;
 import labkit.events.RuleId;
 import labkit.events.ViolationKind;
@@ -113,7 +114,7 @@ final class LogRules {
             index,
             rpc.lastIndex,
             rpc.lastTerm,
-            "now its RequestVote for term %d says its log ends at index %d (term %d)"
+            "its RequestVote for term %d says its log ends at index %d (term %d)"
                 .formatted(rpc.term, rpc.lastIndex, rpc.lastTerm));
       }
     }
@@ -130,7 +131,7 @@ final class LogRules {
               i,
               i,
               rpc.termAt(i),
-              "now, as leader of term %d, it has an entry from term %d at that index"
+              "as leader of term %d, it has an entry from term %d at that index"
                   .formatted(rpc.term, rpc.termAt(i)));
           return;
         }
@@ -150,8 +151,7 @@ final class LogRules {
             rpc.prevLogIndex,
             0,
             KnownLog.UNKNOWN,
-            "now, in term %d, it rejects an AppendEntries that follows that entry"
-                .formatted(rpc.term));
+            "in term %d, it rejects an AppendEntries that follows that entry".formatted(rpc.term));
       }
     }
 
@@ -179,8 +179,12 @@ final class LogRules {
               : new EntryTrace(server, index).blameLoss();
       reportViolation(evidence)
           .because(
-              "it acknowledged entry %d (term %d) during term %d; %s",
-              index, server.log.termAt(index), server.log.firstSeenInTerm(index), contradiction);
+              "it acknowledged entry %d (term %d) during term %d, but at %s, %s",
+              index,
+              server.log.termAt(index),
+              server.log.firstSeenInTerm(index),
+              LogLine.seconds(facts.nowNanos()),
+              contradiction);
     }
   }
 

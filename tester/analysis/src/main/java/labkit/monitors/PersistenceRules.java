@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.LogLine;
 import labkit.events.Plurals;
 import labkit.events.RuleId;
 import labkit.events.ServerId;
@@ -154,8 +155,9 @@ final class PersistenceRules {
         if (!isExonerated && isTimeUp) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
-                  "it persisted nothing between seeing the new term and replying at %.6f s",
-                  suspect.nanos / 1e9);
+                  "it persisted nothing between seeing the new term and replying at %s",
+                  LogLine.seconds(suspect.nanos))
+              .since(suspect.nanos);
         }
         if (isExonerated || isTimeUp) {
           iterator.remove();

@@ -7,8 +7,9 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.OperationText;
 import labkit.events.Plurals;
+import labkit.events.RecordValue;
+import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Listener;
@@ -26,7 +27,7 @@ final class RequestSuspicions {
 
   /** The server on which the test calls the state machine's submit(); empty for other calls. */
   private static Optional<Integer> submittedTo(Event.Called called) {
-    return OperationText.asSubmit(called.text()).map(OperationText.Submit::server);
+    return called.target().filter(_ -> called.request() instanceof RecordValue);
   }
 
   /**
@@ -221,7 +222,7 @@ final class RequestSuspicions {
         case Event.Returned returned ->
             onReply(
                 returned.operation(),
-                returned.text().equals(OperationText.WRONG_LEADER),
+                returned.response().equals(Code.WRONG_LEADER),
                 "callers of submit()");
         case Event.Delivered(long rpc, int server) when facts.isClientStillWaiting() ->
             onRequest(-rpc, server);

@@ -43,10 +43,6 @@ final class ServerSuspicions {
     private static final Pattern SIZE_IN_MESSAGE = Pattern.compile("(?:length|Size:?) (\\d+)");
     private static final int UNKNOWN = -1;
 
-    /** An exception arrives as text, so the service's code is recognized by its file's name. */
-    private static final Pattern SERVICE_STACK_FRAME =
-        Pattern.compile(" at (Kv|KV|Rsm|RSM)\\w*\\.java");
-
     /** By server, the last AppendEntries that it received since its start. */
     private final Map<Integer, RaftExchange> lastAppend = new HashMap<>();
 
@@ -61,9 +57,8 @@ final class ServerSuspicions {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Started(int server) -> lastAppend.remove(server);
-        case Event.Threw(int server, String exception)
-            when !SERVICE_STACK_FRAME.matcher(exception).find() ->
-            diagnose(facts.server(server), exception);
+        case Event.Threw threw when threw.isInRaft() ->
+            diagnose(facts.server(threw.server()), threw.exception());
         default -> {}
       }
     }

@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
@@ -49,6 +50,7 @@ final class SnapshotRules {
     private final Map<Integer, Set<Integer>> snapshotIndexes = new HashMap<>();
 
     private final AppliedOperations operations;
+    private boolean areIndexesObserved;
 
     SnapshotsKept(AppliedOperations operations) {
       this.operations = operations;
@@ -56,6 +58,8 @@ final class SnapshotRules {
 
     @Override
     public void onEvent(Event event) {
+      areIndexesObserved |=
+          event instanceof ContractEvent.SnapshotCalled || event instanceof Event.SnapshotTaken;
       if (event instanceof Event.Saved saved && saved.server() >= 0) {
         onSaved(facts.server(saved.server()), saved);
       }
@@ -111,14 +115,17 @@ final class SnapshotRules {
         return;
       }
       int newest = Collections.max(indexes);
+      String basis =
+          areIndexesObserved ? "" : "; the index is inferred, so check what Rsm gave snapshot()";
       if (rpc.lastIndex > newest) {
         reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.lastIndex, newest)
-            .because("S%d will never receive the entries in between", rpc.to)
+            .because("S%d will never receive the entries in between%s", rpc.to, basis)
             .harms(Harm.DATA);
       }
       if (!indexes.contains(rpc.lastIndex) && indexes.contains(rpc.lastIndex + 1)) {
         reportSuspicion(
                 from, ViolationKind.LAST_INCLUDED_INDEX_TOO_LOW, rpc.lastIndex + 1, rpc.lastIndex)
+            .because("S%d would get an entry twice%s", rpc.to, basis)
             .harms(Harm.DATA);
       }
     }

@@ -333,7 +333,7 @@ final class VoteRules {
         Evidence evidence =
             new EntryTrace(receiver, lastIndex)
                 .blameDelivery()
-                .map(it -> it.because("it now votes for S%d, which lacks that entry", rpc.from))
+                .map(it -> it.because("it later votes for S%d, which lacks that entry", rpc.from))
                 .orElseGet(() ->
                     diagnose(rpc, receiver, lastIndex)
                         .because(

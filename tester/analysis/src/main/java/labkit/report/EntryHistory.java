@@ -87,18 +87,14 @@ public final class EntryHistory {
     }
   }
 
-  /** Traces the entry that the top violation names, or else one on which two servers disagree. */
-  static Optional<EntryHistory> of(Timeline timeline) {
+  /** Traces the entry on which two servers disagree, if there is one. */
+  static Optional<EntryHistory> ofConflict(Timeline timeline) {
     return timeline
-        .topViolation()
-        .flatMap(violation -> of(timeline, violation))
-        .or(() ->
-            timeline
-                .events(Event.Conflict.class)
-                .findFirst()
-                .map(it ->
-                    new EntryHistory(
-                        timeline, it.index(), List.of(it.first(), it.second()), Long.MAX_VALUE)));
+        .events(Event.Conflict.class)
+        .findFirst()
+        .map(it ->
+            new EntryHistory(
+                timeline, it.index(), List.of(it.first(), it.second()), Long.MAX_VALUE));
   }
 
   /** Traces the entry that the violation names, if any, up to the moment of its detection. */

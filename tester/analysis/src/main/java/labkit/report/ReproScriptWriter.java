@@ -140,7 +140,7 @@ public final class ReproScriptWriter {
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           lostMessages.dropLineFor(sent).ifPresent(line -> lines.add(entry.nanos(), line));
       case Event.Called called -> addCall(entry, called);
-      case Event.Returned(int operation, Event.Answer _, String _) ->
+      case Event.Returned(int operation, Event.Answer _, String _, _) ->
           timeline
               .operation(operation)
               .ifPresent(call -> lastReturnNanos.put(call.called().client(), entry.nanos()));

@@ -27,10 +27,12 @@ public final class ResultText {
 
   /** An invariant violation, a non-linearizable history or an uncaught exception, if any. */
   private static Optional<String> cause(Timeline timeline) {
-    return certainViolation(timeline)
-        .map(Violation::line)
-        .or(() -> timeline.linearizabilityViolation().map(ResultText::describeNotLinearizable))
-        .or(() -> FirstProblem.fromException(timeline).map(FirstProblem::label));
+    return switch (Cause.of(timeline)) {
+      case Cause.Violated it when it.violation().isSure() -> Optional.of(it.violation().line());
+      case Cause.NotLinearizable it -> Optional.of(describeNotLinearizable(it.verdict()));
+      case Cause.Thrown it -> Optional.of(it.label());
+      default -> Optional.empty();
+    };
   }
 
   public static String describeNotLinearizable(Event.NotLinearizable result) {

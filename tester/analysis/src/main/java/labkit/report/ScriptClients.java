@@ -10,7 +10,9 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.RecordValue;
+import labkit.events.Request;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
@@ -64,42 +66,28 @@ final class ScriptClients {
 
   /** The lines for a call, or none if a script cannot express it. */
   List<String> linesForCall(String client, Event.Called called) {
-    String text = called.text();
-    if (text.equals(OperationText.INIT_CONTROLLER)) {
-      return List.of("recover " + client); // finishes an interrupted configuration change
-    }
-    return OperationText.asSubmit(text)
-        .map(submit -> submitLines(called.operation(), submit))
-        .or(() -> OperationText.groupsOf(text).map(groups -> configChangeLines(client, groups)))
-        .or(() -> OperationText.asLockCall(text).map(lock -> lockLines(client, lock)))
-        .orElseGet(() -> getOrPutLines(client, called));
+    return switch (called.request()) {
+      case Request.Simple.INIT_CONTROLLER -> List.of("recover " + client);
+      case RecordValue _ -> submitLines(called.operation(), called.target().orElseThrow());
+      case Request.Configure change -> configChangeLines(client, change.groups());
+      case Request.Lock(boolean isAcquire, String lock) ->
+          List.of("%s %s %s".formatted(isAcquire ? "acquire" : "release", client, names.key(lock)));
+      case KvOperation it when includedKeys.contains(it.key()) && it.version() >= 0 ->
+          List.of(
+              it.isPut()
+                  ? "put %s %s x%d %s"
+                      .formatted(client, names.key(it.key()), ++valueCount, it.version())
+                  : "get %s %s".formatted(client, names.key(it.key())));
+      default -> List.of();
+    };
   }
 
-  private List<String> submitLines(int operation, OperationText.Submit submit) {
-    // A submit has no effect if the server refuses it because it is not the leader.
+  private List<String> submitLines(int operation, int server) {
+    // Most refused submits went to a follower, and would only lengthen the script.
     Optional<Timeline.Return> end = timeline.operation(operation).flatMap(ClientCall::returned);
     return end.isPresent() && end.get().event().answer() == Event.Answer.REFUSED
         ? List.of()
-        : List.of("try submit S%s x%d".formatted(submit.server(), ++valueCount));
-  }
-
-  private List<String> lockLines(String client, OperationText.LockCall call) {
-    String action = call.isAcquire() ? "acquire" : "release";
-    return List.of("%s %s %s".formatted(action, client, names.key(call.lock())));
-  }
-
-  private List<String> getOrPutLines(String client, Event.Called called) {
-    if (!includedKeys.contains(called.key())) {
-      return List.of();
-    }
-    long version = OperationText.versionIn(called.text());
-    if (OperationText.isPut(called.text()) && version >= 0 && version != OperationText.NO_VERSION) {
-      return List.of(
-          "put %s %s x%d %s".formatted(client, names.key(called.key()), ++valueCount, version));
-    }
-    return OperationText.isGet(called.text())
-        ? List.of("get %s %s".formatted(client, names.key(called.key())))
-        : List.of();
+        : List.of("try submit S%s x%d".formatted(server, ++valueCount));
   }
 
   /** Join and leave lines for the difference from the last requested configuration. */

@@ -36,7 +36,7 @@ public final class ScriptTranscript {
       Event event = entry.event();
       Optional<String> roleChange =
           log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
-      if (event instanceof Event.ScriptLine(int _, String text)) {
+      if (event instanceof Event.ScriptLine(int _, String text, _)) {
         lines.add(text);
         hasScriptBegun = true;
       } else if (hasScriptBegun && isIncluded(event) && !timeline.isPartitionEndedByCrash(entry)) {

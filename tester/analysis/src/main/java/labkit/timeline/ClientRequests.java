@@ -46,8 +46,8 @@ public final class ClientRequests {
   }
 
   /**
-   * The RPCs that may have executed an operation, and the last one that got a reply. An RPC that
-   * was rejected, as by a server that is not the leader, executed nothing.
+   * The RPCs that probably executed an operation, and the last one that got a reply. An RPC that
+   * was rejected, as by a server that is not the leader, rarely did.
    */
   public List<RecordedRpc> relevantRpcs(int operation) {
     List<RecordedRpc> all = rpcsByOperation.getOrDefault(operation, List.of());

@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
@@ -85,7 +86,7 @@ public final class EventFormatter {
   public String describe(Event event, Optional<ServerState> stateAfter) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
-      case Event.Returned(int operation, Event.Answer answer, String result) ->
+      case Event.Returned(int operation, Event.Answer answer, String result, _) ->
           "return op" + operation + " " + describeAnswer(answer, result);
       case Event.ClientReachChanged(int client, List<Integer> servers, boolean reachesAll) ->
           "%s can reach %s"
@@ -108,6 +109,7 @@ public final class EventFormatter {
       case Event.StateRestored restored -> describeRestore(restored, stateAfter);
       case Event.Accepted(int _, int index, int term) ->
           "start: index " + index + " in term " + term;
+      case ContractEvent call -> describeCall(call);
       case Event.Crashed _ -> "crashed";
       case Event.Exited _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
@@ -122,7 +124,7 @@ public final class EventFormatter {
       case Event.Annotated(int _, String text) -> "note: " + OneLine.of(text);
       case Event.PeriodicTaskFailed(int _, String exception) ->
           "a periodic task stopped: " + exception;
-      case Event.Threw(int _, String exception) -> "threw " + exception;
+      case Event.Threw(int _, String exception, _, _) -> "threw " + exception;
       case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
       case Event.PartitionChanged partition ->
           partition.sides().size() > 1
@@ -131,13 +133,37 @@ public final class EventFormatter {
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
           mode.label() + (isOn ? ": on" : ": off");
       case Event.Step(String text, Event.StepResult result) -> describeStep(text, result);
-      case Event.ScriptLine(int line, String text) -> "line " + line + ": " + OneLine.of(text);
+      case Event.ScriptLine(int line, String text, _) -> "line " + line + ": " + OneLine.of(text);
       case Event.Conflict(int index, int first, int second) ->
           "S%d applied a different command at index %d than %s"
               .formatted(second, index, first == second ? "before" : "S" + first);
       case Event.Warned warned -> "warning: " + OneLine.of(warned.summary().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
       case Event.NotLinearizable result -> describeNotLinearizable(result);
+    };
+  }
+
+  private static String describeCall(ContractEvent event) {
+    return switch (event) {
+      case ContractEvent.SubmitCalled it ->
+          format("submit %d: called with %s", it.call(), CommandReader.describe(it.request()));
+      case ContractEvent.StartReturned it ->
+          RaftMessage.formatIfKnown("submit ", it.call(), ": ")
+              + format(
+                  "start() returns %s in term %d",
+                  it.index() < 0 ? "not leader" : "index " + it.index(), it.term());
+      case ContractEvent.Executed it ->
+          format(
+              "doOp%s: %s returns %s",
+              RaftMessage.formatIfKnown(" for entry ", it.index(), ""),
+              CommandReader.describe(it.request()),
+              CommandReader.describe(it.result()));
+      case ContractEvent.SubmitDone it ->
+          format("submit %d: returns Done(%s)", it.call(), CommandReader.describe(it.value()));
+      case ContractEvent.SubmitRefused it -> format("submit %d: returns WrongLeader", it.call());
+      case ContractEvent.SnapshotCalled it ->
+          format("Rsm calls snapshot(%d) with %,d bytes", it.index(), it.snapshotBytes());
+      case ContractEvent.Restored it -> format("restore() gets %,d bytes", it.snapshotBytes());
     };
   }
 
@@ -183,14 +209,9 @@ public final class EventFormatter {
         .collect(Collectors.joining(" | "));
   }
 
-  /** Formats an operation's result, with a remark unless it was certainly executed. */
+  /** An error gets no remark, because its operation may have been executed all the same. */
   public static String describeAnswer(Event.Answer answer, String result) {
-    String text = OneLine.of(result);
-    return switch (answer) {
-      case DONE -> text;
-      case REFUSED -> text + " (not executed)";
-      case MAYBE -> text + " (may have been executed)";
-    };
+    return OneLine.of(result) + (answer == Event.Answer.MAYBE ? " (may have been executed)" : "");
   }
 
   private static String clientName(Event.Called called) {

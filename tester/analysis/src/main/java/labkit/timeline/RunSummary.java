@@ -1,6 +1,7 @@
 package labkit.timeline;
 
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,5 +37,10 @@ public record RunSummary(
 
   public RunSummary {
     lines = List.copyOf(lines);
+  }
+
+  public RunSummary plusLines(List<String> more) {
+    List<String> all = Stream.concat(lines.stream(), more.stream()).toList();
+    return new RunSummary(result, reason, all, replayCommand, isSimulated, scriptCommand);
   }
 }

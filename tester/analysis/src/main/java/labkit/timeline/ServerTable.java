@@ -24,8 +24,9 @@ import labkit.events.ServerId;
  */
 public final class ServerTable {
 
+  private static final String CAVEAT = "(inferred; commit is a lower bound)";
   private static final List<String> HEADINGS =
-      List.of("server", "role", "term", "votedFor", "snapshot", "log", "commit", "applied", "");
+      List.of("server", "role", "term", "votedFor", "snapshot", "log", "commit", "applied", CAVEAT);
 
   private static final int LOG_WIDTH = 9;
   private static final int SERVER_WIDTH = 6;
@@ -64,6 +65,16 @@ public final class ServerTable {
     return shown.stream().noneMatch(servers::hasLog)
         ? tableWithoutLogs(servers, shown)
         : tableWithLogs(timeline, servers, shown);
+  }
+
+  /** Whether all servers follow one leader and have applied its whole log. */
+  public static boolean isSettled(Timeline timeline) {
+    ServerStates servers = new ServerStates(timeline);
+    timeline.untilFailure().forEach(servers::update);
+    List<ServerState> states = servers.ids().stream().map(servers::stateOf).toList();
+    return !states.isEmpty()
+        && areAlike(states)
+        && states.getFirst().applied() == states.getFirst().lastIndex();
   }
 
   /** Servers without a log can only be up, down or isolated. */

@@ -7,9 +7,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Recognizes replies that tell a client that the server is not the leader and executed nothing.
- * Students choose the format, so only letters are compared, ignoring case. These forms are tried in
- * order:
+ * Recognizes replies that tell a client that the server is not the leader . Students choose the
+ * format, so only letters are compared, ignoring case. These forms are tried in order:
  *
  * <ol>
  *   <li>a flag: {@code "wrongLeader":true} or {@code "isLeader":false};
@@ -17,8 +16,6 @@ import java.util.regex.Pattern;
  *   <li>any other string or nested object, such as a sealed type's {@code {"WrongLeader":{}}},
  *       except the fields named {@code key} and {@code value}, which hold the client's data.
  * </ol>
- *
- * <p>After any other reply, the operation may have been executed.
  */
 final class WrongLeaderReplies {
 

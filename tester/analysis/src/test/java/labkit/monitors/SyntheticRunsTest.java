@@ -26,6 +26,7 @@ import labkit.timeline.SyntheticRun;
 import labkit.timeline.SyntheticRunParser;
 import labkit.timeline.Timeline;
 import labkit.timeline.UnrecognizedMessages;
+import labkit.timeline.service.RequestReader;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -143,7 +144,11 @@ class SyntheticRunsTest {
               new EventFormatter(timeline)
                   .describe(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
       case "who waits?" -> List.of(monitors(synthetic).describeBlockedClient().orElse("nobody"));
-      case "what is unread?" -> List.of(UnrecognizedMessages.note(timeline).orElse("nothing"));
+      case "what is unread?" ->
+          List.of(
+              UnrecognizedMessages.note(timeline)
+                  .or(() -> RequestReader.noteIfUnreadable(timeline))
+                  .orElse("nothing"));
       case "shard 0?" -> shard(ShardOwners.of(timeline, 2).get(0));
       case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));
       default -> throw new IllegalArgumentException("no answer to " + question);

@@ -5,11 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Collections;
 import java.util.List;
 import labkit.GoldenFile;
+import labkit.events.Assumption;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerTable;
 import labkit.timeline.SyntheticRun;
+import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +100,7 @@ class FailureSummaryTest {
     script.start(3).appendEntries(0, 1, 1, 0, 1, 0).accept(1, 1).add(new Event.Applied(1, 1, "x"));
     script.appendEntries(2, 0, 2, 0, 1, 0).accept(0, 2).add(new Event.Applied(0, 1, "y"));
     script.add(new Event.Conflict(1, 1, 0)).fail("different commands");
-    EntryHistory history = EntryHistory.of(script.timeline()).orElseThrow();
+    EntryHistory history = EntryHistory.ofConflict(script.timeline()).orElseThrow();
 
     assertGolden("entry-history", history.lines(9));
     assertThat(history.lines(3)).hasSize(3).noneMatch(line -> line.contains("applied"));
@@ -176,8 +178,20 @@ class FailureSummaryTest {
         .as("the wording does not decide")
         .isEmpty();
     script.recording().log().setFailureHarm(Harm.MESSAGES);
-    assertGolden("too-many-rpcs", FailureSummary.of(script.recording(), 3));
-    assertThat(FailureSummary.of(new SyntheticRun().start(1).fail("no leader").recording(), 3))
+    assertGolden("too-many-rpcs", new FailureSummary(script.recording()).full());
+    assertThat(new FailureSummary(new SyntheticRun().start(1).fail("no leader").recording()).full())
         .noneMatch(line -> line.contains("RPCs"));
+  }
+
+  @Test
+  void namesTheVotersAndLearners() {
+    SyntheticRunParser run = new SyntheticRunParser();
+    run.run().recording().log().waive(Assumption.FIXED_MEMBERSHIP);
+    run.step("C0 sends S0 Store.membership {}: {'voters':[0],'learners':[]}");
+    run.step("C0 sends S0 Store.addLearner {'server':1}: {'outcome':'OK'}");
+    run.step("C0 sends S0 Store.promote {'server':1}: {'outcome':'REFUSED'}");
+    run.step("C0 sends S0 Store.addLearner {'server':2}: delivered");
+
+    assertGolden("members", new FailureSummary(run.run().fail("no").recording()).brief(0));
   }
 }

@@ -11,9 +11,11 @@ import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Caller;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.ServerId;
+import labkit.script.Action;
 
 /**
  * Builds a {@link SyntheticRun} from steps that are separated by newlines or semicolons. S0, S1 and
@@ -34,6 +36,8 @@ import labkit.events.ServerId;
  * S1 saves 51 bytes; S1 saves 51 bytes and a snapshot; S1 saves an empty snapshot up to 3
  * S1 saves the same snapshot up to 3; S1 saves a snapshot of 90 bytes; S1 saves {'currentTerm':3,
  * S1 makes a snapshot of 90 bytes up to 3; S1 applies 1 put x a 0, get y
+ * S1 rsm submit 1; S1 rsm start 1 7 t2; S1 rsm refuse 1     call 1, which gets index 7
+ * S1 rsm doOp 7; S1 rsm restore 50; S1 rsm snapshot 6 after 7
  * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; the test goes on
  * C1 calls submit(7) to S1; C1 returns OK       from its innermost call
  * C1 disconnects; C1 reconnects                 to or from all servers
@@ -97,7 +101,7 @@ public final class SyntheticRunParser {
         case "late" -> run.add(new Event.Arrived(late.rpc, late.from));
         case "at" -> run.at(Double.parseDouble(words[1]));
         case "wait" -> run.pause(Double.parseDouble(words[1]));
-        case "script" -> run.add(new Event.ScriptLine(1, words[1]));
+        case "script" -> run.add(scriptLine(words[1]));
         case "partition" -> run.partition(sides(words[1]));
         case "group" -> group(words[1].split(" ", 2));
         case "the" -> run.add(new Event.Step(line, Event.StepResult.NONE));
@@ -146,8 +150,10 @@ public final class SyntheticRunParser {
       case "applies" -> apply(server, what);
       case "leads" -> run.add(new Event.StateObserved(server, number(what), true));
       case "follows" -> run.add(new Event.StateObserved(server, number(what), false));
-      case "throws" -> run.add(new Event.Threw(server, what));
+      case "throws" ->
+          run.add(new Event.Threw(server, what, false, !what.matches(".* at (Kv|Rsm).*")));
       case "fails" -> run.add(new Event.PeriodicTaskFailed(server, what));
+      case "rsm" -> run.add(contractEvent(server, what.split(" ", -1)));
       case "makes" -> {
         MatchResult made = saved(what);
         run.add(new Event.SnapshotTaken(server, number(made, 4), number(made, 3)));
@@ -283,5 +289,26 @@ public final class SyntheticRunParser {
   /** Parses the number in S1 or t1. */
   static int number(String name) {
     return Integer.parseInt(name.substring(1));
+  }
+
+  private static Event scriptLine(String text) {
+    return new Event.ScriptLine(
+        1, text, text.matches("(try )?(campaign|elect) .*") ? new Action.Elect(0) : null);
+  }
+
+  private static Event contractEvent(int server, String[] words) {
+    int first = Integer.parseInt(words[1]);
+    return switch (words[0]) {
+      case "submit" -> new ContractEvent.SubmitCalled(server, first, "x");
+      case "start" ->
+          new ContractEvent.StartReturned(
+              server, first, Integer.parseInt(words[2]), number(words[3]));
+      case "refuse" -> new ContractEvent.SubmitRefused(server, first, false);
+      case "doOp" -> new ContractEvent.Executed(server, first, "x", "y");
+      case "restore" -> new ContractEvent.Restored(server, first);
+      case "snapshot" ->
+          new ContractEvent.SnapshotCalled(server, first, 50, Integer.parseInt(words[3]));
+      default -> throw new IllegalArgumentException("no such call: " + words[0]);
+    };
   }
 }

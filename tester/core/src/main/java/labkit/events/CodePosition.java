@@ -18,10 +18,6 @@ import org.jspecify.annotations.Nullable;
 public record CodePosition(String thread, List<String> lines) {
 
   private static final int MAX_LINES = 3;
-  private static final String TEXT_BEFORE_THREAD_NAME = ", in ";
-
-  /** The name of the threads that run RPC handlers. */
-  private static final String HANDLER_THREAD = "handler";
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -29,7 +25,7 @@ public record CodePosition(String thread, List<String> lines) {
   private static final Map<String, Boolean> IS_USER_CLASS = new ConcurrentHashMap<>();
 
   public CodePosition {
-    lines = List.copyOf(lines);
+    lines = lines.stream().distinct().toList(); // a lambda and its caller may share a line
   }
 
   /** The position of the calling thread; null if none of the student's code is on its stack. */
@@ -46,12 +42,7 @@ public record CodePosition(String thread, List<String> lines) {
         thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
     return lines.isEmpty()
         ? summary
-        : summary + TEXT_BEFORE_THREAD_NAME + new CodePosition(thread.getName(), lines);
-  }
-
-  /** Whether a result of {@link #describeThrown} is about an RPC handler's thread. */
-  public static boolean isThrownByHandler(String description) {
-    return description.contains(TEXT_BEFORE_THREAD_NAME + HANDLER_THREAD);
+        : summary + ", in " + new CodePosition(thread.getName(), lines);
   }
 
   /** The innermost line of the student's code in the stack trace; empty if there is none. */
@@ -77,7 +68,8 @@ public record CodePosition(String thread, List<String> lines) {
     for (Iterator<StackFrame> all = frames.iterator();
         all.hasNext() && lines.size() < MAX_LINES; ) {
       StackFrame frame = all.next();
-      if (isUserClass(frame.getClassName())) {
+      // A hook at the very start of a method has no line.
+      if (isUserClass(frame.getClassName()) && frame.getLineNumber() > 0) {
         String place =
             UserCode.describeLocation(
                 frame.getClassName(), frame.getFileName(), frame.getLineNumber());

@@ -33,6 +33,11 @@ public final class LogLine {
     return " ".repeat(Math.max(0, TIME_WIDTH - time.length())) + time;
   }
 
+  /** A time for a sentence, with the same digits as in the log: {@code 1.305213 s}. */
+  public static String seconds(long nanos) {
+    return time(nanos).strip().replace("s", " s");
+  }
+
   public static String server(int server) {
     return server == Caller.TESTER ? "test" : "S" + server;
   }

@@ -18,4 +18,5 @@ public record RuleId(String name) {
   public static final RuleId SAVED_TERM_AND_VOTE = new RuleId("SavedTermAndVote");
   public static final RuleId SERVICE_ANSWERS = new RuleId("ServiceAnswers");
   public static final RuleId KEPT_OVER_RESTARTS = new RuleId("KeptOverRestarts");
+  public static final RuleId CONTRACTS = new RuleId("ContractRules");
 }

@@ -1,7 +1,6 @@
 package labkit.events;
 
 import java.util.List;
-import java.util.Locale;
 
 /**
  * A certain or suspected violation of an invariant.
@@ -16,6 +15,8 @@ import java.util.Locale;
  * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
  * @param harm the kind of damage that it can cause, such as wrong data or no progress
  * @param untilNanos when it ended, or {@link #ONGOING}
+ * @param eventNumber the {@link RecordedEvent#number} of the event that it blames, or {@link
+ *     #NO_EVENT} if it is about a period of time
  */
 public record Violation(
     long nanos,
@@ -29,11 +30,13 @@ public record Violation(
     Subjects subjects,
     int shard,
     Harm harm,
-    long untilNanos) {
+    long untilNanos,
+    long eventNumber) {
 
   public static final long ONGOING = Long.MAX_VALUE;
 
   public static final int NO_SHARD = -1;
+  public static final long NO_EVENT = -1;
 
   /** The servers and log indexes that a violation mentions, most important first. */
   public record Subjects(List<Integer> servers, List<Integer> indexes) {}
@@ -56,8 +59,6 @@ public record Violation(
       return this == SURE ? Harm.DATA : Harm.PROGRESS;
     }
   }
-
-  private static final double NANOS_PER_SECOND = 1e9;
 
   public Violation {
     servers = List.copyOf(servers);
@@ -84,7 +85,8 @@ public record Violation(
         new Subjects(List.of(), List.of()),
         NO_SHARD,
         certainty.defaultHarm(),
-        ONGOING);
+        ONGOING,
+        NO_EVENT);
   }
 
   public Violation withOutcome(Harm actualHarm, long endNanos) {
@@ -100,7 +102,8 @@ public record Violation(
         subjects,
         shard,
         actualHarm,
-        endNanos);
+        endNanos,
+        eventNumber);
   }
 
   /** Whether this is the same violation, ignoring its outcome (its harm and end time). */
@@ -138,8 +141,7 @@ public record Violation(
 
   /** The one-line report: certainty, start time, headline and evidence. */
   public String line() {
-    return String.format(
-        Locale.ROOT, "%s%.6f s %s", certainty.prefix, sinceNanos / NANOS_PER_SECOND, text());
+    return certainty.prefix + LogLine.seconds(sinceNanos) + " " + text();
   }
 
   /** Like {@link #line}, without the time and evidence. */

@@ -11,7 +11,8 @@ import labkit.checker.KvOutput;
 import labkit.checker.Operation;
 import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.Response;
 import org.apiguardian.api.API;
 
 /**
@@ -32,7 +33,7 @@ public final class KvHistoryRecorder {
   public Call call(int client, KvInput input) {
     History<KvInput, KvOutput>.Call call = history.call(client, input);
     if (events.isOn()) {
-      events.add(new Event.Called(client, call.id(), input.key(), shown(input)));
+      events.add(new Event.Called(client, call.id(), requestOf(input)));
     }
     return new Call(call);
   }
@@ -58,7 +59,11 @@ public final class KvHistoryRecorder {
     public void returned(KvOutput output) {
       call.returned(output);
       if (events.isOn()) {
-        events.add(new Event.Returned(call.id(), outcomeOf(output), output.describe()));
+        Response response =
+            output instanceof KvOutput.Found(String value, long version)
+                ? new Response.Found(value, version)
+                : new Response.Code(output.describe());
+        events.add(new Event.Returned(call.id(), outcomeOf(output), output.describe(), response));
       }
     }
   }
@@ -75,10 +80,14 @@ public final class KvHistoryRecorder {
 
   /** Describes an operation as reports and timelines show it. */
   public static String shown(KvInput input) {
+    return requestOf(input).toString();
+  }
+
+  private static KvOperation requestOf(KvInput input) {
     return switch (input) {
-      case KvInput.Get(String key) -> OperationText.get(key);
+      case KvInput.Get(String key) -> KvOperation.get(key);
       case KvInput.Put(String key, String value, long version) ->
-          OperationText.put(key, value, version);
+          KvOperation.put(key, value, version);
     };
   }
 }

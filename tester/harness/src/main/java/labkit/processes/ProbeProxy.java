@@ -1,7 +1,7 @@
 package labkit.processes;
 
 import java.util.Set;
-import labkit.monitors.facts.CommandReader;
+import labkit.timeline.CommandReader;
 import trace.Probe;
 
 /** Forwards log lines and applied commands from a server's process ({@link Node}) to the test's. */
@@ -13,9 +13,6 @@ final class ProbeProxy extends Probe {
   private final Reports testProcess;
   private final Set<String> topics;
   private final boolean shouldReportApplied;
-
-  /** Guarded by this. */
-  private final CommandReader commandReader = new CommandReader();
 
   ProbeProxy(Reports testProcess, Set<String> topics, boolean shouldReportApplied) {
     this.testProcess = testProcess;
@@ -66,9 +63,9 @@ final class ProbeProxy extends Probe {
    * Formats a command for comparison across servers. The student's toString() could do anything, so
    * it is only a fallback.
    */
-  private synchronized String textOf(Object command) {
+  private static String textOf(Object command) {
     try {
-      return shortened(commandReader.text(command).orElseGet(() -> String.valueOf(command)));
+      return shortened(CommandReader.text(command).orElseGet(() -> String.valueOf(command)));
     } catch (RuntimeException e) {
       return "a " + command.getClass().getSimpleName() + " whose toString() throws " + e;
     }

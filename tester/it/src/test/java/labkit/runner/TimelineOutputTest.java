@@ -50,10 +50,8 @@ class TimelineOutputTest {
             "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
             "hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
             "info: wrote history visualization to " + timeline(),
-            log().toString(),
-            timeline().resolveSibling("page.trace.json.gz").toString(),
             "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
-        .hasLineCount(22);
+        .hasLineCount(21);
   }
 
   @Test

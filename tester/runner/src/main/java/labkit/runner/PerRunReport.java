@@ -252,10 +252,7 @@ final class PerRunReport extends Reporter {
   private List<String> commandLines(Run endedRun, TaskResult result) {
     MinimizedFailure minimized = result.details().minimized();
     String replay = REPLAY_PREFIX + replay(endedRun, minimized);
-    if (minimized != null && !minimized.only().isEmpty()) {
-      String original = commands.replay(endedRun.test(), endedRun.seed());
-      return List.of(replay, "    original run: " + original);
-    }
+
     if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);
     }

@@ -3,6 +3,9 @@ package labkit.runner;
 import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import labkit.Lab;
 import labkit.runner.workers.ReplayLine;
 import labkit.timeline.ScriptCommand;
@@ -15,16 +18,20 @@ final class SuggestedCommands {
 
   private final Flags flags;
 
-  /** Cached, because finding it reads files; null if the lab does not support scripts. */
-  private final @Nullable ScriptCommand scriptCommand;
+  /** By test package. Cached, because finding one reads files. */
+  private final Map<String, Optional<ScriptCommand>> scriptCommands = new ConcurrentHashMap<>();
 
   SuggestedCommands(Flags flags) {
     this.flags = flags;
-    this.scriptCommand = findScriptCommand(flags);
   }
 
   /** The command that reruns a test with the same options, still without a seed. */
   ReplayLine replay(String test) {
+    return replay(test, flags.packageName());
+  }
+
+  /** A lab may include another lab's tests, whose scripts only that other lab can run. */
+  ReplayLine replay(String test, String testPackage) {
     List<String> variables =
         switch (flags.processes) {
           case SERVERS -> List.of("PROCESS=1");
@@ -34,7 +41,9 @@ final class SuggestedCommands {
     return new ReplayLine(
         flags.launch.program(),
         flags.replayTarget,
-        scriptCommand,
+        scriptCommands
+            .computeIfAbsent(testPackage, it -> Optional.ofNullable(findScriptCommand(it)))
+            .orElse(null),
         flags.testClass,
         variables,
         runFlags(test));
@@ -44,7 +53,7 @@ final class SuggestedCommands {
    * How to run a script (a saved fault scenario) on this solution. The command names the regular
    * lab even after a torture (stress) test, whose make target cannot run scripts.
    */
-  private static @Nullable ScriptCommand findScriptCommand(Flags flags) {
+  private @Nullable ScriptCommand findScriptCommand(String testPackage) {
     if (flags.replayTarget == null) {
       return null;
     }
@@ -53,7 +62,7 @@ final class SuggestedCommands {
     String races = flags.simulation.race ? "RACE=1 " : "";
     try {
       return Lab.all(flags.launch.project()).stream()
-          .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
+          .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
           .filter(lab -> lab.withScriptTestClass().isPresent())
           .findFirst()
           .map(lab -> new ScriptCommand(flags.launch.program(), races + makeVariables, lab.name()))

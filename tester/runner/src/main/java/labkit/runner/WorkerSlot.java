@@ -7,6 +7,7 @@ import java.util.Optional;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
+import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
@@ -89,8 +90,13 @@ final class WorkerSlot implements AutoCloseable {
   /** Runs a test, or the script if it is not null. If the worker dies, the run fails. */
   TaskResult run(Run run, @Nullable ScriptFile script) throws NotStartedException {
     Worker current = ensureWorker();
-    Task task =
-        new Task(++taskCount, run.test(), run.seed(), suggestions.replay(run.test()), script);
+    ReplayLine replay =
+        current.tests().stream()
+            .filter(test -> test.name().equals(run.test()))
+            .findFirst()
+            .map(test -> suggestions.replay(test.name(), test.packageName()))
+            .orElseGet(() -> suggestions.replay(run.test()));
+    Task task = new Task(++taskCount, run.test(), run.seed(), replay, script);
     Optional<TaskResult> result = current.run(task);
     hasDied = result.isEmpty() && !current.hasTimedOut();
     return result.orElseGet(() -> TaskResult.workerExited(task.number(), current.causeOfDeath()));

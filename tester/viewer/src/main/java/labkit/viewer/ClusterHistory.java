@@ -47,7 +47,7 @@ final class ClusterHistory {
   private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
 
   private int eventIndex = -1; // of the current event
-  private String scriptLine = ""; // the playground script's current line
+  private Optional<String> scriptedCommand = Optional.empty(); // of the script's current line
 
   /** The caller must pass each event to {@code servers} before calling {@link #update}. */
   ClusterHistory(Timeline timeline, ServerStates servers) {
@@ -78,14 +78,12 @@ final class ClusterHistory {
       }
       case Event.Called call -> callEvents.putIfAbsent(call.operation(), eventIndex);
       case Event.Returned result -> returnEvents.putIfAbsent(result.operation(), eventIndex);
-      case Event.ScriptLine(int _, String text) -> scriptLine = text;
+      case Event.ScriptLine line -> scriptedCommand = line.submittedCommand();
       case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
           timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
       case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
-      // The command is the last word of a script line such as "submit S0 x".
-      case Event.Accepted accepted when scriptLine.contains("submit ") ->
-          commandsOf(accepted.server())
-              .onAccepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
+      case Event.Accepted accepted ->
+          scriptedCommand.ifPresent(it -> commandsOf(accepted.server()).onAccepted(accepted, it));
       default -> {}
     }
   }

@@ -9,16 +9,13 @@ import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.report.FirstProblem;
+import labkit.report.Cause;
 import labkit.report.ResultText;
-import labkit.timeline.CommandConflict;
 import labkit.timeline.Timeline;
 import labkit.viewer.ClusterData.Problem;
+import org.jspecify.annotations.Nullable;
 
-/**
- * Finds the first thing that went wrong in a run, and the servers and log entries that the HTML
- * report's cluster view highlights for it.
- */
+/** The servers and log entries that the cluster view highlights for a failure's cause. */
 final class ClusterProblem {
 
   /** The violations in which a server treats an uncommitted entry as committed. */
@@ -43,25 +40,22 @@ final class ClusterProblem {
     this.atMicros = atMicros;
   }
 
-  /** Ranks the causes as {@link PageFocus} does, so that the cluster view and timeline agree. */
-  static Optional<Problem> of(Timeline timeline, PageData.Focus focus) {
-    // The focus's operations are those that make the history non-linearizable.
+  static Optional<Problem> of(Timeline timeline, Cause cause, PageData.Focus focus) {
     return focus.wrongMicros() < 0
         ? Optional.empty()
-        : new ClusterProblem(timeline, focus.wrongMicros()).find(focus.operations().isEmpty());
+        : Optional.ofNullable(new ClusterProblem(timeline, focus.wrongMicros()).from(cause));
   }
 
-  /** A mere suspicion ranks below a non-linearizable history and conflicting applied commands. */
-  private Optional<Problem> find(boolean isLinearizable) {
-    Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    return timeline
-        .topViolation()
-        .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
-        .map(this::fromViolation)
-        .or(() -> timeline.deadlock().map(this::fromDeadlock))
-        .or(() -> FirstProblem.fromException(timeline).map(this::fromException))
-        .or(() -> timeline.linearizabilityViolation().map(this::fromNonLinearizable))
-        .or(() -> conflict.map(it -> fromConflict(it.event())));
+  private @Nullable Problem from(Cause cause) {
+    return switch (cause) {
+      case Cause.Violated it -> fromViolation(it.violation());
+      case Cause.Deadlock it -> fromDeadlock(it.warning());
+      case Cause.Thrown it ->
+          testFailure("Exception", it.label(), "", List.of(it.event().server()), List.of());
+      case Cause.NotLinearizable it -> fromNonLinearizable(it.verdict());
+      case Cause.Conflict it -> fromConflict(it.conflict().event());
+      case Cause.Unknown _ -> null;
+    };
   }
 
   private Problem fromViolation(Violation violation) {
@@ -102,10 +96,6 @@ final class ClusterProblem {
         evidence,
         warned.servers(),
         List.of());
-  }
-
-  private Problem fromException(FirstProblem thrown) {
-    return testFailure("Exception", thrown.label(), "", thrown.servers(), List.of());
   }
 
   private Problem fromNonLinearizable(Event.NotLinearizable result) {

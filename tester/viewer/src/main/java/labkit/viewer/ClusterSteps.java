@@ -41,7 +41,7 @@ final class ClusterSteps {
   }
 
   void update(int eventIndex, RecordedEvent entry) {
-    if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
+    if (entry.event() instanceof Event.ScriptLine(int line, String text, _)) {
       lineStarts.add(new Step(eventIndex, entry.micros(), entry.micros(), line, OneLine.of(text)));
     }
     if (failure == null

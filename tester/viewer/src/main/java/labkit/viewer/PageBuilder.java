@@ -10,7 +10,7 @@ import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
-import labkit.report.GuiltyOperation;
+import labkit.report.Cause;
 import labkit.report.ReproScript;
 import labkit.report.ResultText;
 import labkit.timeline.ClientRequests;
@@ -50,8 +50,9 @@ final class PageBuilder {
     PageServers servers = new PageServers(timeline);
     ClientRequests requests = new ClientRequests(timeline);
     ServiceHistory service = ServiceHistory.of(timeline, requests);
-    Optional<Integer> guilty = GuiltyOperation.of(timeline, requests, service.findings());
-    PageFocus focus = new PageFocus(timeline, servers, requests, guilty); // where the page opens
+    Cause cause = Cause.of(timeline);
+    Optional<Integer> guilty = GuiltyOperation.of(timeline, cause, requests, service.findings());
+    PageFocus focus = new PageFocus(timeline, cause, servers, requests, guilty);
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
         timeline.operations().values().stream()
@@ -86,7 +87,7 @@ final class PageBuilder {
         new PageMessages(rpcs, requests, timeline).columns(),
         PageBands.of(timeline),
         testSteps,
-        servers.history().toData(thinning, ClusterProblem.of(timeline, initialFocus)),
+        servers.history().toData(thinning, ClusterProblem.of(timeline, cause, initialFocus)),
         PageService.toData(timeline, service, rpcs, guilty),
         thinning.notes(),
         similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
@@ -141,8 +142,14 @@ final class PageBuilder {
         call.entry().micros(),
         call.returned().map(returned -> returned.entry().micros()).orElse(null),
         shortenKey(called.key()),
-        OneLine.of(names.describeCall(called.text())),
-        answer.map(it -> OneLine.of(names.describeResult(it.text()))).orElse(""),
+        OneLine.of(names.describeCall(called)),
+        answer
+            .map(it ->
+                OneLine.of(
+                    called.request().isReplicated()
+                        ? names.describeResult(it.response())
+                        : it.text()))
+            .orElse(""),
         answer.map(it -> Outcome.valueOf(it.answer().name())).orElse(Outcome.PENDING));
   }
 

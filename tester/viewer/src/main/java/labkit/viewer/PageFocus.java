@@ -8,7 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.report.FirstProblem;
+import labkit.report.Cause;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.RecordedRpc;
@@ -78,7 +78,11 @@ final class PageFocus {
 
   /** {@code guilty} is the operation whose story the page opens with, if any. */
   PageFocus(
-      Timeline timeline, PageServers servers, ClientRequests requests, Optional<Integer> guilty) {
+      Timeline timeline,
+      Cause cause,
+      PageServers servers,
+      ClientRequests requests,
+      Optional<Integer> guilty) {
     this.guilty = guilty;
     this.timeline = timeline;
     this.requests = requests;
@@ -88,17 +92,13 @@ final class PageFocus {
     if (!nonLinearizable.isEmpty()) {
       focusOnNonLinearizable();
     }
-    Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    // A merely suspected violation ranks below a non-linearizable history or a conflict.
-    Optional<FirstProblem> problem =
-        FirstProblem.fromMonitors(timeline)
-            .filter(found -> found.isSure() || (nonLinearizable.isEmpty() && conflict.isEmpty()))
-            .or(() -> FirstProblem.fromDeadlock(timeline))
-            .or(() -> FirstProblem.fromException(timeline));
-    if (problem.isPresent()) {
-      focusOn(problem.get(), conflict);
-    } else if (nonLinearizable.isEmpty()) {
-      conflict.ifPresentOrElse(this::focusOn, () -> focusWithoutKnownCause(servers));
+    switch (cause) {
+      case Cause.Violated it -> focusOn(FirstProblem.of(timeline, it.violation()));
+      case Cause.Deadlock it -> focusOn(FirstProblem.of(timeline, it.warning()));
+      case Cause.Thrown it -> focusOn(FirstProblem.of(timeline, it));
+      case Cause.Conflict it -> focusOn(it.conflict());
+      case Cause.NotLinearizable _ when !nonLinearizable.isEmpty() -> {}
+      case Cause.NotLinearizable _, Cause.Unknown _ -> focusWithoutKnownCause(servers);
     }
     guilty.map(calls::get).filter(call -> call.returned().isPresent()).ifPresent(this::include);
   }
@@ -171,7 +171,7 @@ final class PageFocus {
 
   // ---- An invariant violation, a deadlock or an exception
 
-  private void focusOn(FirstProblem problem, Optional<CommandConflict> conflict) {
+  private void focusOn(FirstProblem problem) {
     long nanos = problem.sinceNanos();
     // If messages show the cause, a shorter range shows them more clearly.
     long beforeNanos = problem.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
@@ -179,8 +179,9 @@ final class PageFocus {
     long beginNanos =
         nanos - (problem.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
     problem.messages().forEach(rpc -> rpcLabels.put(rpc, rpc.request().describeFully()));
-    conflict.ifPresent(
-        it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
+    CommandConflict.of(timeline)
+        .ifPresent(
+            it -> it.replication().forEach(rpc -> rpcLabels.putIfAbsent(rpc, it.describe(rpc))));
     for (RecordedRpc rpc : rpcLabels.keySet()) {
       long leadUpNanos = rpc.sentNanos() - BEFORE_MESSAGE_NANOS;
       if (nanos - leadUpNanos <= MAX_LEAD_UP_NANOS) {

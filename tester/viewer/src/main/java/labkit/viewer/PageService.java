@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.OneLine;
 import labkit.events.OperationText;
 import labkit.events.RecordedEvent;
@@ -19,7 +20,6 @@ import labkit.timeline.service.Entry;
 import labkit.timeline.service.Finding;
 import labkit.timeline.service.LoggedRequest;
 import labkit.timeline.service.LoggedRequest.Effect;
-import labkit.timeline.service.Request;
 import labkit.timeline.service.ServiceHistory;
 import org.apache.commons.lang3.StringUtils;
 
@@ -54,8 +54,10 @@ final class PageService {
 
   private static ServiceData.Entry entry(ServiceHistory history, LoggedRequest logged) {
     Entry entry = logged.entry();
-    Optional<Request.Put> put =
-        logged.request() instanceof Request.Put it ? Optional.of(it) : Optional.empty();
+    Optional<KvOperation> put =
+        logged.request() instanceof KvOperation it && it.isPut()
+            ? Optional.of(it)
+            : Optional.empty();
     Optional<Effect> write = logged.effect().filter(Effect::isWrite);
     return new ServiceData.Entry(
         entry.group(),

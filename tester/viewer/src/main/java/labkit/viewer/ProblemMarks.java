@@ -11,7 +11,6 @@ import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.ThreadSentence;
-import labkit.report.FirstProblem;
 import labkit.timeline.Timeline;
 import labkit.viewer.PageData.Mark;
 import labkit.viewer.PageData.MarkKind;
@@ -42,11 +41,14 @@ final class ProblemMarks {
     List<Mark> marks = new ArrayList<>(servers.marks());
     // Warnings are found at the end of a run, so show them at the time when it got stuck.
     long stuckNanos =
-        FirstProblem.fromDeadlock(timeline)
-            .map(FirstProblem::sinceNanos)
+        timeline
+            .deadlock()
+            .map(it -> FirstProblem.of(timeline, it).sinceNanos())
             .orElse(servers.lastProgressNanos());
     marks.addAll(warningMarks(timeline, stuckNanos / 1000));
-    FirstProblem.fromMonitors(timeline)
+    timeline
+        .topViolation()
+        .map(it -> FirstProblem.of(timeline, it))
         .ifPresent(violation ->
             violation.servers().stream()
                 .filter(id -> id < 0 || timeline.servers().contains(id)) // -1 is the test's row

@@ -3,6 +3,7 @@ package labkit.viewer;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import labkit.GeneratedFolder;
 import labkit.ProjectLayout;
@@ -56,7 +57,8 @@ public final class RunFiles {
             generated.writableName(page.resolveSibling(baseName + ".log")),
             page.resolveSibling(baseName + ".trace.json.gz"),
             reproScript.map(_ -> script));
-    TextLog.write(files.log(), timeline, summary, messageDetail);
+    List<String> scriptLine = reproScript.map(it -> "script: " + it.run()).stream().toList();
+    TextLog.write(files.log(), timeline, summary.plusLines(scriptLine), messageDetail);
     generated.record(files.log());
     PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, reproScript));
     if (reproScript.isPresent()) {

@@ -63,7 +63,7 @@ class ExtremeNumbersTest {
 
     assertThat(script.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations())
         .anyMatch(violation -> violation.headline().equals("still watched"));
-    assertThat(FailureSummary.of(script.recording(), 0)).isNotEmpty();
+    assertThat(new FailureSummary(script.recording()).full()).isNotEmpty();
     assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())
         .isNotEmpty();
     Path log = folder.resolve("run.log");

@@ -21,7 +21,7 @@ class PageCursorTest extends BrowserTest {
     run.at(0.35).appendEntries(0, 1, 2, 5, 1, 0).at(0.399).accept(1, 2).at(0.42).arrive(0);
     String heartbeat = "{'term':2,'prevLogIndex':6,'prevLogTerm':2,'entries':[],'leaderCommit':6}";
     run.at(0.43).send(0, 1, "Raft.appendEntries", heartbeat);
-    run.at(0.44).add(new Event.Threw(1, "no leader"));
+    run.at(0.44).add(new Event.Threw(1, "no leader", false, true));
     return run.at(0.45).add(new Event.Applied(1, 6, "x"));
   }
 

@@ -233,7 +233,7 @@ class PageWriterTest extends BrowserTest {
 
   @Test
   void expandsAGroupForAServersErrorEvenIfItsTextMentionsAShard() throws IOException {
-    open(freeze(groups(), 5).add(new Event.Threw(201, "no shard 5")).fail("wrong"));
+    open(freeze(groups(), 5).add(new Event.Threw(201, "no shard 5", false, true)).fail("wrong"));
 
     assertThat(height("S201")).isPositive();
     assertThat(height("S100")).isZero();

@@ -2,6 +2,7 @@ package labkit.viewer;
 
 import java.util.List;
 import labkit.events.Event;
+import labkit.script.Action;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SyntheticRun;
 
@@ -43,7 +44,8 @@ final class ScriptedRuns {
             """
                 .formatted(text));
     run.add(new Event.ScriptLine(4, "elect S0")).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
-    run.add(new Event.StateObserved(0, 1, true)).add(new Event.ScriptLine(5, "submit S0 first"));
+    run.add(new Event.StateObserved(0, 1, true))
+        .add(new Event.ScriptLine(5, "submit S0 first", new Action.Submit(0, "first")));
     for (int follower = 1; follower <= 2; follower++) {
       run.send(0, follower, "Raft.appendEntries", append(0, "'" + text + "'"));
       run.accept(follower, 1).arrive(0);
@@ -51,7 +53,7 @@ final class ScriptedRuns {
     run.add(new Event.Applied(0, 1, text));
     for (Event event :
         List.of(
-            new Event.ScriptLine(8, "submit S0 unsent"),
+            new Event.ScriptLine(8, "submit S0 unsent", new Action.Submit(0, "unsent")),
             new Event.Accepted(0, 2, 1),
             new Event.ScriptLine(9, "partition S0 | S1 S2"),
             new Event.PartitionChanged(List.of(List.of(0), List.of(1, 2))),

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.script.Action;
 import labkit.timeline.service.Restore;
 import labkit.viewer.ServiceData.Attempt;
 import labkit.viewer.ServiceData.Entry;
@@ -187,7 +188,7 @@ class ServiceDataTest {
 
   @Test
   void callsSubmitsByTheirNamesInTheScript() {
-    service.run.add(new Event.ScriptLine(1, "submit S0 x"));
+    service.run.add(new Event.ScriptLine(1, "submit S0 x", new Action.Submit(0, "x")));
     service.run.call(0, "", OperationText.submit("LedgerAdd[number=1]", 0));
     service.append(0, 1, 1, 1, new Command("", "{'LedgerAdd':{'number':1}}"));
     service.run.done("Added[number=1, place=1]");

@@ -9,33 +9,34 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.events.Event;
+import labkit.events.KvOperation;
+import labkit.events.Response;
+import labkit.events.Response.Code;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvModelState;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
+import labkit.timeline.service.ServiceModel;
 
 /** Replays the log's Gets and Puts on a model, so that other monitors know the correct results. */
 public final class AppliedOperations extends Monitor
     implements Listener.Applied, Listener.AnyEvent {
 
-  private final KvModelState store = new KvModelState();
+  private final ServiceModel store = new ServiceModel();
 
-  /** The correct result by log index; "" for a command that is not exactly one Get or Put. */
-  private final List<String> results = new ArrayList<>(List.of(""));
+  /** The correct results by log index, one for each of the entry's operations. */
+  private final List<List<Response>> results = new ArrayList<>(List.of(List.of()));
 
   /** The operations by log index. A service may batch several into one entry. */
   private final List<List<KvOperation>> log = new ArrayList<>(List.of(List.of()));
 
-  /** The successful Puts, as {@link KvOperation#describe} formats them. */
-  private final Set<String> executedPuts = new HashSet<>();
+  private final Set<KvOperation> executedPuts = new HashSet<>();
 
   /** By client, the last reply that looked wrong but was not provably so. */
   private final Map<Integer, SuspectReply> suspectReplies = new HashMap<>();
 
-  private record SuspectReply(long eventNumber, String operation, Evidence evidence) {}
+  private record SuspectReply(long eventNumber, KvOperation operation, Evidence evidence) {}
 
   // Whether any applied entry has a Get, and whether any has a Put.
   boolean hasGets;
@@ -53,15 +54,15 @@ public final class AppliedOperations extends Monitor
   @Override
   public void onApplied(ServerFacts server, int index, LogCommand command) {
     if (index == results.size()) { // this server is the first to apply it
-      List<String> entryResults = command.operations().stream().map(this::execute).toList();
-      results.add(entryResults.size() == 1 ? entryResults.getFirst() : "");
+      List<Response> entryResults = command.operations().stream().map(this::execute).toList();
+      results.add(entryResults);
       log.add(command.operations());
       if (entryResults.isEmpty()) {
         firstUnrecognizedEventNumber = Math.min(firstUnrecognizedEventNumber, facts.eventNumber());
       }
       // Skip an entry that also has a Get: its Put may be an unused field rather than batched.
       if (index < firstDataIndex
-          && entryResults.contains(KvModelState.OK)
+          && entryResults.contains(Code.OK)
           && command.operations().stream().allMatch(KvOperation::isPut)) {
         firstDataIndex = index;
       }
@@ -81,12 +82,12 @@ public final class AppliedOperations extends Monitor
     return firstUnrecognizedEventNumber == Long.MAX_VALUE || (hasPuts && !hasCustomRequests);
   }
 
-  private String execute(KvOperation operation) {
-    String result = store.execute(operation);
+  private Response execute(KvOperation operation) {
+    Response result = store.execute(operation);
     hasGets |= !operation.isPut();
     hasPuts |= operation.isPut();
-    if (operation.isPut() && result.equals(KvModelState.OK)) {
-      executedPuts.add(operation.describe());
+    if (operation.isPut() && result.equals(Code.OK)) {
+      executedPuts.add(operation);
     }
     return result;
   }
@@ -98,25 +99,24 @@ public final class AppliedOperations extends Monitor
 
   /** Records a Put that was executed by a server without a log (Lab 2). */
   void markExecuted(KvOperation put) {
-    executedPuts.add(put.describe());
+    executedPuts.add(put);
   }
 
-  /** The correct result at this index, or "" if it is unknown or no server has applied it. */
-  String resultAt(int index) {
-    return index < results.size() && knowsAllPuts() ? results.get(index) : "";
+  /** The correct result at this index; empty unless it is known to hold exactly one Get or Put. */
+  Optional<Response> resultAt(int index) {
+    return index < results.size() && knowsAllPuts() && results.get(index).size() == 1
+        ? Optional.of(results.get(index).getFirst())
+        : Optional.empty();
   }
 
-  /** The result that the operation at {@code index} would have if an earlier entry were skipped. */
-  String resultIfSkipped(int skippedIndex, int index) {
-    KvModelState model = new KvModelState();
-    String result = "";
+  /** The results that the entry at {@code index} would have if an earlier entry were skipped. */
+  List<Response> resultsIfSkipped(int skippedIndex, int index) {
+    ServiceModel model = new ServiceModel();
+    List<Response> last = List.of();
     for (int i = 1; i <= index && i < log.size(); i++) {
-      result =
-          i == skippedIndex
-              ? ""
-              : log.get(i).stream().map(model::execute).reduce("", (_, last) -> last);
+      last = i == skippedIndex ? List.of() : log.get(i).stream().map(model::execute).toList();
     }
-    return result;
+    return last;
   }
 
   /** Whether the store certainly has data after the entry at this index. */
@@ -135,16 +135,15 @@ public final class AppliedOperations extends Monitor
 
   /** Records that a server rejected a Put that succeeds in the log. */
   void markWronglyRejected(KvOperation put) {
-    executedPuts.remove(put.describe());
+    executedPuts.remove(put);
   }
 
   void recordSuspectReply(int client, KvOperation operation, Evidence evidence) {
-    suspectReplies.put(
-        client, new SuspectReply(facts.eventNumber(), operation.describe(), evidence));
+    suspectReplies.put(client, new SuspectReply(facts.eventNumber(), operation, evidence));
   }
 
   /** The evidence against this operation's reply, if it was recorded after the given event. */
-  Optional<Evidence> suspectReplySince(long eventNumber, int client, String operation) {
+  Optional<Evidence> suspectReplySince(long eventNumber, int client, KvOperation operation) {
     return Optional.ofNullable(suspectReplies.get(client))
         .filter(suspect -> suspect.eventNumber > eventNumber && suspect.operation.equals(operation))
         .map(SuspectReply::evidence);
@@ -156,7 +155,7 @@ public final class AppliedOperations extends Monitor
   }
 
   /** Whether the Put succeeded, in the log or in Lab 2's server, and was not wrongly rejected. */
-  boolean isExecuted(String putDescription) {
-    return knowsAllPuts() && executedPuts.contains(putDescription);
+  boolean isExecuted(KvOperation put) {
+    return knowsAllPuts() && executedPuts.contains(put);
   }
 }

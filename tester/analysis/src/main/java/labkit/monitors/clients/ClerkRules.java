@@ -5,18 +5,21 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import labkit.events.Assumption;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
 import labkit.events.Plurals;
+import labkit.events.RecordValue;
+import labkit.events.Request;
+import labkit.events.Response;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
+import labkit.timeline.service.LoggedRequest.Effect;
+import labkit.timeline.service.ServiceModel;
 import org.apache.commons.lang3.StringUtils;
 
 /** Invariants on the results that a key/value clerk (client) and Lab 4A's submit() return. */
@@ -41,7 +44,8 @@ public final class ClerkRules {
       implements Listener.AnyEvent, Monitor.SingleGroup {
 
     /** A call, when it began, and the version that its key had certainly reached by then. */
-    private record Call(Event.Called called, long eventNumber, long minVersion) {}
+    private record Call(
+        Event.Called called, KvOperation operation, long eventNumber, long minVersion) {}
 
     private final AppliedOperations operations;
     private final RequestNumbers requestIds;
@@ -49,8 +53,7 @@ public final class ClerkRules {
     private final Map<Integer, Integer> sendCountByClient = new HashMap<>(); // in its latest call
     private final Map<String, Long> confirmedVersions = new HashMap<>(); // by key
 
-    /** How many times each operation was called, by its text. */
-    private final Map<String, Integer> callCounts = new HashMap<>();
+    private final Map<KvOperation, Integer> callCounts = new HashMap<>();
 
     ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
       this.operations = operations;
@@ -60,13 +63,16 @@ public final class ClerkRules {
     @Override
     public void onEvent(Event event) {
       switch (event) {
-        case Event.Called called when !called.key().isEmpty() -> {
-          callCounts.merge(called.text(), 1, Integer::sum);
+        case Event.Called called when called.request() instanceof KvOperation operation -> {
+          callCounts.merge(operation, 1, Integer::sum);
           sendCountByClient.put(called.client(), 0);
           calls.put(
               called.operation(),
               new Call(
-                  called, facts.eventNumber(), confirmedVersions.getOrDefault(called.key(), 0L)));
+                  called,
+                  operation,
+                  facts.eventNumber(),
+                  confirmedVersions.getOrDefault(called.key(), 0L)));
         }
         case Event.Sent _ ->
             facts
@@ -74,7 +80,7 @@ public final class ClerkRules {
                 .ifPresent(request -> sendCountByClient.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
-          if (call != null && OperationText.isPut(call.called.text())) {
+          if (call != null && call.operation.isPut()) {
             checkPut(call, returned);
           } else if (call != null) {
             checkGet(call, returned);
@@ -85,12 +91,12 @@ public final class ClerkRules {
     }
 
     private void checkPut(Call call, Event.Returned returned) {
-      String put = call.called.text();
+      KvOperation put = call.operation;
       int sendCount = sendCountByClient.getOrDefault(call.called.client(), 0);
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
-          confirmedVersions.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
+          confirmedVersions.merge(call.called.key(), put.version() + 1, Math::max);
           if (!isExecuted && operations.knowsExecutedPuts()) {
             reportViolation(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK))
                 .because("%s", describe(call));
@@ -133,20 +139,17 @@ public final class ClerkRules {
     }
 
     private void checkGet(Call call, Event.Returned returned) {
-      long version =
-          switch (returned.answer()) {
-            case DONE -> OperationText.versionIn(returned.text());
-            case REFUSED -> 0; // no such key
-            case MAYBE -> Long.MAX_VALUE; // unknown, so never too old
-          };
-      if (version < call.minVersion) {
+      boolean isStale =
+          returned.response() instanceof Response.Found found
+              ? found.version() < call.minVersion
+              : returned.answer() == Event.Answer.REFUSED && call.minVersion > 0;
+      if (isStale) {
         String observation =
             "%s returned %s, but the Put that created version %d finished before the Get began"
                 .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         Optional<Evidence> suspect =
-            operations.suspectReplySince(
-                call.eventNumber, call.called.client(), call.called.text());
+            operations.suspectReplySince(call.eventNumber, call.called.client(), call.operation);
         if (suspect.isPresent()) {
           reportViolation(suspect.get()).because("%s; %s", suspect.get().details(), observation);
         } else {
@@ -157,8 +160,8 @@ public final class ClerkRules {
 
     private ViolationKind kindOfWrongRead(Call call, Event.Returned returned) {
       // A result that no Put could have written is worse than stale.
-      Optional<String> put = OperationText.putThatCreates(call.called.key(), returned.text());
-      if (put.isPresent() && !callCounts.containsKey(put.get())) {
+      if (returned.response() instanceof Response.Found(String value, long version)
+          && !callCounts.containsKey(KvOperation.put(call.operation.key(), value, version - 1))) {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
       // If the log has held Puts but never a Get, Gets must be bypassing the log.
@@ -182,109 +185,83 @@ public final class ClerkRules {
   static final class CounterAnswers extends Monitor
       implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
-    /** Matches the toString() of a record with no fields, such as {@code Inc[]}. */
-    private static final Pattern EMPTY_RECORD = Pattern.compile("(\\w+)\\[]");
-
-    /** Record classes in the lab's test sources (rsm.Counter), which the tester cannot import. */
-    private static final List<String> OPERATION_TYPES = List.of("Inc", "Null", "Dec");
-
     private static final int MAX_RESULTS_SHOWN = 9;
 
-    private record Submitted(String kind, int server, long eventNumber) {} // kind: such as Inc
+    private record Submitted(Request request, int server, long eventNumber) {}
 
-    private record Applied(long eventNumber, int value, String kind) {}
+    private record Applied(long eventNumber, Request request, Optional<Response> result) {}
 
     private final Map<Integer, Submitted> calls = new HashMap<>(); // pending, by operation ID
     private final Map<Integer, List<Applied>> applied = new HashMap<>(); // by server
+    private final ServiceModel counter = new ServiceModel();
 
-    /** By log index, the counter's value after that entry. */
-    private final List<Integer> counterValues = new ArrayList<>(List.of(0));
-
-    private boolean hasCounterOperations;
+    /** By log index, the result of that entry. */
+    private final List<Optional<Response>> results = new ArrayList<>(List.of(Optional.empty()));
 
     /** Whether an entry has held several operations, whose results cannot be told apart. */
     private boolean isBatched;
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      String kind =
-          OPERATION_TYPES.stream().filter(command.types()::contains).findFirst().orElse("");
-      hasCounterOperations |= !kind.isEmpty();
-      int operationCount =
-          OPERATION_TYPES.stream()
-              .mapToInt(it -> StringUtils.countMatches(command.text(), it + "["))
-              .sum();
-      isBatched |= operationCount > 1;
-      if (index == counterValues.size()) {
-        counterValues.add(counterValues.getLast() + (kind.equals("Inc") ? 1 : 0));
+      isBatched |= command.requests().size() > 1;
+      Optional<Request> request =
+          command.requests().stream().filter(RecordValue.class::isInstance).findFirst();
+      if (index == results.size()) {
+        results.add(request.flatMap(counter::apply).map(Effect::result));
       }
-      if (index < counterValues.size() && index > 0) {
+      if (request.isPresent() && index < results.size() && index > 0) {
         applied
             .computeIfAbsent(server.id, _ -> new ArrayList<>())
-            .add(new Applied(facts.eventNumber(), counterValues.get(index), kind));
+            .add(new Applied(facts.eventNumber(), request.get(), results.get(index)));
       }
     }
 
     @Override
     public void onEvent(Event event) {
-      switch (event) {
-        case Event.Called called ->
-            OperationText.asSubmit(called.text()).ifPresent(it -> onSubmit(called.operation(), it));
-        case Event.Returned(int operation, Event.Answer answer, String result) -> {
-          Submitted call = calls.remove(operation);
-          if (call != null && answer == Event.Answer.DONE) {
-            checkResult(call, result);
-          }
+      if (event instanceof Event.Called called
+          && called.request() instanceof RecordValue request
+          && request.fields().isEmpty()) {
+        calls.put(
+            called.operation(),
+            new Submitted(request, called.target().orElseThrow(), facts.eventNumber()));
+      } else if (event instanceof Event.Returned returned) {
+        Submitted call = calls.remove(returned.operation());
+        if (call != null && returned.answer() == Event.Answer.DONE) {
+          checkResult(call, returned.response());
         }
-        default -> {}
       }
     }
 
-    private void onSubmit(int operation, OperationText.Submit submit) {
-      Matcher request = EMPTY_RECORD.matcher(submit.request());
-      if (request.matches()) {
-        calls.put(operation, new Submitted(request.group(1), submit.server(), facts.eventNumber()));
-      }
-    }
-
-    private void checkResult(Submitted call, String result) {
+    private void checkResult(Submitted call, Response result) {
       ServerFacts server = facts.server(call.server);
-      if (!hasCounterOperations || isBatched || server.crashEventNumber() > call.eventNumber) {
+      if (applied.isEmpty() || isBatched || server.crashEventNumber() > call.eventNumber) {
         return;
       }
-      List<String> expected = possibleResults(call);
-      if (!result.startsWith(call.kind)) { // an Inc returns an IncRep
+      List<Response> expected =
+          applied.getOrDefault(call.server, List.of()).reversed().stream()
+              .takeWhile(it -> it.eventNumber >= call.eventNumber)
+              .filter(it -> it.request.equals(call.request))
+              .flatMap(it -> it.result.stream())
+              .toList();
+      String observation = "submit(%s) returned %s".formatted(call.request, result);
+      if (ServiceModel.requestWithResult(result)
+          .filter(it -> !it.equals(call.request))
+          .isPresent()) {
         reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .involving(server.id)
-            .because("submit(%s) returned %s", call.kind, result);
+            .because("%s", observation);
       } else if (expected.isEmpty()) {
         reportViolation(server, ViolationKind.SUBMIT_RETURNED_EARLY)
             .because(
-                "submit(%s) returned %s, but the server has applied no %s since the call",
-                call.kind, result, call.kind);
+                "%s, but the server has applied no %s since the call", observation, call.request);
       } else if (!expected.contains(result)) {
-        List<String> shown = expected.subList(0, Math.min(expected.size(), MAX_RESULTS_SHOWN));
         reportViolation(Evidence.of(ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
             .involving(server.id)
             .because(
-                "submit(%s) returned %s, but the operations applied since the call produce %s",
-                call.kind, result, String.join(", ", shown));
+                "%s, but the operations applied since the call produce %s",
+                observation,
+                StringUtils.join(expected.stream().limit(MAX_RESULTS_SHOWN).toList(), ", "));
       }
-    }
-
-    /** The results of all operations of this kind that the server has applied since the call. */
-    private List<String> possibleResults(Submitted call) {
-      List<String> expected = new ArrayList<>();
-      for (Applied entry : applied.getOrDefault(call.server, List.of()).reversed()) {
-        if (entry.eventNumber < call.eventNumber) {
-          break;
-        }
-        if (entry.kind.equals(call.kind)) {
-          expected.add(
-              call.kind.equals("Inc") ? "IncRep[n=%d]".formatted(entry.value) : "NullRep[]");
-        }
-      }
-      return expected;
     }
   }
 }

@@ -2,7 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.List;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.Request;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Listener;
@@ -45,7 +45,7 @@ final class ControllerRules {
         case Event.Sent sent ->
             facts.shardStep().ifPresent(step -> onStepRequested(sent.to(), step));
         case Event.Called called
-            when unstoredMove != null && called.text().equals(OperationText.INIT_CONTROLLER) ->
+            when unstoredMove != null && called.request() == Request.Simple.INIT_CONTROLLER ->
             onRecovery(unstoredMove);
         default -> {}
       }

@@ -5,7 +5,6 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
-import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
@@ -91,7 +90,7 @@ public final class EarlyAnswers extends Monitor implements Listener.AnyEvent, Mo
         usedLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
     String circumstance =
         call.isAnswered ? "although it was sent only once" : "without receiving its reply";
-    reportViolation(Evidence.of(kind, OperationText.isPut(call.called.text()) ? "Put" : "Get"))
+    reportViolation(Evidence.of(kind, call.called.request().isPut() ? "Put" : "Get"))
         .because(
             "%s by client %d returned %s %s",
             call.called.text(), client, returned.text(), circumstance);

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.Request;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
@@ -58,17 +58,17 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
 
   @Override
   public void onEvent(Event event) {
-    if (event instanceof Event.Called called) {
-      OperationText.asMap(called.text())
-          .ifPresent(file -> onMapCalled(called.client(), called.operation(), file));
+    if (event instanceof Event.Called called
+        && called.request() instanceof Request.MapTask(String file)) {
+      onMapCalled(called.client(), called.operation(), file);
     }
     if (mapCalls.isEmpty()) {
       return; // not Lab 1
     }
     switch (event) {
-      case Event.Called called when OperationText.isReduce(called.text()) ->
+      case Event.Called called when called.request() == Request.Simple.REDUCE_TASK ->
           onReduceCalled(facts.server(called.client()), called.text());
-      case Event.Returned(int operation, Event.Answer answer, String _) ->
+      case Event.Returned(int operation, Event.Answer answer, String _, _) ->
           mapCalls.stream()
               .filter(map -> map.operation == operation && answer == Event.Answer.DONE)
               .forEach(map -> map.hasReturned = true);

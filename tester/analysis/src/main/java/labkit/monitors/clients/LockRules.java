@@ -3,13 +3,13 @@ package labkit.monitors.clients;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.Request;
+import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
@@ -52,12 +52,12 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   static final class Put {
-    final String text; // as formatted by OperationText
+    final KvOperation operation;
     Event.@Nullable Answer answer; // null until the Put returns
     private boolean isExecuted;
 
-    private Put(String text) {
-      this.text = text;
+    private Put(KvOperation operation) {
+      this.operation = operation;
     }
   }
 
@@ -65,19 +65,21 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   record Write(
       int client,
       String lock,
-      String putText,
+      KvOperation put,
       boolean isFromAcquire,
       long lockCalledNanos,
       long executedNanos) {
 
     /** Whether another client's Put has the same key and value as this write. */
-    private boolean matchesPutByOther(Put put, int other) {
-      return client != other && OperationText.isSameWrite(putText, put.text);
+    private boolean matchesPutByOther(Put attempt, int other) {
+      return client != other
+          && put.key().equals(attempt.operation.key())
+          && put.value().equals(attempt.operation.value());
     }
   }
 
   /** A Put by which a client released a lock that it did not hold. */
-  private record ForeignRelease(int client, String putText, long nanos) {}
+  private record ForeignRelease(int client, KvOperation put, long nanos) {}
 
   private final Map<Integer, Client> clients = new HashMap<>();
   private final Map<Integer, Integer> clientByOperation = new HashMap<>();
@@ -124,12 +126,11 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onCall(Event.Called called) {
-    Optional<OperationText.LockCall> call = OperationText.asLockCall(called.text());
-    if (called.key().isEmpty() && call.isPresent()) {
+    if (called.request() instanceof Request.Lock call) {
       Client client = client(called.client());
-      client.isAcquiring = call.get().isAcquire();
+      client.isAcquiring = call.isAcquire();
       client.isStarvationReported = false;
-      client.lock = call.get().lock();
+      client.lock = call.lock();
       client.calledNanos = facts.nowNanos();
       client.lastPut = null;
       client.lastReadKey = "";
@@ -142,8 +143,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       }
     } else if (clients.containsKey(called.client())) {
       Client client = client(called.client());
-      if (OperationText.isPut(called.text())) {
-        client.lastPut = new Put(called.text());
+      if (called.request() instanceof KvOperation put && put.isPut()) {
+        client.lastPut = new Put(put);
         if (!client.isAcquiring) {
           client.releasePut = client.lastPut;
         }
@@ -156,7 +157,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onReturn(Client client, int clientId, Event.Returned returned) {
-    if (!returned.text().equals(OperationText.HAS_LOCK)) {
+    if (!returned.response().equals(Code.HAS_LOCK)) {
       if (client.lastPut != null && client.lastPut.answer == null) {
         client.lastPut.answer = returned.answer();
       }
@@ -187,7 +188,9 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, clientId))
         .because(
             "%s returned %s%s",
-            last.text, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", extraDetails);
+            last.operation,
+            last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error",
+            extraDetails);
   }
 
   private Evidence twoHolders(Client client, int clientId, int other) {
@@ -195,7 +198,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
     Put last = client.lastPut;
     if (release != null) {
       return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, release.client, other)
-          .because("after %s, client %d acquired the lock as well", release.putText, clientId)
+          .because("after %s, client %d acquired the lock as well", release.put, clientId)
           .since(release.nanos);
     }
     if (last == null) {
@@ -212,22 +215,17 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
         client.seenWriterId == other
             ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
             : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
-    return Evidence.of(kind, clientId, other).because("its %s was executed", last.text);
+    return Evidence.of(kind, clientId, other).because("its %s was executed", last.operation);
   }
 
   private void onPutExecuted(int clientId, KvOperation put) {
     Client client = client(clientId);
-    if (client.lastPut != null && client.lastPut.text.equals(put.describe())) {
+    if (client.lastPut != null && client.lastPut.operation.equals(put)) {
       client.lastPut.isExecuted = true;
     }
     Write write =
         new Write(
-            clientId,
-            client.lock,
-            put.describe(),
-            client.isAcquiring,
-            client.calledNanos,
-            facts.nowNanos());
+            clientId, client.lock, put, client.isAcquiring, client.calledNanos, facts.nowNanos());
     Write previous = lastWriteByKey.put(put.key(), write);
     client.seenWriterId =
         previous != null && client.readNanos > previous.executedNanos ? previous.client : NOBODY;
@@ -237,8 +235,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && previous.lock.equals(client.lock)
             && Objects.equals(holderByLock.get(client.lock), previous.client);
     if (overwritesHolder && !client.isAcquiring) {
-      foreignReleaseByLock.put(
-          client.lock, new ForeignRelease(clientId, put.describe(), facts.nowNanos()));
+      foreignReleaseByLock.put(client.lock, new ForeignRelease(clientId, put, facts.nowNanos()));
     }
   }
 

@@ -1,7 +1,6 @@
 package labkit.monitors.clients;
 
 import labkit.events.Event;
-import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.LockRules.Client;
 import labkit.monitors.clients.LockRules.Put;
@@ -29,7 +28,7 @@ final class LockStarvation {
           ? Evidence.of(ViolationKind.LOCKS_SHARE_KEY, waiterId)
               .because(
                   "it wants lock %s, but uses the key where it stored lock %s: %s",
-                  waiter.lock, lastWrite.lock(), lastWrite.putText())
+                  waiter.lock, lastWrite.lock(), lastWrite.put())
           : null;
     }
     if (!lastWrite.isFromAcquire()) {
@@ -40,29 +39,29 @@ final class LockStarvation {
       return Evidence.of(ViolationKind.LOCK_NOT_RELEASED, lastWrite.client())
           .because(
               "its acquire() took the lock with %s, but its release() %s",
-              lastWrite.putText(), describeRelease(writer.releasePut));
+              lastWrite.put(), describeRelease(writer.releasePut));
     }
     return lastWrite.client() == waiterId
         ? Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, waiterId)
-            .because("%s was executed; %s", lastWrite.putText(), describeOutcome(waiter))
+            .because("%s was executed; %s", lastWrite.put(), describeOutcome(waiter))
         : null;
   }
 
   /** The last Put came from release(), so the lock is free. */
   private static @Nullable Evidence explainFreeLock(int waiterId, Client waiter, Write lastWrite) {
-    long version = OperationText.versionIn(lastWrite.putText()) + 1;
+    long version = lastWrite.put().version() + 1;
     Put put = waiter.lastPut;
     if (put == null) {
       return Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, waiterId)
           .because(
               "client %d released it with %s, and the waiting acquire() has not sent a Put",
-              lastWrite.client(), lastWrite.putText());
+              lastWrite.client(), lastWrite.put());
     }
-    return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.text) != version
+    return put.answer == Event.Answer.REFUSED && put.operation.version() != version
         ? Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, waiterId)
             .because(
                 "%s was rejected; the key has been at version %d since release() sent %s",
-                put.text, version, lastWrite.putText())
+                put.operation, version, lastWrite.put())
         : null;
   }
 
@@ -71,8 +70,8 @@ final class LockStarvation {
       return "sent no Put";
     }
     return releasePut.answer == null
-        ? "got no reply to " + releasePut.text
-        : "sent " + releasePut.text + ", which changed nothing";
+        ? "got no reply to " + releasePut.operation
+        : "sent " + releasePut.operation + ", which changed nothing";
   }
 
   private static String describeOutcome(Client waiter) {

@@ -3,25 +3,30 @@ package labkit.monitors.clients;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Assumption;
+import labkit.events.ContractEvent;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.LogLine;
+import labkit.events.RecordedEvent;
+import labkit.events.Response;
+import labkit.events.Response.Code;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvModelState;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
-import labkit.timeline.MessageFields;
+import labkit.timeline.service.RequestReader;
+import labkit.timeline.service.ServiceModel;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Checks that a key/value server replies only after applying the operation, with the result that it
@@ -35,9 +40,11 @@ public final class ServiceAnswers extends Monitor
     implements Listener.Applied, Listener.AnyEvent, Monitor.SingleGroup {
 
   /** A Get or Put, and the number of the event that delivered it to a server. */
-  private record Request(KvOperation operation, int client, int server, long eventNumber) {}
+  private record Delivery(KvOperation operation, int client, int server, long eventNumber) {}
 
-  private record Applied(long eventNumber, int index, String resultWithoutSnapshot) {}
+  private record EarlyReply(Delivery request, Response result, RecordedEvent event) {}
+
+  private record Applied(long eventNumber, int index, Response resultWithoutSnapshot) {}
 
   private final AppliedOperations operations;
 
@@ -48,10 +55,10 @@ public final class ServiceAnswers extends Monitor
   private final Map<Integer, Set<String>> keysCorrectSinceSnapshot = new HashMap<>();
 
   /** By server, the store that it would have if it had ignored all snapshots since its start. */
-  private final Map<Integer, KvModelState> storesWithoutSnapshot = new HashMap<>();
+  private final Map<Integer, ServiceModel> storesWithoutSnapshot = new HashMap<>();
 
   /** Replies that Puts got before any entry was applied. Wrong if the service does use a log. */
-  private final Map<Request, String> earlyReplies = new LinkedHashMap<>();
+  private final List<EarlyReply> earlyReplies = new ArrayList<>();
 
   /** By server, the last index of the snapshot that it restored. */
   private final Map<Integer, Integer> snapshotIndexes = new HashMap<>();
@@ -62,6 +69,11 @@ public final class ServiceAnswers extends Monitor
   /** By key, the log indexes of its Puts, in order. */
   private final Map<String, List<Integer>> putIndexes = new HashMap<>();
 
+  /** By server, when restore() was called for its latest snapshot. */
+  private final Map<Integer, Long> restoreNanos = new HashMap<>();
+
+  private boolean areContractsObserved;
+
   public ServiceAnswers(AppliedOperations operations) {
     this.operations = operations;
   }
@@ -69,9 +81,9 @@ public final class ServiceAnswers extends Monitor
   @Override
   public void onApplied(ServerFacts server, int index, LogCommand command) {
     for (KvOperation operation : command.operations()) {
-      String resultWithoutSnapshot =
+      Response resultWithoutSnapshot =
           storesWithoutSnapshot
-              .computeIfAbsent(server.id, _ -> new KvModelState())
+              .computeIfAbsent(server.id, _ -> new ServiceModel())
               .execute(operation);
       applied
           .computeIfAbsent(server.id, _ -> new HashMap<>())
@@ -85,7 +97,7 @@ public final class ServiceAnswers extends Monitor
       }
     }
     if (operations.hasPuts || operations.hasGets) {
-      earlyReplies.forEach(this::reportUnapplied);
+      earlyReplies.forEach(it -> reportUnapplied(it.request, it.result, it.event));
       earlyReplies.clear();
     }
   }
@@ -97,14 +109,17 @@ public final class ServiceAnswers extends Monitor
           facts
               .clientRequest()
               .flatMap(ServiceAnswers::toRequest)
-              .map(Request::operation)
+              .map(Delivery::operation)
               .filter(KvOperation::isPut)
               .ifPresent(put -> putAttempts.merge(put, 1, Integer::sum));
       case Event.Answered _ ->
           facts
               .clientRequest()
               .ifPresent(rpc -> toRequest(rpc).ifPresent(request -> checkReply(request, rpc)));
+      case ContractEvent.Restored(int server, int _) -> restoreNanos.put(server, facts.nowNanos());
+      case ContractEvent.Executed _ -> areContractsObserved = true;
       case Event.Started(int server) -> {
+        restoreNanos.remove(server);
         keysCorrectSinceSnapshot.remove(server);
         storesWithoutSnapshot.remove(server);
         applied.remove(server);
@@ -119,19 +134,35 @@ public final class ServiceAnswers extends Monitor
 
   private void onSnapshotRestored(int server, int snapshotIndex) {
     keysCorrectSinceSnapshot.put(server, new HashSet<>());
-    snapshotIndexes.put(server, snapshotIndex);
+    if (!Objects.equals(snapshotIndexes.put(server, snapshotIndex), snapshotIndex)) {
+      restoreNanos.remove(server);
+    }
   }
 
-  private static Optional<Request> toRequest(ClientExchange rpc) {
+  /** Says whether Rsm did its part, if the key has not been right since a snapshot. */
+  private String describeRestore(Delivery request) {
+    Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
+    if (!areContractsObserved
+        || correctKeys == null
+        || correctKeys.contains(request.operation.key())) {
+      return "";
+    }
+    Long nanos = restoreNanos.get(request.server);
+    return nanos == null
+        ? "; Rsm has not called restore() since that snapshot arrived"
+        : "; Rsm did call restore(), at " + LogLine.seconds(nanos);
+  }
+
+  private static Optional<Delivery> toRequest(ClientExchange rpc) {
     return rpc.operation
         .filter(_ -> rpc.isDeliveredWhileAwaited() && rpc.server >= 0)
-        .map(it -> new Request(it, rpc.client, rpc.server, rpc.deliveryEventNumber()));
+        .map(it -> new Delivery(it, rpc.client, rpc.server, rpc.deliveryEventNumber()));
   }
 
-  private void checkReply(Request request, ClientExchange rpc) {
+  private void checkReply(Delivery request, ClientExchange rpc) {
     ServerFacts server = facts.server(request.server);
-    String replyCode = rpc.replyCode();
     KvOperation operation = request.operation;
+    Optional<Response> reply = RequestReader.readReply(rpc.replyFields(), operation);
     if (rpc.isWrongLeader() && server.leadership().term < 0) {
       // The server never led, so it appended nothing.
       putAttempts.computeIfPresent(operation, (_, count) -> count - 1);
@@ -139,7 +170,7 @@ public final class ServiceAnswers extends Monitor
     if (!server.isUp()
         || facts.areRequestsForwarded()
         || server.startEventNumber() > request.eventNumber
-        || replyCode.isEmpty()
+        || reply.isEmpty()
         || rpc.isWrongLeader()) {
       return;
     }
@@ -149,33 +180,28 @@ public final class ServiceAnswers extends Monitor
     // Until the log has shown this kind of operation, there is nothing to compare with.
     if (!(operation.isPut() ? operations.hasPuts : operations.hasGets)) {
       if (operation.isPut() && !operations.hasLog()) {
-        earlyReplies.put(request, replyCode);
+        earlyReplies.add(new EarlyReply(request, reply.get(), facts.event()));
       }
       return;
     }
-    MessageFields reply = rpc.replyFields();
-    compareWithLog(
-        request,
-        rpc.isOk() && !operation.isPut()
-            ? KvModelState.foundResult(
-                reply.text("value").orElse(""), reply.text("version").orElse(""))
-            : replyCode);
+    compareWithLog(request, reply.get());
   }
 
-  private void compareWithLog(Request request, String actual) {
+  private void compareWithLog(Delivery request, Response actual) {
     KvOperation operation = request.operation;
     List<Applied> applications = applications(request);
-    List<String> expected =
+    List<Optional<Response>> results =
         applications.stream().map(it -> operations.resultAt(it.index)).distinct().toList();
-    if (expected.isEmpty()) {
-      reportUnapplied(request, actual);
-    } else if (!expected.contains(actual) && !expected.contains("")) { // "" means unknown
+    List<Response> expected = results.stream().flatMap(Optional::stream).toList();
+    if (results.isEmpty()) {
+      reportUnapplied(request, actual, facts.event());
+    } else if (!expected.contains(actual) && !results.contains(Optional.empty())) {
       boolean ignoredSnapshot =
           applications.stream().anyMatch(it -> it.resultWithoutSnapshot.equals(actual));
       // The server rejected a Put that succeeds in the log and is not a repeat.
       boolean isWronglyRejected =
-          actual.equals(KvModelState.ERR_VERSION)
-              && expected.equals(List.of(KvModelState.OK))
+          actual.equals(Code.ERR_VERSION)
+              && expected.equals(List.of(Code.OK))
               && applications.stream().allMatch(it -> it.eventNumber >= request.eventNumber);
       if (isWronglyRejected) {
         operations.markWronglyRejected(operation);
@@ -183,22 +209,23 @@ public final class ServiceAnswers extends Monitor
       ServerFacts server = facts.server(request.server);
       Evidence evidence =
           ignoredSnapshot
-              ? evidenceAbout(server, ViolationKind.SNAPSHOT_NOT_RESTORED, name(operation))
+              ? evidenceAbout(server, ViolationKind.SNAPSHOT_NOT_RESTORED, operation.name())
               : diagnose(request, actual, expected.getFirst(), applications);
       // A Get may bypass the log, and ErrVersion may be the right reply to a repeated Put.
       boolean isCertain =
           ignoredSnapshot
-              || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
+              || (operation.isPut() && !actual.equals(Code.ERR_VERSION))
               || (isWronglyRejected
                   && !facts.mayHaveDuplicates()
                   && putAttempts.getOrDefault(operation, 0) == 1);
       evidence
+          .blaming(facts.event())
           .involvingEntries(relatedEntries(operation, applications.getFirst().index))
           .because(
-              "it replied to %s with %s, but replaying the log gives %s",
-              operation.describe(), actual, String.join(", or ", expected));
+              "it replied to %s with %s, but replaying the log gives %s%s",
+              operation, actual, StringUtils.join(expected, ", or "), describeRestore(request));
       report(request, isCertain, evidence);
-    } else if (expected.contains(actual) && !actual.equals(KvModelState.ERR_VERSION)) {
+    } else if (expected.contains(actual) && !actual.equals(Code.ERR_VERSION)) {
       keysCorrectSinceSnapshot.getOrDefault(request.server, new HashSet<>()).add(operation.key());
     }
   }
@@ -207,7 +234,7 @@ public final class ServiceAnswers extends Monitor
   private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int putIndex : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
-      if (putIndex < index && operations.resultAt(putIndex).equals(KvModelState.OK)) {
+      if (putIndex < index && operations.resultAt(putIndex).equals(Optional.of(Code.OK))) {
         entries.add(putIndex);
         break;
       }
@@ -218,16 +245,17 @@ public final class ServiceAnswers extends Monitor
     return entries.toArray(Integer[]::new);
   }
 
-  private void reportUnapplied(Request request, String actual) {
+  private void reportUnapplied(Delivery request, Response actual, RecordedEvent reply) {
     if (!operations.knowsAllPuts()) {
       return; // the operation may be in the log in a custom format
     }
     KvOperation operation = request.operation;
     ServerFacts server = facts.server(request.server);
     Evidence evidence =
-        evidenceAbout(server, ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
-            .because("it replied to %s with %s", operation.describe(), actual);
-    report(request, operation.isPut() && actual.equals(KvModelState.OK), evidence);
+        evidenceAbout(server, ViolationKind.REPLIED_BEFORE_APPLYING, operation.name())
+            .blaming(reply)
+            .because("it replied to %s with %s", operation, actual);
+    report(request, operation.isPut() && actual.equals(Code.OK), evidence);
   }
 
   /**
@@ -235,7 +263,7 @@ public final class ServiceAnswers extends Monitor
    * or serve reads safely without the log (§8). So uncertain cases are only suspicions, which
    * {@link ClerkRules.ClerkAnswers} may confirm.
    */
-  private void report(Request request, boolean isCertain, Evidence evidence) {
+  private void report(Delivery request, boolean isCertain, Evidence evidence) {
     if (isCertain) {
       reportViolation(evidence);
     } else {
@@ -246,9 +274,9 @@ public final class ServiceAnswers extends Monitor
 
   /** Says how a reply is wrong, without quoting values, and whether a snapshot is to blame. */
   private Evidence diagnose(
-      Request request, String actual, String expected, List<Applied> applications) {
+      Delivery request, Response actual, Response expected, List<Applied> applications) {
     ServerFacts server = facts.server(request.server);
-    String name = name(request.operation);
+    String name = request.operation.name();
     String difference = difference(actual, expected);
     Set<String> correctKeys = keysCorrectSinceSnapshot.get(request.server);
     if (correctKeys == null || correctKeys.contains(request.operation.key())) {
@@ -258,34 +286,29 @@ public final class ServiceAnswers extends Monitor
     boolean lacksLastOperation =
         snapshotIndex > 0
             && applications.stream()
-                .anyMatch(it -> operations.resultIfSkipped(snapshotIndex, it.index).equals(actual));
+                .anyMatch(
+                    it -> operations.resultsIfSkipped(snapshotIndex, it.index).contains(actual));
     return lacksLastOperation
         ? evidenceAbout(
             server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, snapshotIndex)
         : evidenceAbout(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
   }
 
-  private static String difference(String actual, String expected) {
-    boolean isActualFound = KvModelState.isFound(actual);
-    if (isActualFound && KvModelState.isFound(expected)) {
-      boolean isWrongVersion = OperationText.versionIn(actual) != OperationText.versionIn(expected);
-      return isWrongVersion ? "the wrong version" : "the wrong value";
+  private static String difference(Response actual, Response expected) {
+    if (actual instanceof Response.Found found && expected instanceof Response.Found right) {
+      return found.version() != right.version() ? "the wrong version" : "the wrong value";
     }
     return "%s instead of %s"
         .formatted(
-            isActualFound ? "a value" : actual,
-            KvModelState.isFound(expected) ? "a value" : expected);
-  }
-
-  private static String name(KvOperation operation) {
-    return operation.isPut() ? "Put" : "Get";
+            actual instanceof Response.Found ? "a value" : actual,
+            expected instanceof Response.Found ? "a value" : expected);
   }
 
   /**
    * Each time that the server applied this operation, newest first. A Get counts only after the
    * request arrived, but a Put also counts before, because the request may be a retry.
    */
-  private List<Applied> applications(Request request) {
+  private List<Applied> applications(Delivery request) {
     List<Applied> all =
         applied.getOrDefault(request.server, Map.of()).getOrDefault(request.operation, List.of());
     return all.reversed().stream()

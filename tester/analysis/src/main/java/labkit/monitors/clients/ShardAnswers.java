@@ -6,14 +6,16 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import labkit.events.Response.Code;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvModelState;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
+import labkit.timeline.service.RequestReader;
 
 /**
  * Checks that a Lab 5 clerk (client) reports a Put as failed only if no group executed it, and
@@ -22,13 +24,13 @@ import labkit.monitors.facts.Monitor;
  */
 final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
-  private record Execution(int server, long nanos) {}
+  private record Execution(int server, RecordedEvent reply) {}
 
   private final Map<Integer, Event.Called> callByOperation = new HashMap<>();
-  private final Map<String, Execution> executionByPutText = new HashMap<>();
+  private final Map<Request, Execution> executionByPut = new HashMap<>();
 
-  /** The texts of Puts that were called twice or duplicated by the network. */
-  private final Set<String> ambiguousPuts = new HashSet<>();
+  /** The Puts that were called twice or duplicated by the network. */
+  private final Set<Request> ambiguousPuts = new HashSet<>();
 
   /** The clients that have received ErrNoKey during their current call. */
   private final Set<Integer> clientsToldNoKey = new HashSet<>();
@@ -38,15 +40,15 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
     switch (event) {
       case Event.Called call when !call.key().isEmpty() -> {
         boolean isAlreadyOutstanding =
-            callByOperation.values().stream().anyMatch(it -> it.text().equals(call.text()));
-        if (isAlreadyOutstanding || executionByPutText.containsKey(call.text())) {
-          ambiguousPuts.add(call.text());
+            callByOperation.values().stream().anyMatch(it -> it.request().equals(call.request()));
+        if (isAlreadyOutstanding || executionByPut.containsKey(call.request())) {
+          ambiguousPuts.add(call.request());
         }
         callByOperation.put(call.operation(), call);
         clientsToldNoKey.remove(call.client());
       }
       case Event.Redelivered(Event.Sent copy) ->
-          KvOperation.of(copy).ifPresent(put -> ambiguousPuts.add(put.describe()));
+          RequestReader.readRpc(copy).ifPresent(put -> ambiguousPuts.add(put));
       case Event.Answered _ ->
           facts.clientRequest().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
       case Event.Arrived _ ->
@@ -61,35 +63,33 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
     request
         .operation
         .filter(operation -> operation.isPut() && request.isOk())
-        .ifPresent(put ->
-            executionByPutText.put(
-                put.describe(), new Execution(request.server, facts.nowNanos())));
+        .ifPresent(put -> executionByPut.put(put, new Execution(request.server, facts.event())));
   }
 
   /** Any reply to an unrecognized request counts as ErrNoKey, because it might mean that. */
   private void onReplyArrived(ClientExchange request) {
-    if (request.operation.isEmpty() || request.replyCode().equals(KvModelState.ERR_NO_KEY)) {
+    if (request.operation.isEmpty() || request.replyCode().equals(Code.ERR_NO_KEY.name())) {
       clientsToldNoKey.add(request.client);
     }
   }
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
-    Execution execution = executionByPutText.get(call.text());
+    Execution execution = executionByPut.get(call.request());
     boolean claimsNotExecuted = returned.answer() == Event.Answer.REFUSED;
-    if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.text())) {
+    if (claimsNotExecuted && execution != null && !ambiguousPuts.contains(call.request())) {
       int group = ServerId.groupOf(execution.server);
       reportViolation(
               Evidence.of(
                   ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text()))
           .because(
               "the reply to %s from group %d was lost, so the clerk must return ErrMaybe when its retry is rejected",
-              call.text(), group)
+              call.request(), group)
           .involving(execution.server)
-          .since(execution.nanos);
-    } else if (returned.text().equals(KvModelState.ERR_NO_KEY)
+          .blaming(execution.reply);
+    } else if (returned.response().equals(Code.ERR_NO_KEY)
         && !clientsToldNoKey.contains(call.client())) {
       reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
-          .because("%s by client %d", call.text(), call.client())
+          .because("%s by client %d", call.request(), call.client())
           .harms(Harm.DATA); // so it can be blamed for a wrong answer
     }
   }

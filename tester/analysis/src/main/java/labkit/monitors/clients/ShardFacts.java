@@ -8,9 +8,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import labkit.timeline.ShardStep;
 
 /**

@@ -7,6 +7,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardFacts.ConfirmedPut;
@@ -14,7 +15,6 @@ import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -255,7 +255,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               .evidence(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
               .because(
                   "it replied OK to %s, but shard %d was frozen for configuration %d",
-                  put.describe(), shard.number, freeze.get().step().configNum()));
+                  put, shard.number, freeze.get().step().configNum()));
     }
   }
 
@@ -286,7 +286,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
           shard,
           now(request.server)
               .evidence(ViolationKind.SHARD_SERVED_TWICE, previousGroup, group, shard.number)
-              .because(detailsFormat, group, operation.describe(), previousGroup));
+              .because(detailsFormat, group, operation, previousGroup));
     }
   }
 
@@ -306,7 +306,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
               .evidence(kind, request.group(), shard.number)
               .because(
                   "S%d served %s, but the shard was frozen for configuration %d",
-                  request.server, operation.describe(), freeze.step().configNum());
+                  request.server, operation, freeze.step().configNum());
         });
   }
 
@@ -334,12 +334,12 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
             .diagnose(restart, customRequests);
     cause.because(
         "%s at group %d found version %d, but group %d had already created version %d with %s%s",
-        operation.describe(),
+        operation,
         group,
         foundVersion,
         newest.group(),
         newest.put().version() + 1,
-        newest.put().describe(),
+        newest.put(),
         cause.details()); // the hint from diagnose(), if any
     report(shard, cause);
   }

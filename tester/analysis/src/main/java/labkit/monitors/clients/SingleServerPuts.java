@@ -6,10 +6,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.events.Event;
+import labkit.events.KvOperation;
+import labkit.events.Request;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -35,10 +36,10 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   private final Map<KeyValue, Set<Long>> sentVersions = new HashMap<>();
 
   /**
-   * The text of each Get and Put in the test's recorded history. Any other Put, such as one that a
-   * mock server answers, is not checked.
+   * Each Get and Put in the test's recorded history. Any other Put, such as one that a mock server
+   * answers, is not checked.
    */
-  private final Set<String> operationsInHistory = new HashSet<>();
+  private final Set<Request> operationsInHistory = new HashSet<>();
 
   public SingleServerPuts(AppliedOperations appliedOperations) {
     this.appliedOperations = appliedOperations;
@@ -50,7 +51,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       return;
     }
     switch (event) {
-      case Event.Called call when !call.key().isEmpty() -> operationsInHistory.add(call.text());
+      case Event.Called call when !call.key().isEmpty() -> operationsInHistory.add(call.request());
       case Event.Sent _ ->
           facts
               .clientRequest()
@@ -64,7 +65,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
   }
 
   private boolean isPutInHistory(KvOperation operation) {
-    return operation.isPut() && operationsInHistory.contains(operation.describe());
+    return operation.isPut() && operationsInHistory.contains(operation);
   }
 
   private void recordVersion(KvOperation put) {
@@ -102,8 +103,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
                   putVersion,
                   version,
                   putVersion + 1);
-      reportViolation(evidence)
-          .because("it replied to %s with version %d", get.describe(), version);
+      reportViolation(evidence).because("it replied to %s with version %d", get, version);
     }
   }
 
@@ -119,8 +119,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
           isConcurrent
               ? ViolationKind.CONCURRENT_PUTS_SAME_VERSION
               : ViolationKind.TWO_PUTS_SAME_VERSION;
-      reportViolation(server, kind)
-          .because("it replied OK to both %s and %s", other.put.describe(), put.describe());
+      reportViolation(server, kind).because("it replied OK to both %s and %s", other.put, put);
     }
   }
 }

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.OneLine;
-import labkit.events.OperationText;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
 import labkit.monitors.facts.ClientExchange;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
@@ -31,7 +31,7 @@ public final class WaitingCalls {
 
   private static final int MAX_CALL_TEXT_LENGTH = 50;
 
-  private record Call(int client, String key, String text, long nanos) {}
+  private record Call(int client, String key, Event.Called event, long nanos) {}
 
   /** The outstanding calls by operation number, oldest first. */
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
@@ -59,7 +59,7 @@ public final class WaitingCalls {
       case Event.Called called ->
           calls.put(
               called.operation(),
-              new Call(called.client(), called.key(), called.text(), recorded.nanos()));
+              new Call(called.client(), called.key(), called, recorded.nanos()));
       case Event.Returned returned -> calls.remove(returned.operation());
       case Event.Sent _ ->
           request.ifPresent(it ->
@@ -93,7 +93,7 @@ public final class WaitingCalls {
         Locale.ROOT,
         "client %d has been blocked in %s for %d s%s: %s",
         call.client,
-        OneLine.of(call.text, MAX_CALL_TEXT_LENGTH),
+        OneLine.of(call.event.text(), MAX_CALL_TEXT_LENGTH),
         (nanos - call.nanos) / NANOS_PER_SECOND,
         switch (otherBlockedCount) {
           case 0 -> "";
@@ -104,7 +104,7 @@ public final class WaitingCalls {
   }
 
   private String describeCause(Call call) {
-    Optional<Integer> calledServer = OperationText.serverOf(call.text);
+    Optional<Integer> calledServer = call.event.target();
     if (calledServer.isPresent()) {
       int server = calledServer.get();
       return "S%d %s"
@@ -143,7 +143,9 @@ public final class WaitingCalls {
       return "it keeps reading the configuration but has contacted no group%s%s"
           .formatted(sinceLastClause(groupRequests), whoCouldReply(call));
     }
-    return OperationText.isInitConfig(call.text) && !usesOnlyConfigStore
+    return call.event.request() instanceof Request.Configure change
+            && change.isInitial()
+            && !usesOnlyConfigStore
         ? "it contacts a group, although it only needs to store the configuration"
         : describeReplies(recent);
   }

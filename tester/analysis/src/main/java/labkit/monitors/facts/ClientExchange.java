@@ -5,11 +5,14 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.MessageJson;
+import labkit.events.Response.Code;
 import labkit.events.ServerId;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
+import labkit.timeline.service.RequestReader;
 import org.jspecify.annotations.Nullable;
 
 /** A client's request to a server, and its outcome so far. */
@@ -44,7 +47,7 @@ public final class ClientExchange {
     this.sent = sent;
     client = sent.from().number();
     server = sent.to();
-    operation = KvOperation.of(sent);
+    operation = RequestReader.readRpc(sent);
     shardStep = ShardStep.of(sent);
     sentEventNumber = eventNumber;
     sentNanos = nanos;
@@ -88,7 +91,7 @@ public final class ClientExchange {
   }
 
   public boolean isOk() {
-    return replyCode().equals(KvModelState.OK);
+    return replyCode().equals(Code.OK.name());
   }
 
   public boolean isWrongLeader() {

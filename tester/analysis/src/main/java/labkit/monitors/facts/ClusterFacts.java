@@ -7,6 +7,7 @@ import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -16,6 +17,7 @@ import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.events.Violation;
 import labkit.timeline.ShardStep;
+import org.jspecify.annotations.Nullable;
 
 /** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
@@ -28,6 +30,7 @@ public final class ClusterFacts {
   final ViolationLog violationLog = new ViolationLog(this);
   private final ClientExchange.Tracker clientTracker = new ClientExchange.Tracker();
   private Optional<ClientExchange> clientRequest = Optional.empty();
+  private @Nullable RecordedEvent event;
   private long nowNanos;
   private long eventNumber;
   private long unpausedNanos;
@@ -56,6 +59,15 @@ public final class ClusterFacts {
   /** The time of the current event, on the test's clock. */
   public long nowNanos() {
     return nowNanos;
+  }
+
+  /** The current event. */
+  public RecordedEvent event() {
+    return Objects.requireNonNull(event);
+  }
+
+  long recordedEventNumber() {
+    return event == null ? Violation.NO_EVENT : event.number();
   }
 
   public long eventNumber() {
@@ -93,6 +105,7 @@ public final class ClusterFacts {
   }
 
   void advance(RecordedEvent recorded) {
+    event = recorded;
     advance(recorded.nanos());
     clientRequest = clientTracker.update(recorded.event(), eventNumber, nowNanos);
   }

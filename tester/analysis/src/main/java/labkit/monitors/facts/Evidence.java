@@ -5,6 +5,7 @@ import java.util.Locale;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import labkit.events.Harm;
+import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
@@ -27,6 +28,9 @@ public final class Evidence {
 
   /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
+
+  long eventNumber = Violation.NO_EVENT;
+  boolean isInferred;
 
   /** The kind of damage. Null means wrong data, or lack of progress for a mere suspicion. */
   @Nullable Harm harm;
@@ -51,6 +55,8 @@ public final class Evidence {
     copy.servers = servers;
     copy.shard = shard;
     copy.sinceNanos = sinceNanos;
+    copy.eventNumber = eventNumber;
+    copy.isInferred = isInferred;
     copy.harm = harm;
     copy.condition = condition;
     return copy;
@@ -81,6 +87,18 @@ public final class Evidence {
   /** Names the shard involved, so that the failure summary shows how it moved. */
   public Evidence inShard(int number) {
     shard = number;
+    return this;
+  }
+
+  /** Dates the violation at this event, rather than at the one that reveals it. */
+  public Evidence blaming(RecordedEvent event) {
+    eventNumber = event.number();
+    return since(event.nanos());
+  }
+
+  /** Marks the headline as the likeliest explanation of what the details prove. */
+  public Evidence inferred() {
+    isInferred = true;
     return this;
   }
 

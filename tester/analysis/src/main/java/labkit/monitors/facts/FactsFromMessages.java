@@ -79,6 +79,7 @@ final class FactsFromMessages {
   /** Stores in a request what was known about its receiver just before the delivery. */
   void recordReceiverState(RaftExchange rpc, ServerFacts receiver) {
     rpc.deliveryEventNumber = facts.eventNumber();
+    rpc.delivery = facts.event();
     rpc.receiverIncarnation = receiver.incarnation;
     rpc.receiverMaxRepliedTerm = receiver.maxReplyTerm;
     rpc.receiverSaveCountAtDelivery = receiver.saveCount;

@@ -7,8 +7,10 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
+import labkit.timeline.CommandReader;
 import labkit.timeline.PreVoteDetector;
 import labkit.timeline.RaftMessage;
+import labkit.timeline.service.RequestReader;
 import org.jspecify.annotations.Nullable;
 
 /** Applies each event to the {@link ClusterFacts} and notifies the monitors (invariant checks). */
@@ -17,7 +19,7 @@ public final class FactsUpdater {
   private final ClusterFacts facts;
   private final Subscribers monitors;
   private final FactsFromMessages messageFacts;
-  private final CommandReader commandReader = new CommandReader();
+  private final Map<String, LogCommand> commandsByText = new HashMap<>();
   private final PreVoteDetector preVoteDetector = new PreVoteDetector();
   private final Map<Long, RaftExchange> exchangesByRpc = new HashMap<>();
   private final Map<String, RaftMessage.Kind> kindsByMethod = new HashMap<>();
@@ -54,9 +56,7 @@ public final class FactsUpdater {
       case Event.SnapshotTaken(int _, int index, int bytes) ->
           facts.snapshotIndexBySize.put(bytes, index);
       case Event.Saved saved when saved.server() >= 0 ->
-          facts
-              .server(saved.server())
-              .onSaved(saved, facts.snapshotIndexBySize, facts.eventNumber());
+          facts.server(saved.server()).onSaved(saved, facts);
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
       case Event.NetworkModeChanged(Event.NetworkMode mode, boolean isOn) ->
@@ -201,7 +201,10 @@ public final class FactsUpdater {
       return;
     }
     ServerFacts serverFacts = facts.server(server);
-    LogCommand parsed = commandReader.read(command);
+    LogCommand parsed =
+        commandsByText.computeIfAbsent(
+            CommandReader.text(command).orElse(""),
+            text -> new LogCommand(text, RequestReader.readStandard(command)));
     monitors.publish(monitors.applied, it -> it.onApplied(serverFacts, index, parsed));
     serverFacts.onApplied(index);
   }

@@ -1,16 +1,17 @@
 package labkit.monitors.facts;
 
 import java.util.List;
-import java.util.Set;
+import labkit.events.KvOperation;
+import labkit.events.OneLine;
+import labkit.events.Request;
 
 /**
- * A command from the Raft log, as {@link CommandReader} reads it.
+ * A command from the Raft log.
  *
  * @param text the command's fields as text, or empty if they are unreadable
- * @param types the simple class names of the objects in the command
- * @param operations the Gets and Puts in the command, in order
+ * @param requests the standard requests in the command, in order
  */
-public record LogCommand(String text, Set<String> types, List<KvOperation> operations) {
+public record LogCommand(String text, List<Request> requests) {
 
   private static final int MAX_DISPLAY_LENGTH = 60;
 
@@ -18,7 +19,15 @@ public record LogCommand(String text, Set<String> types, List<KvOperation> opera
     return !text.isEmpty();
   }
 
+  /** The Gets and Puts among its requests. */
+  public List<KvOperation> operations() {
+    return requests.stream()
+        .filter(KvOperation.class::isInstance)
+        .map(KvOperation.class::cast)
+        .toList();
+  }
+
   public String abbreviated() {
-    return text.length() <= MAX_DISPLAY_LENGTH ? text : text.substring(0, MAX_DISPLAY_LENGTH) + "…";
+    return OneLine.of(text, MAX_DISPLAY_LENGTH);
   }
 }

@@ -201,19 +201,20 @@ abstract class MutableServerFacts {
     legalCommitIndex = Math.max(legalCommitIndex, index);
   }
 
-  void onSaved(Event.Saved event, Map<Integer, Integer> snapshotIndexBySize, long eventNumber) {
+  void onSaved(Event.Saved event, ClusterFacts facts) {
     saveCount++;
     previousSavedState = savedState;
     savedState = SavedState.of(event);
     int previousIndex = snapshot.index();
-    snapshot.onSaved(event, serviceIndex, snapshotIndexBySize);
+    snapshot.onSaved(event, serviceIndex, facts.snapshotIndexBySize);
     int index = snapshot.index();
     if (index > 0 && index != previousIndex) {
       boolean isInstalled =
           index > serviceIndex // a service can take a snapshot only of what it has applied
               || (event.snapshotIndex() < 0
                   && unansweredLeaderRpcs.stream().anyMatch(it -> it.lastIndex == index));
-      recentSnapshots.add(new ServerFacts.SnapshotOrigin(index, isInstalled, eventNumber));
+      recentSnapshots.add(
+          new ServerFacts.SnapshotOrigin(index, isInstalled, facts.eventNumber(), facts.event()));
       if (recentSnapshots.size() > MAX_RECENT_SNAPSHOTS) {
         recentSnapshots.removeFirst();
       }

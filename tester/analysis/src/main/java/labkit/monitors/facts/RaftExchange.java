@@ -1,7 +1,9 @@
 package labkit.monitors.facts;
 
+import java.util.Objects;
 import labkit.events.Event;
 import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor.Link;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RaftMessage;
@@ -50,6 +52,7 @@ public final class RaftExchange extends RaftMessage {
   // ---- Set on delivery. Fields without a comment are documented at their getters.
 
   long deliveryEventNumber = -1;
+  @Nullable RecordedEvent delivery;
   int receiverIncarnation; // how many times the receiver had started
   int receiverSaveCountAtDelivery;
   int receiverMaxRepliedTerm;
@@ -186,6 +189,11 @@ public final class RaftExchange extends RaftMessage {
   /** An upper bound on any log index that the reply reports, or -1 if it reports none. */
   int maxIndexInReply() {
     return reply.maxReportedIndex();
+  }
+
+  /** The event that delivered the request, which must have arrived. */
+  public RecordedEvent delivery() {
+    return Objects.requireNonNull(delivery);
   }
 
   /** The sequence number of the event that delivered the request, or -1 until then. */

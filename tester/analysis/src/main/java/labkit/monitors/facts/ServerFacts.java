@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,7 +21,8 @@ public final class ServerFacts extends MutableServerFacts {
   public record LateVote(int term, int arrivalTerm) {}
 
   /** A snapshot's last index, whether it came from a leader, and the event that persisted it. */
-  public record SnapshotOrigin(int index, boolean isInstalled, long eventNumber) {}
+  public record SnapshotOrigin(
+      int index, boolean isInstalled, long eventNumber, RecordedEvent save) {}
 
   ServerFacts(int id) {
     super(id);

@@ -36,6 +36,7 @@ final class ViolationLog {
     private final RuleId rule;
     private final Evidence evidence;
     private final long nanos = facts.nowNanos();
+    private final long eventNumber = facts.recordedEventNumber();
     private final int maxAppliedWhenReported = facts.maxApplied();
     private long untilNanos = Violation.ONGOING;
 
@@ -69,6 +70,9 @@ final class ViolationLog {
     private Violation toViolation() {
       long since = evidence.sinceNanos < 0 ? nanos : evidence.sinceNanos;
       Harm harm = evidence.harm == null ? certainty.defaultHarm() : evidence.harm;
+      // A lack of progress is noticed at whichever event comes next.
+      boolean isCausedByItsEvent =
+          evidence.sinceNanos < 0 && (certainty == Certainty.SURE || harm == Harm.DATA);
       return new Violation(
           nanos,
           since,
@@ -76,12 +80,13 @@ final class ViolationLog {
           rule,
           evidence.kind,
           evidence.headline,
-          evidence.details,
+          evidence.details + (evidence.isInferred ? " (the cause is inferred)" : ""),
           evidence.servers,
           evidence.subjects,
           evidence.shard,
           harm,
-          untilNanos);
+          untilNanos,
+          isCausedByItsEvent ? eventNumber : evidence.eventNumber);
     }
   }
 

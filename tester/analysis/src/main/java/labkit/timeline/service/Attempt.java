@@ -4,6 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import labkit.events.Response;
 import labkit.timeline.RecordedRpc;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,7 @@ public final class Attempt {
   boolean hasResult;
 
   /** That result; null if it is unreadable. */
-  @Nullable String result;
+  @Nullable Response result;
 
   /** The entries that it may have become. */
   final List<LoggedRequest> candidates = new ArrayList<>(1);

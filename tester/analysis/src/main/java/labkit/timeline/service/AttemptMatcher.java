@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.stream.Collectors;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
 
 /**
  * Works out which attempt each log entry came from. An entry's ID means nothing outside the

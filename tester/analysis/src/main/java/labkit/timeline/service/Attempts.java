@@ -12,8 +12,11 @@ import java.util.TreeMap;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
-import labkit.events.OperationText;
+import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import labkit.events.Response;
+import labkit.events.Response.Code;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RecordedRpc;
@@ -126,34 +129,28 @@ final class Attempts {
                 && calls.get(attempt.operation).returned().isPresent());
   }
 
-  private static Optional<String> resultIn(MessageJson reply, Request request) {
-    MessageFields fields = MessageFields.of(reply);
-    String code = fields.text("err").orElse("");
-    if (code.equals(Model.OK) && request instanceof Request.Get) {
-      long version = fields.largeNumber("version");
-      return fields
-          .text("value")
-          .filter(_ -> version >= 0)
-          .map(it -> OperationText.value(it, version));
-    }
-    return Optional.of(code)
-        .filter(List.of(Model.OK, Model.ERR_VERSION, Model.ERR_NO_KEY)::contains);
+  private static Optional<Response> resultIn(MessageJson reply, Request request) {
+    return RequestReader.readReply(MessageFields.of(reply), request)
+        .filter(it ->
+            it instanceof Code code
+                ? List.of(Code.OK, Code.ERR_VERSION, Code.ERR_NO_KEY).contains(code)
+                : !reply.isTruncated());
   }
 
   private void addIfSubmit(int operation) {
     ClientCall call = calls.get(operation);
-    OperationText.asSubmit(call.called().text())
-        .ifPresent(submit -> {
-          Request request = new Request.Submitted(submit.request());
-          Attempt attempt = new Attempt(operation, 1, submit.server(), request, call.entry(), null);
-          call.returned()
-              .ifPresent(returned -> {
-                attempt.ended = returned.entry();
-                attempt.hasResult = returned.event().answer() == Event.Answer.DONE;
-                attempt.result = attempt.hasResult ? returned.event().text() : null;
-              });
-          attempts.add(attempt);
-        });
+    if (call.called().request() instanceof RecordValue request) {
+      Attempt attempt =
+          new Attempt(
+              operation, 1, call.called().target().orElseThrow(), request, call.entry(), null);
+      call.returned()
+          .ifPresent(returned -> {
+            attempt.ended = returned.entry();
+            attempt.hasResult = returned.event().answer() == Event.Answer.DONE;
+            attempt.result = attempt.hasResult ? returned.event().response() : null;
+          });
+      attempts.add(attempt);
+    }
   }
 
   private void endAtCrash(Attempt attempt) {

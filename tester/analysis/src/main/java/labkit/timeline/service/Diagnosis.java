@@ -13,8 +13,12 @@ import labkit.events.Assumption;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.RecordValue;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import labkit.events.Response;
+import labkit.events.Response.Code;
 import labkit.timeline.Timeline.ClientCall;
 import labkit.timeline.service.LoggedRequest.Effect;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class Diagnosis {
 
   private static final String SNAPSHOT_CONCLUSION =
-      "Most likely, that snapshot lacks the write or restore() did not load it.";
+      "Most likely, that snapshot lacks the write, or its state was not loaded, or was overwritten later.";
 
   private final List<ClientCall> calls;
   private final List<Restore> restores;
@@ -61,7 +65,7 @@ final class Diagnosis {
     this.names = names;
     for (LoggedRequest logged : log) {
       loggedByRequest.computeIfAbsent(logged.request(), _ -> new ArrayList<>(1)).add(logged);
-      if (logged.request() instanceof Request.Put && logged.hasResult(Model.OK)) {
+      if (logged.request().isPut() && logged.hasResult(Code.OK)) {
         writesByKey.computeIfAbsent(logged.request().key(), _ -> new ArrayList<>()).add(logged);
       }
       if (logged.entry().isCommitted()) {
@@ -97,22 +101,22 @@ final class Diagnosis {
   }
 
   /** If the reply is unreadable, what the clerk made of it stands in, unless that is a refusal. */
-  private Optional<String> resultOf(Attempt attempt, boolean isLast) {
+  private Optional<Response> resultOf(Attempt attempt, boolean isLast) {
     ClientCall call = calls.get(attempt.operation);
-    boolean isPut = attempt.request instanceof Request.Put;
+    boolean isPut = attempt.request.isPut();
     return Optional.ofNullable(attempt.result)
         .or(() ->
             call.returned()
                 .map(returned -> returned.event())
-                .filter(_ -> isLast && call.called().text().equals(attempt.request.text()))
+                .filter(_ -> isLast && call.called().request().equals(attempt.request))
                 .filter(it -> !isPut || it.answer() == Event.Answer.DONE)
-                .map(Event.Returned::text));
+                .map(Event.Returned::response));
   }
 
-  private Optional<Finding> checkReply(Attempt attempt, String result) {
+  private Optional<Finding> checkReply(Attempt attempt, Response result) {
     // A server may remember its reply, so the entry of an earlier attempt counts, too.
     Stream<LoggedRequest> acceptable =
-        attempt.request instanceof Request.Put
+        attempt.request.isPut()
             ? loggedByRequest.getOrDefault(attempt.request, List.of()).stream()
             : attemptsByOperation.getOrDefault(attempt.operation, List.of()).stream()
                 .flatMap(it -> it.candidates.stream());
@@ -128,7 +132,7 @@ final class Diagnosis {
       return Optional.of(explainWrongResult(attempt, result, executed));
     }
     // A server may turn down a Put, or serve a Get, without a log entry of its own.
-    boolean needsEntry = attempt.request instanceof Request.Submitted || result.equals(Model.OK);
+    boolean needsEntry = attempt.request instanceof RecordValue || result.equals(Code.OK);
     Optional<Finding> mixedUp = explainOverwritten(attempt, result);
     if (mixedUp.isPresent()) {
       return mixedUp;
@@ -142,7 +146,8 @@ final class Diagnosis {
     return logged.entry().settled().filter(it -> it.number() < eventNumber).isPresent();
   }
 
-  private Finding explainWrongResult(Attempt attempt, String result, List<LoggedRequest> executed) {
+  private Finding explainWrongResult(
+      Attempt attempt, Response result, List<LoggedRequest> executed) {
     Text text = new Text(attempt);
     String expected =
         executed.stream()
@@ -165,12 +170,12 @@ final class Diagnosis {
   }
 
   /** The first write that a server would have had to miss to give this result. */
-  private Optional<LoggedRequest> firstMissedWrite(Request request, String result) {
-    long version = OperationText.versionIn(result);
-    if (result.equals(Model.ERR_NO_KEY)) {
+  private Optional<LoggedRequest> firstMissedWrite(Request request, Response result) {
+    long version = result instanceof Response.Found found ? found.version() : -1;
+    if (result.equals(Code.ERR_NO_KEY)) {
       version = 0;
-    } else if (request instanceof Request.Put put) {
-      version = result.equals(Model.OK) ? put.version() : OperationText.NO_VERSION;
+    } else if (request instanceof KvOperation put && result.equals(Code.OK)) {
+      version = put.version();
     }
     List<LoggedRequest> writes = writesByKey.getOrDefault(request.key(), List.of());
     return version >= 0 && version < writes.size()
@@ -219,10 +224,10 @@ final class Diagnosis {
   }
 
   /** Names the other entry whose result this is, if the server applied one during the attempt. */
-  private boolean explainSwappedResult(Text text, String result) {
+  private boolean explainSwappedResult(Text text, Response result) {
     Attempt attempt = text.attempt;
     // Many Puts return the same few codes, so a match would mean nothing.
-    if (attempt.request instanceof Request.Put || result.startsWith("Err")) {
+    if (result instanceof Code) {
       return false;
     }
     Optional<LoggedRequest> other =
@@ -239,7 +244,7 @@ final class Diagnosis {
     return other.isPresent();
   }
 
-  private Optional<Finding> explainOverwritten(Attempt attempt, String result) {
+  private Optional<Finding> explainOverwritten(Attempt attempt, Response result) {
     for (LoggedRequest own : attempt.candidates.reversed()) {
       Optional<Entry> replacement =
           own.entry().replacement().filter(_ -> isSettledBefore(own, attempt.endNumber()));
@@ -263,7 +268,7 @@ final class Diagnosis {
     return Optional.empty();
   }
 
-  private Finding explainUnexecuted(Attempt attempt, String result) {
+  private Finding explainUnexecuted(Attempt attempt, Response result) {
     Text text = new Text(attempt);
     text.add("%s, but it had not executed %s.", describeReply(attempt, result), subject(attempt));
     if (attempt.isMatched) {
@@ -274,7 +279,7 @@ final class Diagnosis {
     return text.toFinding();
   }
 
-  private Optional<Finding> explainStaleRead(Attempt attempt, String result) {
+  private Optional<Finding> explainStaleRead(Attempt attempt, Response result) {
     long called = calls.get(attempt.operation).entry().number();
     return firstMissedWrite(attempt.request, result)
         .filter(write ->
@@ -300,14 +305,13 @@ final class Diagnosis {
             .get(last.operation)
             .returned()
             .map(returned -> returned.event())
-            .filter(
-                it -> it.answer() == Event.Answer.REFUSED && last.request instanceof Request.Put);
+            .filter(it -> it.answer() == Event.Answer.REFUSED && last.request.isPut());
     if (refusal.isEmpty()) {
       return Optional.empty();
     }
     for (LoggedRequest logged : loggedByRequest.getOrDefault(last.request, List.of())) {
       Attempt first = logged.attempt;
-      if (logged.hasResult(Model.OK)
+      if (logged.hasResult(Code.OK)
           && logged.operation().equals(Optional.of(last.operation))
           && (first == null || !(first.isCopy() || first.equals(last)))) {
         return Optional.of(explainRefusedPut(last, logged, refusal.get().text()));
@@ -337,9 +341,9 @@ final class Diagnosis {
     return new Finding(last.operation, null, text.sentences, text.indexes, null);
   }
 
-  private String describeReply(Attempt attempt, String result) {
+  private String describeReply(Attempt attempt, Response result) {
     String shown = names.describeResult(result);
-    if (attempt.request instanceof Request.Submitted) {
+    if (attempt.request instanceof RecordValue) {
       return "submit(%s) on S%d returned %s".formatted(subject(attempt), attempt.server, shown);
     }
     return attempt.result == null
@@ -348,11 +352,9 @@ final class Diagnosis {
   }
 
   private String subject(Attempt attempt) {
-    return switch (attempt.request) {
-      case Request.Get _ -> "this Get";
-      case Request.Put _ -> "this Put";
-      case Request.Submitted submitted -> names.label(submitted);
-    };
+    return attempt.request instanceof KvOperation it
+        ? "this " + it.name()
+        : names.label(attempt.request);
   }
 
   private String label(LoggedRequest logged) {
@@ -388,8 +390,8 @@ final class Diagnosis {
       String source =
           switch (restored.sender()) {
             case Restore.DISK -> "restarted from its own snapshot";
-            case Restore.UNKNOWN -> "restored a snapshot";
-            default -> "restored a snapshot from S" + restored.sender();
+            case Restore.UNKNOWN -> "received a snapshot";
+            default -> "received a snapshot from S" + restored.sender();
           };
       add(
           "%s, at %.3f s, S%d %s, which covers the log through index %d.",

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
 import org.jspecify.annotations.Nullable;
 
 /** An entry that some server's log has held, whether or not it was committed. */

@@ -1,6 +1,8 @@
 package labkit.timeline.service;
 
 import java.util.Optional;
+import labkit.events.Request;
+import labkit.events.Response;
 import org.jspecify.annotations.Nullable;
 
 /** A request in a log entry. A service that batches its requests has several in one entry. */
@@ -11,7 +13,7 @@ public final class LoggedRequest {
    *
    * @param newVersion the key's version afterward, or Lab 4A's count of operations
    */
-  public record Effect(String result, long newVersion) {
+  public record Effect(Response result, long newVersion) {
     static final long UNCHANGED = 0;
 
     public boolean isWrite() {
@@ -49,7 +51,7 @@ public final class LoggedRequest {
     return Optional.ofNullable(operation);
   }
 
-  boolean hasResult(String result) {
+  boolean hasResult(Response result) {
     return effect != null && effect.result().equals(result);
   }
 }

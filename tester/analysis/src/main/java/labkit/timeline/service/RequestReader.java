@@ -14,22 +14,31 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.events.Event;
-import labkit.events.OperationText;
+import labkit.events.KvOperation;
+import labkit.events.RecordValue;
+import labkit.events.Request;
+import labkit.events.Response;
+import labkit.events.Response.Code;
+import labkit.events.ServerId;
+import labkit.timeline.CommandReader;
+import labkit.timeline.MessageFields;
+import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the clients' requests in a log entry or an RPC. Solutions choose their own classes and
- * field names, so this goes by content: an object is a Put if it holds the key, the value and the
- * version of a Put that some client called.
+ * Finds the clients' requests in a log entry or an RPC. The static methods accept only the lab's
+ * own classes and names, and so are certain enough for the monitors. An instance also infers
+ * requests in a solution's own formats, by content: an object is a Put if it holds the key, the
+ * value and the version of a Put that some client called.
  */
-final class RequestReader {
+public final class RequestReader {
 
-  private static final int MAX_DEPTH = 12;
   private static final Pattern WORD_BOUNDARY = Pattern.compile("[^A-Za-z]+|(?<=[a-z])(?=[A-Z])");
   private static final Pattern VERSION = Pattern.compile("-?\\d{1,18}");
   private static final Set<String> READS = Set.of("get", "read", "lookup", "query", "fetch");
@@ -42,8 +51,8 @@ final class RequestReader {
     NONE
   }
 
-  /** The positions of the calls that made each request, by {@link Request#text}. */
-  private final Map<String, List<Integer>> callsByText = new HashMap<>();
+  /** The positions of the calls that made each request. */
+  private final Map<Request, List<Integer>> callsByRequest = new HashMap<>();
 
   private final Set<String> keys = new HashSet<>();
   private final Map<String, Verb> verbsByName = new HashMap<>();
@@ -51,14 +60,89 @@ final class RequestReader {
 
   RequestReader(List<ClientCall> calls) {
     for (int i = 0; i < calls.size(); i++) {
-      Event.Called call = calls.get(i).called();
-      Optional<String> submitted = OperationText.asSubmit(call.text()).map(it -> it.request());
-      hasSubmits |= submitted.isPresent();
-      if (OperationText.isGet(call.text()) || OperationText.isPut(call.text())) {
-        keys.add(call.key());
+      Request request = calls.get(i).called().request();
+      hasSubmits |= request instanceof RecordValue;
+      if (request instanceof KvOperation) {
+        keys.add(request.key());
       }
-      callsByText.computeIfAbsent(submitted.orElse(call.text()), _ -> new ArrayList<>(1)).add(i);
+      callsByRequest.computeIfAbsent(request, _ -> new ArrayList<>(1)).add(i);
     }
+  }
+
+  /** The Gets, Puts and counter operations in an applied command, in order. */
+  public static List<Request> readStandard(@Nullable Object command) {
+    List<Request> found = new ArrayList<>(1);
+    collect(CommandReader.json(command), "", RequestReader::asStandard, found);
+    return found;
+  }
+
+  /** Says so if writes succeeded, but the monitors cannot find any in the applied commands. */
+  public static Optional<String> noteIfUnreadable(Timeline timeline) {
+    Predicate<Request> isWrite = it -> it.isPut() || it.equals(new RecordValue("Inc", Map.of()));
+    boolean hasWritten =
+        timeline.operations().values().stream()
+            .filter(call -> isWrite.test(call.called().request()))
+            .flatMap(call -> call.returned().stream())
+            .anyMatch(it -> it.event().answer() == Event.Answer.DONE);
+    List<Event.Applied> applied =
+        timeline
+            .events(Event.Applied.class)
+            .filter(it -> ServerId.groupOf(it.server()) == 0)
+            .toList();
+    return hasWritten
+            && !applied.isEmpty()
+            && applied.stream()
+                .flatMap(it -> readStandard(it.command()).stream())
+                .noneMatch(isWrite)
+        ? Optional.of(
+            "the kit finds no PutArgs or Inc in the log, so it skips most checks on replies")
+        : Optional.empty();
+  }
+
+  /** Goes by the class's name, because a solution may declare its own GetArgs and PutArgs. */
+  private static Optional<Request> asStandard(JsonObject object, String type) {
+    if (ServiceModel.COUNTER_REQUESTS.contains(type) && object.isEmpty()) {
+      return Optional.of(new RecordValue(type, Map.of()));
+    }
+    if (!(object.get("key") instanceof JsonPrimitive key)) {
+      return Optional.empty();
+    }
+    if (type.equals("PutArgs")
+        && object.get("value") instanceof JsonPrimitive value
+        && object.get("version") instanceof JsonPrimitive version
+        && version.isNumber()) {
+      return Optional.of(
+          KvOperation.put(key.getAsString(), value.getAsString(), version.getAsLong()));
+    }
+    return type.equals("GetArgs")
+        ? Optional.of(KvOperation.get(key.getAsString()))
+        : Optional.empty();
+  }
+
+  /** Parses a client's RPC; empty unless it is a Get or a Put with the standard fields. */
+  public static Optional<KvOperation> readRpc(Event.Sent request) {
+    boolean isPut = request.method().endsWith(".put");
+    if (!isPut && !request.method().endsWith(".get")) {
+      return Optional.empty();
+    }
+    MessageFields fields = MessageFields.of(request.request());
+    Optional<String> key = fields.text("key");
+    if (!isPut) {
+      return key.map(KvOperation::get);
+    }
+    String value = fields.text("value").orElse("");
+    long version = fields.largeNumber("version"); // negative if missing
+    return version < 0 ? Optional.empty() : key.map(it -> KvOperation.put(it, value, version));
+  }
+
+  /** Parses the reply to a Get or a Put; empty unless it has the standard fields. */
+  public static Optional<Response> readReply(MessageFields reply, Request request) {
+    Optional<Response> code = reply.text("err").map(Code::new);
+    if (request.isPut() || !code.equals(Optional.of(Code.OK))) {
+      return code;
+    }
+    long version = reply.largeNumber("version");
+    return reply.text("value").filter(_ -> version >= 0).map(it -> new Response.Found(it, version));
   }
 
   /** Whether the clients made any request that this class could find. */
@@ -67,19 +151,19 @@ final class RequestReader {
   }
 
   boolean hasPuts() {
-    return callsByText.keySet().stream().anyMatch(OperationText::isPut);
+    return callsByRequest.keySet().stream().anyMatch(Request::isPut);
   }
 
   /** The position of the only call that made this request; empty if there are several. */
   Optional<Integer> onlyCallOf(Request request) {
-    List<Integer> calls = callsByText.getOrDefault(request.text(), List.of());
+    List<Integer> calls = callsByRequest.getOrDefault(request, List.of());
     return calls.size() == 1 ? Optional.of(calls.getFirst()) : Optional.empty();
   }
 
   /** The requests in order. {@code name} names the enclosing method or field, if any. */
   List<Request> read(JsonElement json, String name) {
     List<Request> found = new ArrayList<>(1);
-    collect(json, name, MAX_DEPTH, found);
+    collect(json, name, hasSubmits ? this::asSubmitted : this::asKv, found);
     return found;
   }
 
@@ -93,32 +177,31 @@ final class RequestReader {
     };
   }
 
-  private void collect(JsonElement json, String name, int depthLeft, List<Request> found) {
-    if (depthLeft > 0 && json instanceof JsonArray batch) {
-      batch.forEach(element -> collect(element, name, depthLeft - 1, found));
-    } else if (depthLeft > 0 && json instanceof JsonObject object) {
-      Optional<Request> request = hasSubmits ? asSubmitted(object, name) : asKv(object, name);
-      if (request.isPresent()) {
-        found.add(request.get());
-      } else {
-        object.asMap().forEach((field, value) -> collect(value, field, depthLeft - 1, found));
-      }
+  private static void collect(
+      JsonElement json,
+      String name,
+      BiFunction<JsonObject, String, Optional<Request>> matcher,
+      List<Request> found) {
+    if (json instanceof JsonArray batch) {
+      batch.forEach(element -> collect(element, name, matcher, found));
+    } else if (json instanceof JsonObject object) {
+      matcher
+          .apply(object, name)
+          .ifPresentOrElse(
+              found::add,
+              () ->
+                  object.asMap().forEach((field, value) -> collect(value, field, matcher, found)));
     }
   }
 
-  /** The tests' operations are records, and a call's text has their {@code toString()}. */
   private Optional<Request> asSubmitted(JsonObject object, String className) {
     if (!hasOnlyPrimitives(object)) {
       return Optional.empty();
     }
     int simpleName = Math.max(className.lastIndexOf('.'), className.lastIndexOf('$')) + 1;
-    String text =
-        object.entrySet().stream()
-            .map(field -> field.getKey() + "=" + field.getValue().getAsString())
-            .collect(Collectors.joining(", ", className.substring(simpleName) + "[", "]"));
-    return callsByText.containsKey(text)
-        ? Optional.of(new Request.Submitted(text))
-        : Optional.empty();
+    Request request =
+        new RecordValue(className.substring(simpleName), primitives(object, _ -> true));
+    return Optional.of(request).filter(callsByRequest::containsKey);
   }
 
   private Optional<Request> asKv(JsonObject object, String name) {
@@ -133,7 +216,7 @@ final class RequestReader {
         // A Put has a second string, its value, unless that is nested.
         boolean isBareKey = verb == Verb.NONE && strings.size() == 1 && hasOnlyPrimitives(object);
         if (puts.isEmpty() && (verb == Verb.READ || isBareKey)) {
-          matches.add(new Request.Get(key));
+          matches.add(KvOperation.get(key));
         }
       }
     }
@@ -147,12 +230,12 @@ final class RequestReader {
     for (String valueField : candidates(primitives(object, JsonPrimitive::isString), "value")) {
       for (String versionField : candidates(numbers, "version")) {
         Request put =
-            new Request.Put(
+            KvOperation.put(
                 object.get(keyField).getAsString(),
                 object.get(valueField).getAsString(),
                 object.get(versionField).getAsLong());
         if (!valueField.equals(keyField)
-            && callsByText.containsKey(put.text())
+            && callsByRequest.containsKey(put)
             && verbOf(object, name, List.of(keyField, valueField)) != Verb.READ) {
           puts.add(put);
         }

@@ -4,46 +4,47 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.OperationText;
+import labkit.events.RecordValue;
+import labkit.events.Request;
+import labkit.events.Response;
 
 /** Describes requests and results briefly, under the names that a Lab 4A script gave them. */
 public final class ScriptedNames {
 
-  private final Map<String, String> namesByRequest = new HashMap<>();
-  private String scriptLine = "";
+  private final Map<Request, String> names = new HashMap<>();
+  private Optional<String> nextName = Optional.empty();
 
   ScriptedNames() {}
 
   void update(Event event) {
-    if (event instanceof Event.ScriptLine(int _, String text)) {
-      scriptLine = text;
-    } else if (event instanceof Event.Called call && scriptLine.contains("submit ")) {
-      String name = scriptLine.substring(scriptLine.lastIndexOf(' ') + 1);
-      OperationText.asSubmit(call.text()).ifPresent(it -> namesByRequest.put(it.request(), name));
+    if (event instanceof Event.ScriptLine line) {
+      nextName = line.submittedCommand();
+    } else if (event instanceof Event.Called call) {
+      nextName.ifPresent(name -> names.put(call.request(), name));
     }
   }
 
   /** A label for a log cell, such as {@code Put k=v}, {@code Inc} or {@code x}. */
   public String label(Request request) {
-    return switch (request) {
-      case Request.Get(String key) -> "Get " + OperationText.truncate(key);
-      case Request.Put(String key, String value, long _) ->
-          "Put " + OperationText.truncate(key) + "=" + OperationText.truncate(value);
-      case Request.Submitted(String text) ->
-          namesByRequest.getOrDefault(text, text.replace("[]", ""));
-    };
+    if (request instanceof KvOperation it) {
+      String value = it.isPut() ? "=" + OperationText.truncate(it.value()) : "";
+      return it.name() + " " + OperationText.truncate(it.key()) + value;
+    }
+    return names.getOrDefault(request, request.toString());
   }
 
-  public String describeCall(String text) {
-    return OperationText.asSubmit(text)
-        .map(it -> OperationText.submit(label(new Request.Submitted(it.request())), it.server()))
-        .orElse(text);
+  public String describeCall(Event.Called call) {
+    return call.request() instanceof RecordValue request
+        ? OperationText.submit(label(request), call.target().orElseThrow())
+        : call.text();
   }
 
-  public String describeResult(String text) {
-    return Model.requestWithResult(text)
-        .flatMap(request -> Optional.ofNullable(namesByRequest.get(request)))
-        .map(name -> "the result of " + name)
-        .orElse(text);
+  public String describeResult(Response result) {
+    return ServiceModel.requestWithResult(result)
+        .map(names::get)
+        .map("the result of "::concat)
+        .orElse(result.toString());
   }
 }

@@ -11,6 +11,8 @@ import java.util.TreeMap;
 import java.util.function.IntSupplier;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.events.Request;
+import labkit.timeline.CommandReader;
 import labkit.timeline.LogCommands;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RecordedRpc;
@@ -76,7 +78,7 @@ final class ServiceLog {
     if (position.appliedBy.putIfAbsent(applied.server(), event) != null) {
       return;
     }
-    JsonElement json = CommandTree.of(applied.command());
+    JsonElement json = CommandReader.json(applied.command());
     List<Request> requests = reader.read(json, "");
     // In process mode, only the command's text reaches the tester.
     boolean isReadable = !(applied.command() instanceof String);
@@ -136,11 +138,11 @@ final class ServiceLog {
   int replay() {
     List<LoggedRequest> requests = requests();
     // If no Put is readable although clients sent some, any entry might hide one.
-    boolean hasPuts = requests.stream().anyMatch(it -> it.request() instanceof Request.Put);
+    boolean hasPuts = requests.stream().anyMatch(it -> it.request().isPut());
     if (requests.isEmpty() || (reader.hasPuts() && !hasPuts)) {
       return 0;
     }
-    Model model = new Model();
+    ServiceModel model = new ServiceModel();
     for (int index = 1; ; index++) {
       Position position = positions.get(index);
       Entry entry = position == null ? null : position.committed;
@@ -148,7 +150,7 @@ final class ServiceLog {
         return index - 1;
       }
       for (LoggedRequest logged : entry.requests) {
-        logged.effect = model.execute(logged.request()).orElse(null);
+        logged.effect = model.apply(logged.request()).orElse(null);
         if (logged.effect == null) {
           return index - 1;
         }

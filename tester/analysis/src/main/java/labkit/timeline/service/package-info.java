@@ -4,8 +4,9 @@
  *
  * <p>Start with {@link labkit.timeline.service.ServiceHistory}, which the HTML timeline uses.
  * {@code RequestReader} finds requests in a solution's own formats, {@code ServiceLog} replays them
- * on a {@code Model}, {@code AttemptMatcher} links them to attempts, and {@code Diagnosis} explains
- * the results that disagree with the log. Whatever the events do not determine stays unknown.
+ * on a {@code ServiceModel}, {@code AttemptMatcher} links them to attempts, and {@code Diagnosis}
+ * explains the results that disagree with the log. Whatever the events do not determine stays
+ * unknown.
  */
 @NullMarked
 package labkit.timeline.service;

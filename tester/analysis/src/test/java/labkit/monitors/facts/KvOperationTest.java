@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.KvOperation;
 import labkit.events.MessageJson;
+import labkit.timeline.service.RequestReader;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -18,6 +20,6 @@ class KvOperationTest {
     Event.Sent sent =
         new Event.Sent(
             1, Caller.client(0), 0, "KvServer.put", MessageJson.whole(request.getBytes(UTF_8)));
-    assertThat(KvOperation.of(sent)).contains(KvOperation.put("k", "v", version));
+    assertThat(RequestReader.readRpc(sent)).contains(KvOperation.put("k", "v", version));
   }
 }

@@ -103,6 +103,9 @@ final class ServerProbe extends Probe {
 
   @Override
   public void applied(int index, Object command) {
+    if (owner() instanceof SimulatedInstance server && server.contracts.isOn()) {
+      server.contracts.onApplied(index, command);
+    }
     recordReceived(index);
     addAtSendPosition(new Event.Applied(server(), index, events.commandOrItsText(command)));
     offerCrashPoint(Moment.APPLIED);
@@ -134,7 +137,7 @@ final class ServerProbe extends Probe {
               snapshotBytes,
               isNewSnapshot,
               mayBeNewSnapshot
-                  ? indexOfSnapshotBeingSaved(snapshotBytes == 0)
+                  ? indexOfSnapshotBeingSaved(snapshotBytes)
                   : Event.Saved.NO_SNAPSHOT_INDEX,
               prefix));
     }
@@ -148,12 +151,15 @@ final class ServerProbe extends Probe {
   }
 
   /**
-   * The snapshot's last log index, if this save is part of the service's call to snapshot().
-   * Detecting that call takes a stack walk, so it is skipped unless events are being kept or the
-   * snapshot is empty, which the monitors check.
+   * The snapshot's last log index, if this save is part of the service's call to snapshot(). A
+   * simulation observes the index. Otherwise it is inferred, which takes a stack walk, so it is
+   * skipped unless events are being kept or the snapshot is empty, which the monitors check.
    */
-  private int indexOfSnapshotBeingSaved(boolean isSnapshotEmpty) {
-    return (isSnapshotEmpty || events.retainsEvents()) && owner() instanceof ServerInstance server
+  private int indexOfSnapshotBeingSaved(int bytes) {
+    if (owner() instanceof SimulatedInstance server) {
+      return server.contracts.indexOfSnapshotBeingSaved(bytes);
+    }
+    return (bytes == 0 || events.retainsEvents()) && owner() instanceof ServerInstance server
         ? server.progress.snapshotIndexInProgress()
         : Event.Saved.NO_SNAPSHOT_INDEX;
   }

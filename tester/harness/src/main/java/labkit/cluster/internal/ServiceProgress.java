@@ -5,7 +5,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import labkit.events.Event;
-import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 
@@ -34,20 +33,15 @@ public final class ServiceProgress {
   }
 
   /**
-   * If the thread that received the last message is in Raft's snapshot(), the snapshot reflects
-   * exactly that message, so this returns its index. Returns {@link Event.Saved#NO_SNAPSHOT_INDEX}
-   * otherwise, or if that thread cannot be inspected.
+   * If the thread that received the last message is in Raft's snapshot(), the snapshot should
+   * reflect exactly that message, so this returns its index. Returns {@link
+   * Event.Saved#NO_SNAPSHOT_INDEX} otherwise.
    */
   int snapshotIndexInProgress() {
     Received received = last;
-    return received != null && canInspect(received.thread) && isInSnapshot(received.thread)
+    return received != null && isInSnapshot(received.thread)
         ? received.index
         : Event.Saved.NO_SNAPSHOT_INDEX;
-  }
-
-  /** In a simulation, taking another thread's stack trace would wake that thread. */
-  private static boolean canInspect(Thread thread) {
-    return thread == Thread.currentThread() || !Simulation.isRunning();
   }
 
   private static boolean isInSnapshot(Thread thread) {

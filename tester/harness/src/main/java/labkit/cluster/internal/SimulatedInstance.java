@@ -22,6 +22,7 @@ public final class SimulatedInstance extends ServerInstance {
 
   public final SimulatedHost host; // the machine
 
+  final ContractRecorder contracts;
   private final Queue<ServerCall<?>> pendingCalls = new ConcurrentLinkedQueue<>();
 
   private volatile boolean isPaused;
@@ -31,6 +32,7 @@ public final class SimulatedInstance extends ServerInstance {
       String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     super(name, server, run, disk, peers);
     host = Simulation.newHost(name, server);
+    contracts = new ContractRecorder(server, run.events());
   }
 
   public void setPaused(boolean shouldPause) {

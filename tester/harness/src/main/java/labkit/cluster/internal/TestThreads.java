@@ -2,7 +2,9 @@ package labkit.cluster.internal;
 
 import java.time.Duration;
 import java.util.Deque;
+import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import labkit.cluster.CheckFailedError;
@@ -11,6 +13,8 @@ import labkit.cluster.TestRun.Body;
 import labkit.cluster.environment.ClusterControl;
 import labkit.cluster.environment.DataRaces;
 import labrpc.NetworkClosedException;
+import org.apache.commons.lang3.ArrayUtils;
+import org.jspecify.annotations.Nullable;
 
 /** Starts a test's own threads, and stops them and cleans up when the test ends. Thread-safe. */
 public final class TestThreads {
@@ -23,6 +27,9 @@ public final class TestThreads {
   private final Queue<Thread> threads = new ConcurrentLinkedQueue<>();
   private final Deque<Runnable> endActions = new ConcurrentLinkedDeque<>();
   private volatile boolean isOver;
+
+  /** By thread ID, where the thread was started. The cause is where its parent was started. */
+  private final Map<Long, Throwable> origins = new ConcurrentHashMap<>();
 
   public TestThreads(TestRun run, ClusterControl control) {
     this.run = run;
@@ -55,9 +62,32 @@ public final class TestThreads {
   /** Starts a thread whose failure fails the test. */
   public Thread start(Thread.Builder builder, String threadName, Body body) {
     Thread thread = Ownership.newThread(run, builder, threadName, () -> runOrFail(body));
+    if (run.events().retainsEvents() && !threads.isEmpty()) { // the first thread is the body
+      origins.put(thread.threadId(), new Throwable(null, currentOrigin()));
+    }
     threads.add(thread);
     thread.start();
     return thread;
+  }
+
+  /**
+   * Extends a stack trace down to the test's own line: where the test forked this thread or, if a
+   * check failed on a server's thread, where the test is now.
+   */
+  void addOrigin(Throwable failure) {
+    if (failure instanceof CheckFailedError
+        && Ownership.currentOwner() instanceof ServerInstance
+        && !contains(Thread.currentThread())
+        && threads.peek() instanceof Thread body) {
+      failure.setStackTrace(ArrayUtils.addAll(failure.getStackTrace(), body.getStackTrace()));
+    }
+    for (Throwable origin = currentOrigin(); origin != null; origin = origin.getCause()) {
+      failure.setStackTrace(ArrayUtils.addAll(failure.getStackTrace(), origin.getStackTrace()));
+    }
+  }
+
+  private @Nullable Throwable currentOrigin() {
+    return origins.get(Thread.currentThread().threadId());
   }
 
   private void runOrFail(Body body) {

@@ -14,6 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import labkit.RemoteThrowable;
 import labkit.cluster.CheckFailedError;
+import labkit.cluster.ThreadOwner;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.Harm;
@@ -106,6 +107,9 @@ public final class TestVerdict {
       return Optional.empty();
     }
     Throwable printable = RemoteThrowable.safeToPrint(failure);
+    if (Ownership.currentOwner() instanceof ThreadOwner owner) {
+      owner.testRun().parts().threads().addOrigin(printable);
+    }
     firstFailure = printable;
     Throwable explained = withExplanation(printable);
     recordFinalEvents(explained);

@@ -1,6 +1,7 @@
 package labkit.cluster.internal;
 
 import labkit.RemoteThrowable;
+import labkit.UserCode;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.environment.OwnedThread;
@@ -43,9 +44,14 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {
-          String exception =
-              CodePosition.describeThrown(thread, RemoteThrowable.safeToPrint(error));
-          run.events().add(new Event.Threw(instance.server(), exception));
+          Throwable safe = RemoteThrowable.safeToPrint(error);
+          run.events()
+              .add(
+                  new Event.Threw(
+                      instance.server(),
+                      CodePosition.describeThrown(thread, safe),
+                      thread.getName().startsWith(ServerInstance.HANDLER_THREAD_PREFIX),
+                      UserCode.isInRaft(safe.getStackTrace())));
         }
       }
       run.fail(error);

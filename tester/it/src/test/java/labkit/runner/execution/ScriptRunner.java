@@ -89,7 +89,7 @@ public final class ScriptRunner {
       RecordedEvent begin = begins.get(i);
       boolean isLast = i + 1 == begins.size();
       RecordedEvent next = isLast ? entries.getLast() : begins.get(i + 1);
-      if (begin.event() instanceof Event.ScriptLine(int line, String _)) {
+      if (begin.event() instanceof Event.ScriptLine(int line, String _, _)) {
         long end = isLast ? next.number() + 1 : next.number();
         lines.add(new LineRun(line, begin.nanos(), next.nanos(), begin.number(), end));
       }

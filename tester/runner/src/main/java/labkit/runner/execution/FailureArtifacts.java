@@ -2,16 +2,16 @@ package labkit.runner.execution;
 
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Function;
 import labkit.events.RecordedRun;
+import labkit.events.Screen;
 import labkit.report.FailureSummary;
 import labkit.simulator.Simulation;
 import labkit.timeline.EventFormatter.MessageDetail;
 import labkit.timeline.RunSummary;
-import labkit.timeline.ScriptCommand;
 import labkit.timeline.SimilarRun;
 import labkit.viewer.PlaygroundPage;
 import labkit.viewer.RunFiles;
@@ -36,6 +36,9 @@ public record FailureArtifacts(
     PLAYGROUND_JSON
   }
 
+  /** The test's name above a report, and a hint and the verdicts below it. */
+  private static final int FRAME_ROWS = 5;
+
   public static final FailureArtifacts DEFAULT =
       new FailureArtifacts(TimelinePolicy.FAILED, null, MessageDetail.SHORT);
 
@@ -46,14 +49,14 @@ public record FailureArtifacts(
     return timelinePolicy == TimelinePolicy.ALL || timelinePolicy == TimelinePolicy.PLAYGROUND_JSON;
   }
 
-  /**
-   * The table of servers and the last relevant events, to print below a failure.
-   *
-   * @param linesAlreadyPrinted the failure report's length; both should fit on one screen
-   */
-  public List<String> serverStateLines(int linesAlreadyPrinted) {
+  /** The evidence to print below a failure, so that it fits on a screen with these other lines. */
+  public List<String> serverStateLines(List<String> otherLines) {
+    return evidence(it -> it.brief(Screen.ROWS - FRAME_ROWS - Screen.rows(otherLines)));
+  }
+
+  private static List<String> evidence(Function<FailureSummary, List<String>> part) {
     try {
-      return recording().map(run -> FailureSummary.of(run, linesAlreadyPrinted)).orElse(List.of());
+      return recording().map(FailureSummary::new).map(part).orElse(List.of());
     } catch (RuntimeException e) {
       return List.of("    cannot show the servers' state: " + e);
     }
@@ -65,7 +68,7 @@ public record FailureArtifacts(
   }
 
   /**
-   * Writes the timeline and the log if they are wanted, and returns lines that say where.
+   * Writes the timeline and the log if they are wanted, and returns a line that says where.
    *
    * @param similarRun a nearly identical run that passes, for the timeline to compare against
    */
@@ -88,20 +91,9 @@ public record FailureArtifacts(
       }
       Optional<Path> file = Optional.ofNullable(timelineFile).map(Path::of);
       RunFiles.Destination destination = new RunFiles.Destination(RunFiles.FOLDER, file);
-      RunFiles.WrittenFiles files =
-          RunFiles.write(recording.get(), summary, destination, rpcDetail, similarRun);
-      List<String> lines = new ArrayList<>();
-      lines.add("info: wrote history visualization to " + files.page());
-      lines.add(
-          "info: wrote the log to %s and a Perfetto trace to %s"
-              .formatted(files.log(), files.trace()));
-      ScriptCommand scriptCommand = summary.scriptCommand();
-      if (scriptCommand != null && files.script().isPresent()) {
-        lines.add(
-            "info: saved this scenario as a script; run it with: "
-                + scriptCommand.runCommand(files.script().get()));
-      }
-      return lines;
+      RunSummary full = hasFailed ? summary.plusLines(evidence(FailureSummary::full)) : summary;
+      Path page = RunFiles.write(recording.get(), full, destination, rpcDetail, similarRun).page();
+      return List.of("info: wrote history visualization to " + page);
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
       return List.of("info: could not write the history visualization: " + e);
     }

@@ -52,13 +52,12 @@ public final class FailureText {
   }
 
   private static Failure ofCheck(Kind kind, CheckFailedError check) {
-    List<String> places =
-        preferredFrames(check).map(frame -> INDENT + UserCode.describeLocation(frame)).toList();
+
     return new Failure(
         kind,
         firstLine(message(check)),
         locationAndCaller(check),
-        lines(kind.prefix, message(check), places, check),
+        lines(kind.prefix, message(check), places(check), check),
         /* firstViolation= */ "",
         check.failureCause());
   }
@@ -72,7 +71,7 @@ public final class FailureText {
         Kind.ASSERTION,
         message.size() == 2 ? String.join(": ", message) : firstLine(message(failed)),
         place,
-        lines(prefix, message(failed), List.of(), failed));
+        lines(prefix, message(failed), places(failed).stream().skip(1).toList(), failed));
   }
 
   /** A failure that ends the worker process: a hang, a call to exit, or a bug in the kit. */
@@ -146,6 +145,17 @@ public final class FailureText {
     return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::describeFrame).toList();
   }
 
+  /** The innermost place, then its callers on one line, which always ends with the test's own. */
+  private static List<String> places(Throwable thrown) {
+    List<String> all = preferredFrames(thrown).map(UserCode::describeLocation).distinct().toList();
+    if (all.size() > 2) {
+      List<String> callers = new ArrayList<>(all.subList(1, Math.min(MAX_FRAMES, all.size() - 1)));
+      callers.add(all.getLast());
+      all = List.of(all.getFirst(), String.join(", ", callers));
+    }
+    return all.stream().map(INDENT::concat).toList();
+  }
+
   private static String describeFrame(StackTraceElement frame) {
     String jar = UserCode.jarOf(frame.getClassName());
     return INDENT + frame + (jar.isEmpty() ? "" : " of " + jar);
@@ -160,7 +170,7 @@ public final class FailureText {
 
   /** The user's stack frames, preferring those whose source files the user has. */
   private static Stream<StackTraceElement> preferredFrames(Throwable thrown) {
-    return UserCode.preferFramesWithSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
+    return UserCode.preferFramesWithSource(userFrames(thrown).toList()).stream();
   }
 
   private static List<String> truncateAndClean(List<String> lines) {

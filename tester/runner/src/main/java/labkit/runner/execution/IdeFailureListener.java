@@ -40,7 +40,7 @@ public final class IdeFailureListener implements TestExecutionListener {
     Failure failure =
         FailureText.of(result.getThrowable().orElseGet(() -> new AssertionError("failed")))
             .explainedBy(violations);
-    FailureArtifacts.DEFAULT.serverStateLines(failure.lines().size()).forEach(System.out::println);
+    FailureArtifacts.DEFAULT.serverStateLines(failure.lines()).forEach(System.out::println);
     RunSummary summary =
         new RunSummary(
             RunSummary.Result.FAILED,

@@ -102,14 +102,17 @@ record SimulatedReruns(
   /**
    * The invariant violations in a passing run that justify an attack. Attacks crash servers, and
    * persistence is not required until 3C, so users' scripts and the tests of 3A and 3B spare a
-   * solution that does not persist its state.
+   * solution that does not persist its state. Attacks target Raft, so Rsm's contract violations do
+   * not count.
    */
   static List<Violation> attackableViolations(
       String test, boolean isUserScript, List<Violation> violations) {
     return (isUserScript || TESTS_WITHOUT_PERSISTENCE.matcher(test).matches())
             && violations.stream().anyMatch(Violation::isAboutPersistence)
         ? List.of()
-        : violations.stream().filter(Violation::isSure).toList();
+        : violations.stream()
+            .filter(it -> it.isSure() && !it.rule().equals(RuleId.CONTRACTS))
+            .toList();
   }
 
   /**

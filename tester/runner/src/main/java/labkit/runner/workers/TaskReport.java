@@ -2,6 +2,7 @@ package labkit.runner.workers;
 
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -10,6 +11,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import labkit.events.EventLog;
+import labkit.events.Screen;
 import labkit.events.TestOutput;
 import labkit.events.TraceLevel;
 import labkit.events.Violation;
@@ -29,18 +31,24 @@ import org.jspecify.annotations.Nullable;
  * Collects information about the running task (one test with one seed), then builds its result and,
  * if the settings call for one, writes its timeline (an HTML visualization).
  *
- * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
+ * <p>Confined to the task's thread, except for {@link #onPrinted}, {@link #immediateLines} and
+ * {@link #abort}.
  */
 final class TaskReport {
 
   /** How long a stopped test waits for its invariant monitors, which may be far behind. */
   private static final Duration MONITOR_TIMEOUT = Duration.ofMillis(300);
 
+  /** Longer output scrolls away, rather than leaving no room for evidence. */
+  private static final int MAX_OUTPUT_ROWS = 5;
+
   private final WorkerSetup setup;
   private final Task task;
   private final long startNanos = System.nanoTime();
   private final @Nullable CpuOverload overload; // null in simulation
   private final List<String> warnings = new ArrayList<>();
+  private volatile int outputRows; // approximate, because printing must not take a lock
+
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
   private @Nullable MinimizedFailure minimized;
@@ -62,6 +70,11 @@ final class TaskReport {
           warnings.addAll(log.warnings());
           work = log.work();
         });
+  }
+
+  /** Notes a line of the test's output, which shares the screen with the report. */
+  void onPrinted(String line) {
+    outputRows = Math.min(MAX_OUTPUT_ROWS, outputRows + Screen.rows(List.of(line)));
   }
 
   void warn(String line) {
@@ -116,13 +129,41 @@ final class TaskReport {
       replay = task.replay().forSeed(minimized.seed(), minimized.only());
     }
     List<String> notes = TestOutput.explanation();
+    lines.addAll(notes);
+    // The reason may already end with the most important note.
+    notes =
+        notes.stream()
+            .filter(it -> !cause.reason().endsWith(it.replaceFirst("^note: ", "; ")))
+            .toList();
+    if (!replay.equals(replay())) {
+      lines.add("original run: " + replay());
+    }
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
     boolean wasSlowedByLoad = overload != null && overload.explains(cause);
     boolean mayBeCausedByLoad =
         overload != null && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
     return new Details(
-        notes, minimized, serverStateLines(lines), files, wasSlowedByLoad, mayBeCausedByLoad);
+        notes,
+        minimized,
+        serverStateLines(printedLines(cause, notes, replay, files)),
+        files,
+        wasSlowedByLoad,
+        mayBeCausedByLoad);
+  }
+
+  /** The report's other lines, as wide as they will be on the screen. */
+  private List<String> printedLines(
+      Failure cause, List<String> notes, String replay, List<String> files) {
+    List<String> lines = new ArrayList<>(Collections.nCopies(outputRows, ""));
+    lines.addAll(notes);
+    lines.addAll(cause.linesWithSeed(task.seed()));
+    if (minimized != null) {
+      minimized.lines().forEach(line -> lines.add("    " + line));
+    }
+    lines.add("    replay: " + replay);
+    lines.addAll(files);
+    return lines;
   }
 
   // ---- Aborted tasks
@@ -198,7 +239,7 @@ final class TaskReport {
 
   private List<String> serverStateLines(List<String> failureLines) {
     return setup.traces() == TraceLevel.FULL
-        ? setup.artifacts().serverStateLines(failureLines.size())
+        ? setup.artifacts().serverStateLines(failureLines)
         : List.of();
   }
 

@@ -85,6 +85,9 @@ final class TaskRunner {
   private void print(String line) {
     if (!executor.isSilentRerun() && !isRetrying) {
       toParent.accept(WorkerMessage.printed(line));
+      if (running instanceof TaskReport report) {
+        report.onPrinted(line);
+      }
     }
   }
 

@@ -123,6 +123,11 @@ final class ClassFiles {
         : Stream.empty();
   }
 
+  /** Whether a class extends or implements a simulated type. Both are internal names. */
+  boolean isSubtype(String name, String supertype) {
+    return simulatedSupertypes(name).anyMatch(supertype::equals);
+  }
+
   private static String keyOf(FieldInstruction field) {
     return field.name().stringValue() + field.type().stringValue();
   }

@@ -180,6 +180,7 @@ public final class ClassRewriter implements ClassTransform {
       }
     }
     raceInstrumenter.emitPrologue(code, method);
+    ContractInstrumenter.of(type, method).ifPresent(it -> it.emitPrologue(code));
     if (method.flags().has(AccessFlag.SYNCHRONIZED)) {
       rewriteSynchronizedBody(code, original, method);
     } else {
@@ -227,9 +228,13 @@ public final class ClassRewriter implements ClassTransform {
   private CodeTransform instructionTransform(MethodModel method) {
     CodeTransform base =
         CodeTransform.ofStateful(() -> new InstructionRewriter(type, methodReferences));
-    return raceInstrumenter.withHooks(
-        type.classes().resetsStaticsOnFirstUse() ? initializerGuards(method).andThen(base) : base,
-        method);
+    CodeTransform hooked =
+        raceInstrumenter.withHooks(
+            type.classes().resetsStaticsOnFirstUse()
+                ? initializerGuards(method).andThen(base)
+                : base,
+            method);
+    return ContractInstrumenter.of(type, method).map(hooked::andThen).orElse(hooked);
   }
 
   /** The hooks that rerun a class's static initializer on its first use in each run. */

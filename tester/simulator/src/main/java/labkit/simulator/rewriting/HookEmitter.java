@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import labkit.simulator.hooks.ArrayHooks;
 import labkit.simulator.hooks.CollectionHooks;
+import labkit.simulator.hooks.ContractHooks;
 import labkit.simulator.hooks.EnvironmentHooks;
 import labkit.simulator.hooks.FieldHooks;
 import labkit.simulator.hooks.HandleHooks;
@@ -45,6 +46,7 @@ final class HookEmitter {
       List.of(
           ArrayHooks.class,
           CollectionHooks.class,
+          ContractHooks.class,
           EnvironmentHooks.class,
           FieldHooks.class,
           HandleHooks.class,

@@ -1,4 +1,4 @@
-package labkit.report;
+package labkit.viewer;
 
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -6,11 +6,11 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
-import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RuleId;
 import labkit.events.Violation;
+import labkit.report.Cause;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
  * @param messages the RPCs that led to it
  */
-public record FirstProblem(
+record FirstProblem(
     long sinceNanos,
     long detectedNanos,
     boolean isSure,
@@ -36,12 +36,7 @@ public record FirstProblem(
     @Nullable Integer shard,
     Set<RecordedRpc> messages) {
 
-  /** The violation that best explains the failure, if the invariant monitors found any. */
-  public static Optional<FirstProblem> fromMonitors(Timeline timeline) {
-    return timeline.topViolation().map(violation -> of(timeline, violation));
-  }
-
-  private static FirstProblem of(Timeline timeline, Violation violation) {
+  static FirstProblem of(Timeline timeline, Violation violation) {
     // The involved servers' events at the moments when the violation began and was detected.
     List<RecordedEvent> simultaneous =
         timeline.entries().stream()
@@ -120,13 +115,8 @@ public record FirstProblem(
   }
 
   private static Optional<RecordedRpc> rpcOf(Timeline timeline, Event event) {
-    return switch (event) {
-      case Event.Sent sent -> timeline.rpcs().get(sent.rpc());
-      case Event.Delivered(long rpc, int _) -> timeline.rpcs().get(rpc);
-      case Event.Answered answered -> timeline.rpcs().get(answered.rpc());
-      case Event.Arrived(long rpc, Caller _) -> timeline.rpcs().get(rpc);
-      default -> Optional.empty();
-    };
+    long number = event instanceof Event.Sent sent ? sent.rpc() : RecordedRpc.rpcNumberOf(event);
+    return timeline.rpcs().get(number).filter(_ -> !(event instanceof Event.Lost));
   }
 
   /** The RPC that told a server that the entry it is applying was committed. */
@@ -145,44 +135,34 @@ public record FirstProblem(
    * A deadlock, with the unanswered calls between its servers. The last of these calls to arrive
    * completed the cycle.
    */
-  public static Optional<FirstProblem> fromDeadlock(Timeline timeline) {
-    return timeline
-        .deadlock()
-        .map(deadlock -> {
-          Set<Integer> cycle = new HashSet<>(deadlock.servers());
-          Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
-          long cycleNanos =
-              calls.stream()
-                  .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
-                  .max()
-                  .orElseGet(() -> lastActivityNanos(timeline, cycle));
-          return new FirstProblem(
-              cycleNanos, cycleNanos, true, "", "", deadlock.servers(), null, calls);
-        });
+  static FirstProblem of(Timeline timeline, Event.Warned deadlock) {
+    Set<Integer> cycle = new HashSet<>(deadlock.servers());
+    Set<RecordedRpc> calls = firstUnansweredCalls(timeline, cycle);
+    long cycleNanos =
+        calls.stream()
+            .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
+            .max()
+            .orElseGet(() -> lastActivityNanos(timeline, cycle));
+    return new FirstProblem(cycleNanos, cycleNanos, true, "", "", deadlock.servers(), null, calls);
   }
 
-  /** The first uncaught exception on any server and, if a handler threw it, its request. */
-  public static Optional<FirstProblem> fromException(Timeline timeline) {
-    for (RecordedEvent entry : timeline.untilFailure()) {
-      if (entry.event() instanceof Event.Threw(int server, String exception)) {
-        Set<RecordedRpc> messages = new LinkedHashSet<>();
+  /** An uncaught exception and, if a handler threw it, its request. */
+  static FirstProblem of(Timeline timeline, Cause.Thrown thrown) {
+    int server = thrown.event().server();
+    Set<RecordedRpc> request =
         timeline.rpcs().all().stream()
-            .filter(rpc -> CodePosition.isThrownByHandler(exception) && rpc.sent().to() == server)
-            .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
+            .filter(rpc -> thrown.event().isInHandler() && rpc.sent().to() == server)
+            .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= thrown.nanos()).isPresent())
             .filter(rpc -> rpc.answered().isEmpty())
             .reduce((_, later) -> later)
-            .ifPresent(messages::add);
-        String what = "S%d threw %s".formatted(server, exception);
-        return Optional.of(
-            new FirstProblem(
-                entry.nanos(), entry.nanos(), true, what, "", List.of(server), null, messages));
-      }
-    }
-    return Optional.empty();
+            .map(Set::of)
+            .orElse(Set.of());
+    return new FirstProblem(
+        thrown.nanos(), thrown.nanos(), true, thrown.label(), "", List.of(server), null, request);
   }
 
   /** Each involved server's last restart before the problem. Initial starts do not count. */
-  public List<RecordedEvent> recentRestarts(Timeline timeline) {
+  List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
           List<RecordedEvent> starts =

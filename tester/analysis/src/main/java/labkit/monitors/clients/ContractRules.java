@@ -1,0 +1,139 @@
+package labkit.monitors.clients;
+
+import java.util.HashMap;
+import java.util.Map;
+import labkit.events.Assumption;
+import labkit.events.ContractEvent;
+import labkit.events.ContractEvent.Executed;
+import labkit.events.ContractEvent.SnapshotCalled;
+import labkit.events.ContractEvent.StartReturned;
+import labkit.events.ContractEvent.SubmitCalled;
+import labkit.events.ContractEvent.SubmitRefused;
+import labkit.events.Event;
+import labkit.events.Harm;
+import labkit.events.LogLine;
+import labkit.events.RecordedEvent;
+import labkit.events.ViolationKind;
+import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
+import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.ServerFacts;
+import org.jspecify.annotations.Nullable;
+
+/** Checks Rsm against its contracts with Raft and the service, where a simulation observes them. */
+public final class ContractRules extends Monitor implements Listener.AnyEvent {
+
+  /** A WrongLeader for an executed operation, and the last submit() call that preceded it. */
+  private record Refusal(int term, int lastCall, Evidence evidence) {}
+
+  /** What one incarnation of a server has done. */
+  private static final class Calls {
+    final Map<Integer, StartReturned> startsByCall = new HashMap<>();
+    final Map<Integer, Long> executionNanosByIndex = new HashMap<>();
+    int lastCall;
+    int unrestoredIndex; // of a snapshot that Raft has delivered
+    @Nullable Refusal refusal;
+    @Nullable RecordedEvent lastSnapshot;
+  }
+
+  private final Map<Integer, Calls> callsByServer = new HashMap<>();
+
+  /** By the index that Raft was given. Such a snapshot does no harm until a server loads it. */
+  private final Map<Integer, Evidence> wrongSnapshots = new HashMap<>();
+
+  @Override
+  public void onEvent(Event event) {
+    switch (event) {
+      case Event.Started(int server) -> callsByServer.remove(server);
+      case Event.StateRestored(int server, _, _) when server >= 0 ->
+          onSnapshotLoaded(server, facts.server(server).savedSnapshotIndex());
+      case Event.SnapshotApplied(int server, int index) when server >= 0 -> {
+        onSnapshotLoaded(server, index);
+        if (facts.server(server).hasReceivedSnapshotSinceStart()
+            && index > facts.server(server).lastApplied()) {
+          callsOf(server).unrestoredIndex = index;
+        }
+      }
+      case ContractEvent call -> check(call, callsOf(call.server()));
+      default -> {}
+    }
+  }
+
+  private Calls callsOf(int server) {
+    return callsByServer.computeIfAbsent(server, _ -> new Calls());
+  }
+
+  private void onSnapshotLoaded(int server, int index) {
+    if (wrongSnapshots.remove(index) instanceof Evidence evidence) {
+      reportViolation(evidence)
+          .because("S%d later resumes from that index", server)
+          .lastsWhile(() -> true);
+    }
+  }
+
+  private void check(ContractEvent event, Calls calls) {
+    ServerFacts server = facts.server(event.server());
+    switch (event) {
+      case SubmitCalled submit -> calls.lastCall = submit.call();
+      case StartReturned start when start.index() > 0 -> {
+        calls.startsByCall.put(start.call(), start);
+        // Only a later start() proves that the server had not stepped down or been killed.
+        if (calls.refusal instanceof Refusal it
+            && it.term == start.term()
+            && it.lastCall < start.call()) {
+          reportViolation(it.evidence).lastsWhile(() -> true);
+          calls.refusal = null;
+        }
+      }
+      case SubmitRefused refused when !refused.isInterrupted() -> onRefused(refused, server, calls);
+      case SnapshotCalled(_, int index, _, int executed) when executed > 0 -> {
+        calls.lastSnapshot = facts.event();
+        if (index < executed) {
+          wrongSnapshots.putIfAbsent(
+              index,
+              evidenceAbout(server, ViolationKind.SNAPSHOT_INDEX_BEHIND, index, executed)
+                  .blaming(facts.event()));
+        }
+      }
+      case ContractEvent.Restored _ -> calls.unrestoredIndex = 0;
+      case Executed(_, int index, _, _) -> {
+        calls.executionNanosByIndex.put(index, facts.nowNanos());
+        if (calls.lastSnapshot instanceof RecordedEvent last
+            && last.event() instanceof SnapshotCalled snapshot
+            && snapshot.executedIndex() < index
+            && index <= snapshot.index()) {
+          wrongSnapshots.putIfAbsent(
+              snapshot.index(),
+              evidenceAbout(server, ViolationKind.SNAPSHOT_INDEX_AHEAD, snapshot.index(), index)
+                  .blaming(last));
+        }
+        // Only suspicious, because the snapshot may add nothing but no-op entries.
+        if (0 < calls.unrestoredIndex && calls.unrestoredIndex < index) {
+          reportSuspicion(server, ViolationKind.RESTORE_SKIPPED, index, calls.unrestoredIndex)
+              .harms(Harm.DATA)
+              .lastsWhile(() -> true);
+          calls.unrestoredIndex = 0;
+        }
+      }
+      default -> {}
+    }
+  }
+
+  private void onRefused(SubmitRefused refused, ServerFacts server, Calls calls) {
+    StartReturned start = calls.startsByCall.remove(refused.call());
+    // A leader that is handing over its leadership may release its callers.
+    if (start != null
+        && facts.assumes(Assumption.REGULAR_TIMING)
+        && calls.executionNanosByIndex.get(start.index()) instanceof Long nanos
+        && (calls.refusal == null || calls.refusal.term < start.term())) {
+      Evidence evidence =
+          evidenceAbout(server, ViolationKind.SUBMIT_REFUSED_EXECUTED, start.term())
+              .involvingEntries(start.index())
+              .because(
+                  "start() returned index %d, and doOp() executed that entry at %s",
+                  start.index(), LogLine.seconds(nanos))
+              .blaming(facts.event());
+      calls.refusal = new Refusal(start.term(), calls.lastCall, evidence);
+    }
+  }
+}

@@ -1,0 +1,53 @@
+package labkit.report;
+
+import java.util.Optional;
+import labkit.events.Event;
+import labkit.events.RecordedEvent;
+import labkit.events.Violation;
+import labkit.timeline.CommandConflict;
+import labkit.timeline.Timeline;
+
+/** Why a run failed, as far as its events show. Every report blames this one cause. */
+public sealed interface Cause {
+
+  /** {@code event} is the one that the violation blames, unless there is none or it was evicted. */
+  record Violated(Violation violation, Optional<RecordedEvent> event) implements Cause {}
+
+  record Deadlock(Event.Warned warning) implements Cause {}
+
+  record Thrown(long nanos, Event.Threw event) implements Cause {
+    public String label() {
+      return "S%d threw %s".formatted(event.server(), event.exception());
+    }
+  }
+
+  record NotLinearizable(Event.NotLinearizable verdict) implements Cause {}
+
+  record Conflict(CommandConflict conflict) implements Cause {}
+
+  record Unknown() implements Cause {}
+
+  /** A mere suspicion ranks below a non-linearizable history and conflicting applied commands. */
+  static Cause of(Timeline timeline) {
+    Optional<Cause> damage =
+        timeline
+            .linearizabilityViolation()
+            .<Cause>map(NotLinearizable::new)
+            .or(() -> CommandConflict.of(timeline).map(Conflict::new));
+    Violation top = timeline.topViolation().orElse(null);
+    if (top != null && (top.isSure() || damage.isEmpty())) {
+      return new Violated(
+          top,
+          timeline.entries().stream().filter(it -> it.number() == top.eventNumber()).findFirst());
+    }
+    if (timeline.deadlock().isPresent()) {
+      return new Deadlock(timeline.deadlock().get());
+    }
+    for (RecordedEvent entry : timeline.untilFailure()) {
+      if (entry.event() instanceof Event.Threw threw) {
+        return new Thrown(entry.nanos(), threw);
+      }
+    }
+    return damage.orElse(new Unknown());
+  }
+}

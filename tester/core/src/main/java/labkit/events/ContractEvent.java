@@ -1,0 +1,45 @@
+package labkit.events;
+
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A call from one layer of a solution to another: the service, Rsm or Raft. Only a simulation
+ * observes these. A {@code call} numbers a server's submit() calls since its start.
+ */
+public sealed interface ContractEvent extends Event.ServerEvent {
+
+  /** An index or call that does not exist, or that the kit could not determine. */
+  int NONE = -1;
+
+  record SubmitCalled(int server, int call, @Nullable Object request) implements ContractEvent {}
+
+  /** Raft's start() returns to Rsm. The index is {@link #NONE} unless the server is the leader. */
+  record StartReturned(int server, int call, int index, int term) implements ContractEvent {}
+
+  /** The service's doOp() returns, for a request from the log entry at this index. */
+  record Executed(int server, int index, @Nullable Object request, @Nullable Object result)
+      implements ContractEvent {}
+
+  /** A submit() call returns Done with this value. */
+  record SubmitDone(int server, int call, @Nullable Object value) implements ContractEvent {}
+
+  /** A submit() call returns WrongLeader. */
+  record SubmitRefused(int server, int call, boolean isInterrupted) implements ContractEvent {}
+
+  /**
+   * Rsm calls Raft's snapshot().
+   *
+   * @param executedIndex the last entry that the service had executed when it made this snapshot
+   */
+  record SnapshotCalled(int server, int index, int snapshotBytes, int executedIndex)
+      implements ContractEvent {}
+
+  /** The service's restore() is called. */
+  record Restored(int server, int snapshotBytes) implements ContractEvent {}
+
+  /** This also keeps the event from counting as progress. */
+  @Override
+  default boolean hasCodePosition() {
+    return true;
+  }
+}

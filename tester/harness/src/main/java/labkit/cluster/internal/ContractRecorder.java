@@ -1,0 +1,205 @@
+package labkit.cluster.internal;
+
+import static labkit.events.ContractEvent.NONE;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+import labkit.events.ContractEvent;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.simulator.hooks.ContractHooks;
+import labkit.simulator.hooks.ContractMethod;
+import labkit.timeline.CommandReader;
+import org.jspecify.annotations.Nullable;
+import raft.StartResult;
+import rsm.SubmitResult;
+
+/**
+ * Records the calls between the layers of one simulated server, as {@link ContractEvent}s.
+ *
+ * <p>It follows a request from submit() into a command, and from a command to doOp(), by the
+ * identity of the request object. If a solution copies or encodes its requests, those links stay
+ * unknown.
+ *
+ * <p>Threading: needs no lock, because the simulator never preempts the kit's code.
+ */
+final class ContractRecorder {
+
+  /** How far a service may lag behind Raft. Lab 3's service never calls doOp() at all. */
+  private static final int MAX_UNEXECUTED = 1000;
+
+  /**
+   * A call in progress.
+   *
+   * @param number a submit()'s call number, Raft's snapshot index, or the last executed index
+   */
+  private record Call(long thread, ContractMethod method, int number, @Nullable Object argument) {}
+
+  private record Entry(int index, Object command) {
+    boolean holds(@Nullable Object request) {
+      return CommandReader.partsOf(command).test(request);
+    }
+  }
+
+  private final int server;
+  private final EventLog events;
+  private final List<Call> calls = new ArrayList<>();
+  private final Deque<Entry> unexecuted = new ArrayDeque<>();
+  private @Nullable Entry lastExecuted;
+  private int submitCount;
+  private boolean hasStateMachine;
+
+  // The service's latest snapshot, and the last entry that it had executed by then.
+  private @Nullable Object snapshot;
+  private int snapshotExecutedIndex = NONE;
+
+  ContractRecorder(int server, EventLog events) {
+    this.server = server;
+    this.events = events;
+    ContractHooks.observer = events.hasListener() ? new Dispatcher() : null;
+  }
+
+  boolean isOn() {
+    return events.hasListener() && events.isOn() && events.retainsCommands();
+  }
+
+  /** Passes each call to the recorder of the calling thread's server. */
+  private static final class Dispatcher implements ContractHooks.Observer {
+
+    @Override
+    public void onCall(ContractMethod method, int index, @Nullable Object argument) {
+      current().ifPresent(it -> it.onCall(method, index, argument));
+    }
+
+    @Override
+    public void onReturn(ContractMethod method, @Nullable Object result) {
+      current().ifPresent(it -> it.onReturn(method, result));
+    }
+
+    private static Optional<ContractRecorder> current() {
+      return Ownership.currentOwner() instanceof SimulatedInstance instance
+              && !instance.isGone()
+              && instance.contracts.isOn()
+          ? Optional.of(instance.contracts)
+          : Optional.empty();
+    }
+  }
+
+  void onApplied(int index, Object command) {
+    unexecuted.add(new Entry(index, command));
+    if (unexecuted.size() > MAX_UNEXECUTED) {
+      unexecuted.removeFirst();
+    }
+  }
+
+  /** The index that Raft's snapshot() was given, if this save is part of that call. */
+  int indexOfSnapshotBeingSaved(int bytes) {
+    for (Call call : calls) {
+      if (call.method == ContractMethod.RAFT_SNAPSHOT
+          && (call.thread == currentThread() || sizeOf(call.argument) == bytes)) {
+        return call.number;
+      }
+    }
+    return Event.Saved.NO_SNAPSHOT_INDEX;
+  }
+
+  @SuppressWarnings("ReferenceEquality") // equal bytes may be the state at another index
+  private void onCall(ContractMethod method, int index, @Nullable Object argument) {
+    int number = index;
+    switch (method) {
+      case SUBMIT -> {
+        number = ++submitCount;
+        events.add(new ContractEvent.SubmitCalled(server, number, argument));
+      }
+      case RAFT_SNAPSHOT -> {
+        if (hasStateMachine) { // Lab 3's service records its own calls
+          int executed = argument == snapshot ? snapshotExecutedIndex : NONE;
+          events.add(new ContractEvent.SnapshotCalled(server, index, sizeOf(argument), executed));
+        }
+      }
+      case RESTORE -> {
+        lastExecuted = null;
+        events.add(new ContractEvent.Restored(server, sizeOf(argument)));
+      }
+      case SERVICE_SNAPSHOT -> number = lastExecuted == null ? NONE : lastExecuted.index;
+      case DO_OP -> hasStateMachine = true;
+      case START -> {}
+    }
+    // An earlier call that is still open has thrown, or merely delegates to this one.
+    removeOwnCall(method);
+    calls.add(new Call(currentThread(), method, number, argument));
+  }
+
+  private void onReturn(ContractMethod method, @Nullable Object result) {
+    Call call = removeOwnCall(method);
+    if (call == null) {
+      return;
+    }
+    if (method == ContractMethod.DO_OP) {
+      events.add(
+          new ContractEvent.Executed(server, markExecuted(call.argument), call.argument, result));
+    } else if (method == ContractMethod.SERVICE_SNAPSHOT) {
+      snapshot = result;
+      snapshotExecutedIndex = call.number;
+    } else if (submitCount > 0 && result instanceof StartResult started) {
+      int index = started.isLeader() ? started.index() : NONE;
+      events.add(
+          new ContractEvent.StartReturned(server, submitOf(call.argument), index, started.term()));
+    } else if (method == ContractMethod.SUBMIT && result != null) {
+      events.add(
+          result instanceof SubmitResult.Done done
+              ? new ContractEvent.SubmitDone(server, call.number, done.value())
+              : new ContractEvent.SubmitRefused(
+                  server, call.number, Thread.currentThread().isInterrupted()));
+    }
+  }
+
+  private @Nullable Call removeOwnCall(ContractMethod method) {
+    long thread = currentThread();
+    for (int i = calls.size() - 1; i >= 0; i--) {
+      if (calls.get(i).thread == thread && calls.get(i).method == method) {
+        return calls.remove(i);
+      }
+    }
+    return null;
+  }
+
+  /** The number of the submit() call whose request is in the command, if there is exactly one. */
+  private int submitOf(@Nullable Object command) {
+    Predicate<@Nullable Object> isPart = CommandReader.partsOf(command);
+    List<Call> submits =
+        calls.stream()
+            .filter(it -> it.method == ContractMethod.SUBMIT && isPart.test(it.argument))
+            .toList();
+    return submits.size() == 1 ? submits.getFirst().number : NONE;
+  }
+
+  /** Returns the index of the entry that holds the request. An entry may hold a whole batch. */
+  private int markExecuted(@Nullable Object request) {
+    if (lastExecuted instanceof Entry batch
+        && batch.holds(request)
+        && unexecuted.stream().noneMatch(it -> it.holds(request))) {
+      return batch.index;
+    }
+    while (!unexecuted.isEmpty()) {
+      Entry entry = unexecuted.removeFirst();
+      if (entry.holds(request)) {
+        lastExecuted = entry;
+        return entry.index;
+      }
+    }
+    return NONE;
+  }
+
+  private static int sizeOf(@Nullable Object bytes) {
+    return bytes instanceof byte[] array ? array.length : 0;
+  }
+
+  private static long currentThread() {
+    return Thread.currentThread().threadId();
+  }
+}

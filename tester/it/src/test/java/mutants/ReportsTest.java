@@ -1,0 +1,157 @@
+package mutants;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import labkit.Sampled;
+import labkit.events.Headlines;
+import labkit.events.Screen;
+import labkit.events.ViolationKind;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** Failure reports are true, and fit on a screen. */
+@Tag("long")
+class ReportsTest {
+
+  private static final String PAGE = "info: wrote history visualization to ";
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @EnumSource(names = {"REFERENCE", "MONITORS", "EXECUTORS"})
+  @Sampled("EXECUTORS")
+  void blamesRsmForAWrongSnapshotIndex(BaseSolution base) throws IOException {
+    Patch bug = new Patch("rsm/Rsm.java", "raft.snapshot(index,", "raft.snapshot(index - 1,");
+    List<String> log = probedLog(mutant(base, bug, "rsm1", "TestScriptSkippedIndex4C"));
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.SNAPSHOT_INDEX_BEHIND);
+    assertThat(log)
+        .anyMatch(it -> it.matches("#.*where: .*Rsm.java.*"))
+        .anyMatch(it -> it.matches("#.* ScriptTest.java:\\d+"));
+    assertThat(RealState.verify(log)).containsExactly("commit", "executed", "snapshot", "time");
+    for (String claim :
+        List.of(
+            "doOp for entry ",
+            "new snapshot through index ",
+            "first wrong: ",
+            "(]|empty) +(?=\\d)")) {
+      List<String> falsified =
+          log.stream().map(it -> it.replaceAll("(" + claim + ")", "$19")).toList();
+      assertThatThrownBy(() -> RealState.verify(falsified), claim)
+          .hasMessageContaining("false claim");
+    }
+  }
+
+  @Test
+  void blamesASubmitThatDisownsAnExecutedOperation() throws IOException {
+    Patch bug =
+        new Patch("rsm/Rsm.java", "waiter.id == op.id()", "waiter.id == op.id() && index != 3");
+    List<String> log = probedLog(mutant(BaseSolution.REFERENCE, bug, "rsm1", "TestBasic4A"));
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.SUBMIT_REFUSED_EXECUTED);
+    assertThat(RealState.verify(log)).contains("executed", "time");
+  }
+
+  @Test
+  @Tag("soak")
+  void diagnosesAServiceWhoseCommandsHaveUuids() throws IOException {
+    Patch bug = new Patch("kvraft/KvState.java", "old.version() + 1", "old.version() + 2");
+    List<String> log = probedLog(mutant(BaseSolution.EXECUTORS, bug, "kvraft1", "TestSpeed4B"));
+
+    assertThat(causeIn(log)).isEqualTo(ViolationKind.WRONG_REPLY);
+    assertThat(RealState.verify(log)).contains("executed", "time");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "commit-on-refusal, time",
+    "retry-not-maybe, executed",
+    "retry-is-ok, executed",
+    "snapshot-forgotten, snapshot",
+    "key-created-with-a-version, time",
+    "two-appliers, time",
+    "snapshot-without-applied, snapshot",
+    "delivery-by-pool, time",
+    "heartbeats-die, snapshot"
+  })
+  @Sampled("two-appliers")
+  void claimsMatchTheRealState(String title, String claim) throws IOException {
+    assertThat(RealState.verify(probedLog(Catalog.mutant(title)))).contains("commit", claim);
+  }
+
+  @Test
+  @Tag("soak")
+  void savedScriptNamesTheLabOfAnIncludedTest() throws IOException {
+    assertThat(probedLog(Catalog.mutant("given-up-means-done")))
+        .anyMatch(it -> it.matches("# +script: .* rsm1"));
+  }
+
+  @Test
+  @Tag("soak")
+  void nineInTenReportsOfLabs3And4FitOnAScreen() {
+    List<PatchedSolution> mutants =
+        Catalog.mutants().stream()
+            .filter(it ->
+                it.detector().failsWithoutRaceDetection()
+                    && it.detector().lab().part().matches("[34]"))
+            .toList();
+    List<PatchedSolution> sample =
+        IntStream.range(0, mutants.size() / 5).mapToObj(i -> mutants.get(5 * i)).toList();
+
+    assertThat(sample)
+        .isNotEmpty()
+        .filteredOn(it -> Screen.rows(report(it.compile(), it.detector())) > Screen.ROWS)
+        .hasSizeLessThanOrEqualTo(sample.size() / 10);
+  }
+
+  private static PatchedSolution mutant(BaseSolution base, Patch bug, String lab, String test) {
+    return PatchedSolution.of(base)
+        .with(bug)
+        .with(new Detector(Detector.Symptom.FAILURE, RunnerProcess.lab(lab), test, 1, List.of()));
+  }
+
+  /** The log of the failing run, which starts with the full report. */
+  private List<String> probedLog(PatchedSolution mutant) throws IOException {
+    List<Path> sources = mutant.write(folder);
+    for (Path source : sources) {
+      if (folder.relativize(source).getName(0).toString().matches("raft|rsm|kvraft")) {
+        Files.writeString(source, RealState.withProbes(Files.readString(source)));
+      }
+    }
+    Path classes = PatchedSolution.instrument(mutant.compileFiles(sources, folder));
+    String page =
+        report(classes, mutant.detector()).stream()
+            .filter(it -> it.startsWith(PAGE))
+            .findFirst()
+            .orElseThrow();
+    return Files.readAllLines(Path.of(page.substring(PAGE.length()).replace(".html", ".log")));
+  }
+
+  private static List<String> report(Path classes, Detector detector) {
+    List<String> lines =
+        RunnerProcess.run(
+            Optional.of(classes),
+            detector.lab(),
+            "^" + detector.test() + "$",
+            "-sim",
+            "-seed=" + detector.seed());
+    assertThat(lines).anyMatch(it -> it.startsWith("--- FAIL"));
+    // On a terminal, the report overwrites the lines that show progress.
+    return lines.stream().filter(it -> !it.matches(".* \\(\\d+ s\\)")).toList();
+  }
+
+  private static ViolationKind causeIn(List<String> log) {
+    return log.stream().flatMap(it -> Headlines.kindIn(it).stream()).findFirst().orElseThrow();
+  }
+}
