@@ -29,6 +29,7 @@ final class Leadership implements Core.Role {
   private record Transfer(int target, long deadline) {}
 
   private static final int MAX_BATCH = 1000;
+  private static final int MAX_RETRIED_ENTRIES = 200;
   private static final int QUORUM_TICKS = 2 * Core.ELECTION_TICKS;
   private static final int TRANSFER_TICKS = 2 * Core.ELECTION_TICKS;
 
@@ -205,30 +206,36 @@ final class Leadership implements Core.Role {
     return isTrueOfMajority(follower -> follower.lastAnswered >= read.firstSequence);
   }
 
-  /** A heartbeat carries whatever the follower lacks, so it also retries a lost request. */
+  /**
+   * A heartbeat carries whatever the follower lacks, so it also retries a lost request. A large
+   * batch is retried only after an empty heartbeat has been answered, because copies of it would
+   * queue up at a slow follower faster than it can handle them.
+   */
   private void replicateTo(int member) {
     Progress follower = progressOf(member);
+    int backlog = log.lastIndex() + 1 - follower.nextIndex;
+    boolean isProbe = backlog > MAX_RETRIED_ENTRIES && follower.isAwaitingReply();
     boolean hasWork =
-        follower.nextIndex <= log.lastIndex()
+        backlog > 0
             || (!reads.isEmpty() && follower.lastSent < reads.getLast().firstSequence);
     if (core.now >= follower.heartbeatDue || (hasWork && !follower.isAwaitingReply())) {
       follower.heartbeatDue = core.now + Core.HEARTBEAT_TICKS;
       follower.lastSent = nextSequence++;
-      if (hasWork) {
+      if (hasWork && !isProbe) {
         follower.lastAwaited = follower.lastSent;
       }
-      core.ready.calls.add(
-          new Ready.Call(member, requestAfter(follower.nextIndex - 1), follower.lastSent));
+      Request request = requestAfter(follower.nextIndex - 1, isProbe ? 0 : MAX_BATCH);
+      core.ready.calls.add(new Ready.Call(member, request, follower.lastSent));
     }
   }
 
-  private Request requestAfter(int index) {
+  private Request requestAfter(int index, int maxEntries) {
     Log.Base base = log.base();
     int term = core.currentTerm;
     return index < base.index()
         ? new InstallSnapshot(term, base.index(), base.term(), base.configuration(), log.snapshot())
         : new AppendEntries(
-            term, index, log.termAt(index), log.after(index, MAX_BATCH), core.commitIndex);
+            term, index, log.termAt(index), log.after(index, maxEntries), core.commitIndex);
   }
 
   private void finishChange(Decision decision) {

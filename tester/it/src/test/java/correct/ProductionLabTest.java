@@ -31,6 +31,15 @@ class ProductionLabTest {
     assertThat(sweep.failed()).isNotEmpty().hasSize(sweep.runs());
   }
 
+  // Seeds 3 and 6 make the follower take longer than a heartbeat interval to handle one batch.
+  @Test
+  void theSolutionDoesNotFloodASlowFollower() {
+    PatchedSolution solution = PartialSolutions.implementedThrough("6C");
+    LabSweep sweep = LabSweep.run(solution, List.of("torture"), "TestTortureLag3B"::equals, 6);
+    assertThat(sweep.runs()).isEqualTo(6);
+    assertThat(sweep.failed()).isEmpty();
+  }
+
   @Test
   void theSolutionAlsoPassesLabs3And4() {
     PatchedSolution solution = PartialSolutions.implementedThrough("6C");
