@@ -216,8 +216,7 @@ final class Leadership implements Core.Role {
     int backlog = log.lastIndex() + 1 - follower.nextIndex;
     boolean isProbe = backlog > MAX_RETRIED_ENTRIES && follower.isAwaitingReply();
     boolean hasWork =
-        backlog > 0
-            || (!reads.isEmpty() && follower.lastSent < reads.getLast().firstSequence);
+        backlog > 0 || (!reads.isEmpty() && follower.lastSent < reads.getLast().firstSequence);
     if (core.now >= follower.heartbeatDue || (hasWork && !follower.isAwaitingReply())) {
       follower.heartbeatDue = core.now + Core.HEARTBEAT_TICKS;
       follower.lastSent = nextSequence++;
