@@ -78,7 +78,7 @@ final class SimulationWorker implements AutoCloseable {
    * @param only the faults and delays to allow, as in {@code ONLY=}; empty allows all
    */
   static SimulationSetup simulation(RaceDetection races, String only, Minimization search) {
-    return new SimulationSetup(Set.of(), races, Runs.ONCE, HANG_TIMEOUT.toMillis(), only, search);
+    return SimulationSetup.defaults(HANG_TIMEOUT).with(races, only, search);
   }
 
   /**

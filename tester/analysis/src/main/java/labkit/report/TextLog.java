@@ -4,10 +4,14 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import labkit.events.DroppedEvents;
 import labkit.events.Event;
+import labkit.events.FieldChange;
+import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -54,7 +58,12 @@ public final class TextLog {
     TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, detailLevel));
     try (Writer out = Files.newBufferedWriter(file)) {
       writeHeader(out, timeline, summary);
+      FieldHistory fields = timeline.recording().log().fieldHistory();
+      Deque<FieldChange> changes = new ArrayDeque<>(fields.numberedChanges());
       for (RecordedEvent entry : timeline.entries()) {
+        while (!changes.isEmpty() && changes.getFirst().afterEvent() < entry.number()) {
+          out.write(log.line(fields, changes.removeFirst()));
+        }
         boolean isRedundant = log.isRedundant(entry.event());
         Optional<String> change =
             log.advanceAndDescribeChange(entry, ServerState::describeChangeSince);
@@ -71,6 +80,9 @@ public final class TextLog {
             out.write(indentToEventColumn("  " + OneLine.of(detail.text())) + "\n");
           }
         }
+      }
+      for (FieldChange change : changes) {
+        out.write(log.line(fields, change));
       }
     }
   }
@@ -103,11 +115,20 @@ public final class TextLog {
 
   /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String description) {
-    Optional<ServerState> state = entry.event().laneServer().map(servers::stateOf);
+    return line(entry.nanos(), formatter.laneName(entry.event()), entry.event().laneServer(), description);
+  }
+
+  private String line(FieldHistory fields, FieldChange change) {
+    String description = fields.describe(change) + "  [" + change.origin() + "]\n";
+    return line(change.nanos(), change.owner().toString(), change.owner().server(), description);
+  }
+
+  private String line(long nanos, String lane, Optional<Integer> server, String description) {
+    Optional<ServerState> state = server.map(servers::stateOf);
     return String.join(
         " ",
-        LogLine.time(entry.nanos()),
-        StringUtils.rightPad(formatter.laneName(entry.event()), LANE_WIDTH),
+        LogLine.time(nanos),
+        StringUtils.rightPad(lane, LANE_WIDTH),
         StringUtils.rightPad(
             state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM_WIDTH),
         StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE_WIDTH),
@@ -132,6 +153,9 @@ public final class TextLog {
       writeComment(out, "  " + line.stripTrailing());
     }
     for (String note : DroppedEvents.notes(recording.log())) {
+      writeComment(out, note);
+    }
+    for (String note : recording.log().fieldHistory().notes()) {
       writeComment(out, note);
     }
     writeComment(out, "time     who  term role      event (#: an RPC, op: a client operation)");

@@ -39,6 +39,8 @@ record ServeCommand(List<Lab> labs, Variables variables, UserShell shell) {
           Variable.SCRIPT,
           Variable.WATCH,
           Variable.DEBUG,
+          Variable.FIELD,
+          Variable.STOP,
           Variable.RUN);
 
   /** Refuses this command's variables in any other command, which would ignore them. */

@@ -21,6 +21,7 @@ import labkit.runner.workers.InjectionList;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.simulator.Fault;
+import labkit.simulator.fields.FieldQuery;
 import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
@@ -35,6 +36,8 @@ record FlagRules(Flags flags) {
         .registerConverter(TestSelection.class, converter(TestSelection::new))
         .registerConverter(Duration.class, FlagRules::duration)
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
+        .registerConverter(FieldQuery.Selector.class, converter(FieldQuery.Selector::parse))
+        .registerConverter(FieldQuery.Stop.class, converter(FieldQuery.Stop::parse))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
             TimelinePolicy.class,
@@ -129,6 +132,9 @@ record FlagRules(Flags flags) {
         "-process cannot be used in simulation, which runs all servers in one process");
     flags.simulation.check(/* isRealTime= */ !flags.sim);
     rejectIf(
+        flags.simulation.stop != null && !flags.launch.isWorkerDebugged(),
+        "STOP requires a debugger: add DEBUG=1");
+    rejectIf(
         !flags.scripts.isEmpty() && !Lab.isScriptClass(flags.testClass),
         "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");
     if (flags.xml != null) {
@@ -186,6 +192,7 @@ record FlagRules(Flags flags) {
     noteIf.accept(isSweep && flags.timelines == TimelinePolicy.ALL, "VIS_ENABLE" + inSweep);
     noteIf.accept(isSweep && flags.visFile != null, "VIS_FILE" + inSweep);
     noteIf.accept(isSweep && !flags.trace.isBlank(), "TRACE" + inSweep);
+    noteIf.accept(isSweep && !flags.simulation.fields.isEmpty(), "FIELD" + inSweep);
     noteIf.accept(isSweep && !flags.launch.workerOptions().isEmpty(), "DEBUG" + inSweep);
     noteIf.accept(
         flags.visFile != null && flags.timelines == TimelinePolicy.NONE,

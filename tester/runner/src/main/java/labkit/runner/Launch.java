@@ -32,6 +32,10 @@ public record Launch(
     workerOptions = List.copyOf(workerOptions);
   }
 
+  boolean isWorkerDebugged() {
+    return workerOptions.stream().anyMatch(option -> option.startsWith("-agentlib:jdwp"));
+  }
+
   public static Launch of(ProjectLayout project, String classPath, List<String> workerOptions) {
     return new Launch(project, "make", classPath, false, false, 0, workerOptions);
   }

@@ -13,6 +13,7 @@ import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.simulator.Fault;
+import labkit.simulator.fields.FieldQuery;
 import picocli.CommandLine.Option;
 
 /** The simulation-only {@link Flags}, with their validation and their use in replay commands. */
@@ -48,6 +49,14 @@ final class SimulationFlags {
   @Option(names = "-why")
   boolean why;
 
+  /** The solution's fields whose changes are listed. */
+  @Option(names = "-field", paramLabel = "NAME,...", split = ",")
+  List<FieldQuery.Selector> fields = List.of();
+
+  /** The change or RPC at which a debugger stops. */
+  @Option(names = "-stop", paramLabel = "N|rpcN")
+  FieldQuery.@Nullable Stop stop;
+
   /** A simulation that makes no progress for this much real time counts as hung. */
   @Option(names = "-patience", hidden = true)
   Duration hangTimeout = Duration.ofSeconds(20);
@@ -60,6 +69,11 @@ final class SimulationFlags {
     rejectIf(stale && !race, "-stale requires race detection: add RACE=1");
     rejectIf(isRealTime && why, "-why requires simulation: add SIM=1");
     rejectIf(isRealTime && !allowedInjections.isEmpty(), "-only requires simulation: add SIM=1");
+    rejectIf(isRealTime && !fields.isEmpty(), "FIELD requires simulation: add SIM=1");
+    rejectIf(isRealTime && stop != null, "STOP requires simulation: add SIM=1");
+    rejectIf(
+        stop != null && stop.kind() == FieldQuery.Stop.Kind.CHANGE && fields.isEmpty(),
+        "STOP needs the FIELD that listed that change; for an RPC, use a form such as STOP=rpc77");
   }
 
   /** The make variables of a replay command. A script's command needs no SIM=1. */
@@ -73,6 +87,9 @@ final class SimulationFlags {
     }
     if (!faults.isEmpty()) {
       variables.add("FAULTS=" + faults.stream().map(Fault::label).collect(Collectors.joining(",")));
+    }
+    if (!fields.isEmpty()) {
+      variables.add("FIELD=" + fieldQuery().names());
     }
     return variables;
   }
@@ -89,7 +106,12 @@ final class SimulationFlags {
         twice ? Runs.TWICE : Runs.ONCE,
         hangTimeout.toMillis(),
         allowedInjections,
-        minimization(flags));
+        minimization(flags),
+        flags.isSweep() || (fields.isEmpty() && stop == null) ? null : fieldQuery());
+  }
+
+  private FieldQuery fieldQuery() {
+    return new FieldQuery(fields, stop);
   }
 
   Minimization minimization(Flags flags) {

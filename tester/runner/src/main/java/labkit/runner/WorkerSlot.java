@@ -27,6 +27,10 @@ final class WorkerSlot implements AutoCloseable {
   /** A worker silent for this long is frozen; its own watchdog reports a hung test sooner. */
   private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(60);
 
+  /** A debugger suspends the whole worker for as long as the user looks at a breakpoint. */
+  private static final Duration DEBUGGER_TIMEOUT = Duration.ofDays(365);
+
+  private final Duration timeout;
   private final SuggestedCommands suggestions;
   private final List<String> command; // starts the worker's JVM
   private final WorkerSetup setup;
@@ -43,6 +47,7 @@ final class WorkerSlot implements AutoCloseable {
   WorkerSlot(Flags flags, List<String> command, WorkerSetup setup, Worker.Listener listener) {
     this.suggestions = new SuggestedCommands(flags);
     this.command = command;
+    this.timeout = flags.launch.isWorkerDebugged() && !flags.isSweep() ? DEBUGGER_TIMEOUT : KEEP_ALIVE_TIMEOUT;
     this.setup = setup;
     this.listener = listener;
   }
@@ -75,7 +80,7 @@ final class WorkerSlot implements AutoCloseable {
     Process spare = prestarted;
     prestarted = null;
     Process process = spare == null ? Worker.startProcess(command) : spare;
-    Worker next = new Worker(process, setup, listener, KEEP_ALIVE_TIMEOUT);
+    Worker next = new Worker(process, setup, listener, timeout);
     worker = next;
     if (isClosed) { // another thread may have closed the slot while the worker was starting
       next.close();

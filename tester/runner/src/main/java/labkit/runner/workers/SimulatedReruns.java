@@ -36,6 +36,7 @@ import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
 import labkit.script.ScriptFile;
 import labkit.simulator.AllowedInjections;
+import labkit.simulator.FieldRecording;
 import labkit.simulator.Injection;
 import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.Simulation;
@@ -95,6 +96,17 @@ record SimulatedReruns(
     TestOutput.replaceExplanation(
         Stream.concat(before.notes().stream(), Stream.of(NONDETERMINISM_NOTE)).toList());
     return thrown;
+  }
+
+  /**
+   * Repeats the run that the report describes, to record its fields. Doing this last spares the
+   * other reruns the cost, and a debugger stops only once.
+   */
+  void recordFields() {
+    LatestRun before = LatestRun.save();
+    LatestRun.log()
+        .ifPresent(log -> log.setFieldHistory(FieldRecording.record(() -> executor.repeat(log))));
+    before.restore();
   }
 
   // ---- Attacks

@@ -138,8 +138,7 @@ final class TaskReport {
     if (!replay.equals(replay())) {
       lines.add("original run: " + replay());
     }
-    List<String> files =
-        setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
+    List<String> files = write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
     boolean wasSlowedByLoad = overload != null && overload.explains(cause);
     boolean mayBeCausedByLoad =
         overload != null && CpuOverload.mayBeCausedByLoad(cause, LatestRun.log().orElse(null));
@@ -245,7 +244,13 @@ final class TaskReport {
 
   /** Writes the timeline, if this result gets one, and returns lines that say where it is. */
   private List<String> writeArtifacts(Result result, String reason, List<String> lines) {
-    return setup.artifacts().write(summary(result, reason, lines, replay()), Optional.empty());
+    return write(summary(result, reason, lines, replay()), Optional.empty());
+  }
+
+  private List<String> write(RunSummary summary, Optional<SimilarRun> similar) {
+    List<String> lines = new ArrayList<>(FieldReport.ofLatestRun(setup, summary));
+    lines.addAll(setup.artifacts().write(summary, similar));
+    return lines;
   }
 
   private RunSummary summary(Result result, String reason, List<String> lines, String replay) {

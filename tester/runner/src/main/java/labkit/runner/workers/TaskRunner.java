@@ -127,6 +127,9 @@ final class TaskRunner {
         judgeViolations(task, report, reruns);
       }
     }
+    if (setup.fields().isPresent()) {
+      reruns.ifPresent(SimulatedReruns::recordFields);
+    }
     TaskResult result = report.result(outcome);
     running = null;
     return result;

@@ -97,6 +97,9 @@ public final class WorkerMain implements ExitDetector.Listener {
   }
 
   private void load(WorkerSetup setup) throws RefusedException {
+    if (setup.fields().isPresent()) {
+      FieldSetup.enable(setup.fields().get());
+    }
     Class<?> testClass = testClass(setup);
     requireScriptsSupported(setup, testClass);
     runner = new TaskRunner(setup, executor(testClass, setup.simulation()), this::sendUnlessEnding);

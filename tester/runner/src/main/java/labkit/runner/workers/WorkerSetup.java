@@ -16,6 +16,7 @@ import labkit.script.ScriptFile;
 import labkit.simulator.Fault;
 import labkit.simulator.InjectionRecordingLevel;
 import labkit.simulator.SimulationOptions;
+import labkit.simulator.fields.FieldQuery;
 import labkit.timeline.EventFormatter.MessageDetail;
 import org.jspecify.annotations.Nullable;
 
@@ -75,6 +76,7 @@ public record WorkerSetup(
    * @param runs whether each seed runs once, or twice to check determinism
    * @param hangTimeoutMillis the real time without progress after which a run counts as hung
    * @param only the {@code ONLY=} option: which faults and delays may be injected; empty for all
+   * @param fields null unless {@code FIELD=} or {@code STOP=} is set
    */
   public record SimulationSetup(
       Set<Fault> faults,
@@ -82,21 +84,22 @@ public record WorkerSetup(
       Runs runs,
       long hangTimeoutMillis,
       String only,
-      Minimization minimization) {
+      Minimization minimization,
+      @Nullable FieldQuery fields) {
 
     /** Runs each test once, with no extra faults, race detection or minimization. */
     public static SimulationSetup defaults(Duration hangTimeout) {
       return new SimulationSetup(
-          Set.of(), RaceDetection.OFF, Runs.ONCE, hangTimeout.toMillis(), "", Minimization.NONE);
+          Set.of(), RaceDetection.OFF, Runs.ONCE, hangTimeout.toMillis(), "", Minimization.NONE, null);
     }
 
     public SimulationSetup with(RaceDetection races, String newOnly, Minimization search) {
-      return new SimulationSetup(faults, races, runs, hangTimeoutMillis, newOnly, search);
+      return new SimulationSetup(faults, races, runs, hangTimeoutMillis, newOnly, search, fields);
     }
 
     private SimulationSetup withoutMinimization(Runs newRuns) {
       return new SimulationSetup(
-          faults, raceDetection, newRuns, hangTimeoutMillis, only, Minimization.NONE);
+          faults, raceDetection, newRuns, hangTimeoutMillis, only, Minimization.NONE, null);
     }
 
     SimulationOptions options() {
@@ -137,6 +140,10 @@ public record WorkerSetup(
         ProcessMode.NONE,
         simulation,
         List.of());
+  }
+
+  Optional<FieldQuery> fields() {
+    return Optional.ofNullable(simulation).map(SimulationSetup::fields);
   }
 
   /** The script with this test name; empty if the test is an ordinary method. */

@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Consumer;
 import labkit.simulator.hooks.ArrayHooks;
+import labkit.simulator.hooks.ChangeHooks;
 import labkit.simulator.hooks.CollectionHooks;
 import labkit.simulator.hooks.ContractHooks;
 import labkit.simulator.hooks.EnvironmentHooks;
@@ -45,6 +46,7 @@ final class HookEmitter {
   private static final List<Class<?>> HOOK_CLASSES =
       List.of(
           ArrayHooks.class,
+          ChangeHooks.class,
           CollectionHooks.class,
           ContractHooks.class,
           EnvironmentHooks.class,

@@ -1,0 +1,141 @@
+package labkit.runner.workers;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+import labkit.events.Caller;
+import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.FieldChange;
+import labkit.events.FieldHistory;
+import labkit.events.LogLine;
+import labkit.events.RecordedEvent;
+import labkit.simulator.fields.FieldQuery;
+import labkit.simulator.fields.FieldQuery.Selector;
+import labkit.timeline.RunSummary;
+import org.apache.commons.lang3.StringUtils;
+
+/** What the terminal shows for {@code FIELD=}: the last few changes, among the restarts. */
+record FieldReport(FieldQuery query, FieldHistory history) {
+
+  private static final int MAX_CHANGES = 8;
+  private static final int MIN_CHANGES_PER_NAME = 3;
+  private static final int MAX_LIFECYCLE_EVENTS = 10;
+  private static final int OWNER_WIDTH = 4;
+  private static final String INDENT = "    ";
+  private static final String ORIGIN_INDENT = " ".repeat(INDENT.length() + LogLine.TIME_WIDTH + 1);
+  private static final String HINT =
+      INDENT + "hint: to see where one of your fields changed, add FIELD=name to the replay command";
+
+  private record Row(long event, int change, List<String> lines) {}
+
+  /** The history if the user asked for it, or else a hint if that would have been possible. */
+  static List<String> ofLatestRun(WorkerSetup setup, RunSummary summary) {
+    EventLog log = LatestRun.log().orElse(null);
+    if (log == null || setup.simulation() == null || !log.retainsEvents()) {
+      return List.of();
+    }
+    return setup
+        .fields()
+        .map(query -> new FieldReport(query, log.fieldHistory()).lines(summary.replayCommand()))
+        .orElse(summary.result() == RunSummary.Result.FAILED && log.hasServers() ? List.of(HINT) : List.of());
+  }
+
+  /** The changes' numbers hold only for the run that {@code replayCommand} repeats. */
+  List<String> lines(String replayCommand) {
+    List<FieldChange> all = history.numberedChanges();
+    SortedSet<FieldChange> shown = new TreeSet<>(Comparator.comparingInt(FieldChange::number));
+    List<String> notes = new ArrayList<>();
+    // Each name gets its share, so that a busy field does not hide a quiet one.
+    for (Selector selector : query.selectors()) {
+      List<FieldChange> own = all.stream().filter(selector::covers).toList();
+      shown.addAll(last(own, Math.max(MIN_CHANGES_PER_NAME, MAX_CHANGES / query.selectors().size())));
+      if (own.isEmpty()) {
+        notes.add(whyNoChanges(selector));
+      }
+    }
+    notes.addAll(history.notes());
+    List<String> lines = new ArrayList<>();
+    if (!shown.isEmpty()) {
+      lines.add(INDENT + heading(shown.size(), all.getLast().number()));
+      List<Row> rows = new ArrayList<>(lifecycleRows(shown));
+      shown.forEach(change -> rows.add(rowOf(change)));
+      rows.sort(Comparator.comparingLong(Row::event).thenComparingInt(Row::change));
+      rows.forEach(row -> lines.addAll(row.lines));
+    }
+    notes.forEach(note -> lines.add(INDENT + "note: " + note));
+    if (!shown.isEmpty() && query.stop() == null) {
+      lines.add(
+          INDENT
+              + "debug: " + replayCommand + " DEBUG=1 STOP=" + shown.last().number());
+    }
+    return lines;
+  }
+
+  private String heading(int shown, int total) {
+    return "history of FIELD="
+        + query.names()
+        + (shown == total
+            ? ":"
+            : String.format(Locale.ROOT, " (%d of %,d changes; see the log for more):", shown, total));
+  }
+
+  private String whyNoChanges(Selector selector) {
+    Integer server = selector.server();
+    return server == null || history.lifecycle().isEmpty() || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
+        ? "no change to " + selector + " was recorded"
+        : "this run has no server S" + server;
+  }
+
+  private Row rowOf(FieldChange change) {
+    String first = line(change.nanos(), change.owner(), history.describe(change));
+    return new Row(
+        change.afterEvent(), change.number(), List.of(first, ORIGIN_INDENT + change.origin()));
+  }
+
+  /** The stops and restarts of the servers shown, since the first change shown. */
+  private List<Row> lifecycleRows(SortedSet<FieldChange> shown) {
+    Set<Caller> owners = shown.stream().map(FieldChange::owner).collect(Collectors.toSet());
+    Set<Caller> started = new HashSet<>();
+    List<Row> rows = new ArrayList<>();
+    for (RecordedEvent entry : history.lifecycle()) {
+      Caller server = Caller.server(serverOf(entry));
+      boolean isFirstStart = started.add(server);
+      if (!isFirstStart && owners.contains(server) && entry.number() >= shown.first().afterEvent()) {
+        String text =
+            switch (entry.event()) {
+              case Event.Started _ -> "restarts";
+              case Event.Crashed _ -> "crashes";
+              default -> "exits";
+            };
+        rows.add(new Row(entry.number(), 0, List.of(line(entry.nanos(), server, text))));
+      }
+    }
+    if (rows.size() > MAX_LIFECYCLE_EVENTS + 1) {
+      List<Row> omitted = rows.subList(0, rows.size() - MAX_LIFECYCLE_EVENTS);
+      String text = "(the next %d crashes and restarts are not shown)".formatted(omitted.size());
+      Row summary = new Row(omitted.getFirst().event, 0, List.of(ORIGIN_INDENT + text));
+      omitted.clear();
+      rows.addFirst(summary);
+    }
+    return rows;
+  }
+
+  private static int serverOf(RecordedEvent entry) {
+    return entry.event().laneServer().orElseThrow();
+  }
+
+  private static String line(long nanos, Caller owner, String text) {
+    return INDENT + LogLine.time(nanos) + " " + StringUtils.rightPad(owner.toString(), OWNER_WIDTH) + " " + text;
+  }
+
+  private static <T> List<T> last(List<T> list, int count) {
+    return list.subList(Math.max(0, list.size() - count), list.size());
+  }
+}

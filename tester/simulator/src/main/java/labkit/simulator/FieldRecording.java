@@ -1,0 +1,73 @@
+package labkit.simulator;
+
+import java.util.List;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
+import labkit.events.EventLog;
+import labkit.events.FieldHistory;
+import labkit.simulator.fields.FieldRecorder;
+import labkit.simulator.fields.FieldSelection;
+import labkit.simulator.fields.RunningThread;
+import labkit.simulator.hooks.ChangeHooks;
+import labkit.simulator.rewriting.ChangeInstrumenter;
+import org.jspecify.annotations.Nullable;
+
+/** Turns on {@code FIELD=} for this JVM. Until then, no class has any of its hooks. */
+public final class FieldRecording {
+
+  private static final String DIVERGED =
+      "the run went differently when it was repeated to record fields; use -twice to find out why";
+
+  private static final List<String> NOTES = new CopyOnWriteArrayList<>();
+  private static volatile @Nullable FieldSelection selection;
+
+  private FieldRecording() {}
+
+  /** Call this before any of the solution's classes is loaded. */
+  public static void enable(FieldSelection fields) {
+    selection = fields;
+  }
+
+  /**
+   * Returns what happens to the selected fields in a run.
+   *
+   * @param replay repeats the run, and returns whether it went the same way as before
+   */
+  public static FieldHistory record(BooleanSupplier replay) {
+    FieldRecorder recorder =
+        new FieldRecorder(Objects.requireNonNull(selection), FieldRecording::runningThread, NOTES);
+    EventLog.setObserver(recorder::onEvent);
+    ChangeHooks.setChangeListener(recorder);
+    try {
+      return replay.getAsBoolean() ? recorder.history() : FieldHistory.empty(List.of(DIVERGED));
+    } finally {
+      ChangeHooks.setChangeListener(null);
+      EventLog.setObserver(null);
+    }
+  }
+
+  private static RunningThread runningThread() {
+    SimulatedThread thread = Simulation.scheduler().runningOrNull();
+    return thread == null
+        ? new RunningThread(0, OptionalInt.empty(), null)
+        : new RunningThread(thread.number(), thread.server(), thread.host);
+  }
+
+  /** Adds the recorder's hooks, if any, to a class that has been rewritten for simulation. */
+  static byte[] instrument(String name, byte[] rewritten, ClassLoader loader) {
+    FieldSelection fields = selection;
+    if (fields == null || !fields.solution.contains(name)) {
+      return rewritten;
+    }
+    try {
+      return ChangeInstrumenter.instrument(rewritten, loader, fields);
+    } catch (IllegalArgumentException e) { // a method would exceed the JVM's size limit
+      NOTES.add(
+          "changes made by %s are missing or misplaced, because it cannot be instrumented: %s"
+              .formatted(name.replace('/', '.'), e.getMessage()));
+      return rewritten;
+    }
+  }
+}
