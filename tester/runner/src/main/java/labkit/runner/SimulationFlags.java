@@ -14,6 +14,7 @@ import labkit.runner.workers.WorkerSetup.RaceDetection;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import labkit.simulator.Fault;
 import labkit.simulator.fields.FieldQuery;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The simulation-only {@link Flags}, with their validation and their use in replay commands. */

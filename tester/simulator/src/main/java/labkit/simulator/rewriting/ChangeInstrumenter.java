@@ -140,7 +140,8 @@ public final class ChangeInstrumenter implements CodeTransform {
   /** Calls a hook, and then {@link Debugger#stop} if the hook says so. */
   private static void emitHook(CodeBuilder code, String hook) {
     HookEmitter.call(code, hook);
-    code.ifThen(then -> then.invokestatic(DEBUGGER, "stop", ConstantDescs.MTD_void));
+    // The nop keeps a debugger on this line when it steps out.
+    code.ifThen(then -> then.invokestatic(DEBUGGER, "stop", ConstantDescs.MTD_void).nop());
   }
 
   private void emitParameterHooks(CodeBuilder code) {
