@@ -3,7 +3,7 @@ package labkit.events;
 /**
  * A new value of one of the solution's fields.
  *
- * @param number the change's position in the run, from 1; zero for a new object's default value
+ * @param number the change's position in the run, from 1; zero for a default value
  * @param afterEvent the number of the last {@link RecordedEvent} before the change
  * @param owner the server that has the field; for a static or client-side one, whoever changed it
  * @param difference what follows the field's name in a list, such as {@code [2]: 4 -> 5}
@@ -12,6 +12,7 @@ package labkit.events;
  * @param rpc a phrase that names the RPC being handled; empty if there is none
  */
 public record FieldChange(
+    Kind kind,
     int number,
     long afterEvent,
     long nanos,
@@ -21,6 +22,14 @@ public record FieldChange(
     String value,
     String stack,
     String rpc) {
+
+  public enum Kind {
+    /** The zero or null that a new object's field starts with. */
+    DEFAULT_VALUE,
+    ASSIGNMENT,
+    /** A change inside the array, collection or object that the field holds. */
+    CONTENTS
+  }
 
   /**
    * One object's field.
@@ -36,7 +45,7 @@ public record FieldChange(
   }
 
   public boolean isDefaultValue() {
-    return number == 0;
+    return kind == Kind.DEFAULT_VALUE;
   }
 
   /** Where and why the change was made. */

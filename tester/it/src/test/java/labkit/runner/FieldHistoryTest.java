@@ -109,8 +109,8 @@ class FieldHistoryTest {
     edit("kvraft/KvServer.java", "rsm = new Rsm.*;", "$0 values = new TreeMap<>();");
     String printed =
         run("SOLUTION=%s FIELD=S2.values kvraft1 -run TestSnapshotRecover4C".formatted(solution)).text();
-    assertThat(printed).containsSubsequence("restarts", "at restore(", "} -> {}", "at new KvServer(");
-    assertThat(log()).doesNotContainPattern(" S[013] .* change \\d+:");
+    assertThat(printed).containsSubsequence("S2   restarts", "]} -> {}", "at new KvServer(");
+    assertThat(log()).contains("[at restore(").doesNotContainPattern(" S[013] .* change \\d+:");
   }
 
   @ParameterizedTest
@@ -118,13 +118,13 @@ class FieldHistoryTest {
     "kvraft1 -run TestSnapshotRPC4C",
     "SOLUTION=src/test/fixtures/monitors raft1 -run TestPersist13C",
     "SOLUTION=src/test/fixtures/executors raft1 -run TestPersist13C",
-    "production -run LAB6TEST"
+    "production -run TestTransfer6B"
   })
   @Tag("soak")
   void namesTheRpcBehindACommitInEveryStyle(String arguments) throws Exception {
     ShellCommand.Result result = run("RACE=1 FIELD=all " + arguments);
     assertThat(result.status()).as(result.text()).isZero();
-    assertThat(log().lines().filter(line -> line.contains(".commitIndex: ")))
+    assertThat(log().lines().filter(line -> line.matches(".*\\.commit(Index|ted)?: .*")))
         .anyMatch(line -> line.contains("handling appendEntries #"))
         .anyMatch(line -> line.contains("reply to appendEntries #"));
   }

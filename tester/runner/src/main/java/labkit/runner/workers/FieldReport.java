@@ -2,9 +2,11 @@ package labkit.runner.workers;
 
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -26,6 +28,7 @@ record FieldReport(FieldQuery query, FieldHistory history) {
 
   private static final int MAX_CHANGES = 8;
   private static final int MIN_CHANGES_PER_NAME = 3;
+  private static final int MIN_ASSIGNMENTS_PER_NAME = 2;
   private static final int MAX_LIFECYCLE_EVENTS = 10;
   private static final int OWNER_WIDTH = 4;
   private static final String INDENT = "    ";
@@ -56,6 +59,8 @@ record FieldReport(FieldQuery query, FieldHistory history) {
     for (Selector selector : query.selectors()) {
       List<FieldChange> own = all.stream().filter(selector::covers).toList();
       shown.addAll(last(own, Math.max(MIN_CHANGES_PER_NAME, MAX_CHANGES / query.selectors().size())));
+      // Replacing a whole collection matters long after the changes to its elements have begun.
+      shown.addAll(last(own.stream().filter(it -> it.kind() == FieldChange.Kind.ASSIGNMENT).toList(), MIN_ASSIGNMENTS_PER_NAME));
       if (own.isEmpty()) {
         notes.add(whyNoChanges(selector));
       }
@@ -99,15 +104,16 @@ record FieldReport(FieldQuery query, FieldHistory history) {
         change.afterEvent(), change.number(), List.of(first, ORIGIN_INDENT + change.origin()));
   }
 
-  /** The stops and restarts of the servers shown, since the first change shown. */
+  /** Each server's stops and restarts, from the restart that precedes its first change shown. */
   private List<Row> lifecycleRows(SortedSet<FieldChange> shown) {
-    Set<Caller> owners = shown.stream().map(FieldChange::owner).collect(Collectors.toSet());
-    Set<Caller> started = new HashSet<>();
+    Map<Caller, Long> firstChanges = new HashMap<>();
+    shown.forEach(change -> firstChanges.putIfAbsent(change.owner(), change.afterEvent()));
     List<Row> rows = new ArrayList<>();
-    for (RecordedEvent entry : history.lifecycle()) {
-      Caller server = Caller.server(serverOf(entry));
-      boolean isFirstStart = started.add(server);
-      if (!isFirstStart && owners.contains(server) && entry.number() >= shown.first().afterEvent()) {
+    firstChanges.forEach((server, firstChange) -> {
+      List<RecordedEvent> own =
+          history.lifecycle().stream().filter(it -> Caller.server(serverOf(it)).equals(server)).toList();
+      long earlier = own.stream().filter(it -> it.number() <= firstChange).count();
+      for (RecordedEvent entry : own.stream().skip(Math.max(1, earlier - 1)).toList()) {
         String text =
             switch (entry.event()) {
               case Event.Started _ -> "restarts";
@@ -116,7 +122,8 @@ record FieldReport(FieldQuery query, FieldHistory history) {
             };
         rows.add(new Row(entry.number(), 0, List.of(line(entry.nanos(), server, text))));
       }
-    }
+    });
+    rows.sort(Comparator.comparingLong(Row::event));
     if (rows.size() > MAX_LIFECYCLE_EVENTS + 1) {
       List<Row> omitted = rows.subList(0, rows.size() - MAX_LIFECYCLE_EVENTS);
       String text = "(the next %d crashes and restarts are not shown)".formatted(omitted.size());

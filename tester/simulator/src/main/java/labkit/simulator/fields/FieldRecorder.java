@@ -10,6 +10,7 @@ import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.FieldChange;
+import labkit.events.FieldChange.Kind;
 import labkit.events.FieldHistory;
 import labkit.events.LogLine;
 import labkit.events.RecordedEvent;
@@ -114,10 +115,10 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     List<RecordedField> fields = objects.find(object);
     if (fields == null) {
       fields = objects.add(object, thread);
-      fields.forEach(field -> add(0, field, "", List.of(), thread));
+      fields.forEach(field -> add(Kind.DEFAULT_VALUE, field, "", List.of(), thread));
     }
     for (RecordedField field : fields) {
-      field.refresh().ifPresent(difference -> record(field, difference + SET_EARLIER, thread));
+      field.refresh().ifPresent(difference -> record(Kind.ASSIGNMENT, field, difference + SET_EARLIER, thread));
     }
   }
 
@@ -125,31 +126,32 @@ public final class FieldRecorder implements ChangeHooks.Listener {
     List<RecordedField> fields = objects.find(object);
     if (fields != null) {
       for (RecordedField field : fields) {
-        field.refresh().ifPresent(difference -> record(field, difference, thread));
+        field.refresh().ifPresent(difference -> record(Kind.ASSIGNMENT, field, difference, thread));
       }
     }
     for (Mirror mirror : mirrors.affectedBy(object, rpcs.actor(thread))) {
-      mirror.refresh().forEach(difference -> record(mirror.field, difference, thread));
+      mirror.refresh().forEach(difference -> record(Kind.CONTENTS, mirror.field, difference, thread));
     }
   }
 
-  private void record(RecordedField field, String difference, RunningThread thread) {
+  private void record(Kind kind, RecordedField field, String difference, RunningThread thread) {
     budget.spend(Budget.PER_CHANGE);
     List<StackFrame> stack =
         STACK.walk(frames -> frames.filter(this::isInSolution).limit(MAX_FRAMES_SEARCHED).toList());
-    add(++changeCount, field, difference, stack, thread);
+    add(kind, field, difference, stack, thread);
     reach(Stop.Kind.CHANGE, changeCount);
   }
 
   private void add(
-      int number,
+      Kind kind,
       RecordedField field,
       String difference,
       List<StackFrame> stack,
       RunningThread thread) {
     changes.add(
         new FieldChange(
-            number,
+            kind,
+            kind == Kind.DEFAULT_VALUE ? 0 : ++changeCount,
             lastEvent,
             nowNanos,
             field.server.orElseGet(() -> rpcs.actor(thread)),
