@@ -143,6 +143,8 @@ final class PlaygroundServer implements AutoCloseable {
           "files.js",
           "history.js",
           "actions.js",
+          "run.js",
+          "server.js",
           "elements.js" ->
           new Reply(OK, "text/javascript", resource(name));
       // The available scripts, and the kinds of line that this lab's scripts may use.

@@ -1,6 +1,7 @@
 package labkit.viewer;
 
 import java.io.IOException;
+import java.net.URI;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -25,7 +26,7 @@ final class PageScript {
   }
 
   private static final Pattern IMPORT =
-      Pattern.compile("(?m)^import \\{(?![^}]*\\bas\\b)[^}]*} from '\\./([\\w-]+\\.js)';\n");
+      Pattern.compile("(?m)^import \\{(?![^}]*\\bas\\b)[^}]*} from '(\\.[\\w./-]+\\.js)';\n");
   private static final Pattern DECLARATION =
       Pattern.compile("(?m)^(?:export )?((?:const|let|class|(?:async )?function\\*?) ([\\w$]+))");
   private static final Pattern MODULE_SYNTAX = Pattern.compile("(?m)^(import|export)\\b.*");
@@ -51,7 +52,7 @@ final class PageScript {
     }
     String source = loader.load(module);
     for (MatchResult imported : IMPORT.matcher(source).results().toList()) {
-      add(imported.group(1));
+      add(URI.create(module).resolve(imported.group(1)).getPath());
     }
     for (MatchResult declared : DECLARATION.matcher(source).results().toList()) {
       String other = modulesByName.put(declared.group(2), module);

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIOException;
 
 import java.io.IOException;
+import java.util.Map;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -15,13 +17,18 @@ class PageScriptTest {
   }
 
   @Test
-  void putsAModuleAfterItsImportsEvenInACycle() throws IOException {
-    String script =
-        link(
-            "import {\n  b,\n} from './other.js';\nexport const a = b();\n",
-            "import { a } from './main.js';\nexport function b() {}\n");
+  void putsEachModuleOnceAfterItsImports() throws IOException {
+    Map<String, String> modules =
+        Map.of(
+            "main.js",
+            "import {\n  b,\n} from './views/b.js';\nimport { c } from './data/c.js';\nconst a = b();\n",
+            "views/b.js",
+            "import { c } from '../data/c.js';\nexport function b() {}\n",
+            "data/c.js",
+            "export const c = 1;\n");
+    String script = PageScript.link("main.js", name -> Objects.requireNonNull(modules.get(name)));
     assertThat(script)
-        .containsSubsequence("\nfunction b()", "\nconst a = b();")
+        .containsOnlyOnce("const c").containsSubsequence("const c", "\nfunction b()", "\nconst a = b();")
         .doesNotContain("import", "export");
   }
 

@@ -1,6 +1,7 @@
 // What the user can do to the cluster. Each action adds a line to the script, at the cursor.
 
 import {
+  SETTLE,
   WAIT,
   nextValue,
   scriptUntil,
@@ -12,24 +13,18 @@ import {
 } from './edit.js';
 import { element } from './elements.js';
 import { changeScript, setScript } from './history.js';
-import { isRunning, lesson, run, showError, shown } from './play.js';
+import { isInPast, isRunning, run, shown } from './run.js';
+import { has, lesson, showError } from './server.js';
 
-/** A request is sent by another thread, which needs an instant to run. See steps.js. */
-export const SETTLE = 'wait 0.001';
 const STARTS_REQUEST = /^(submit|put|get|acquire|release|join|leave|recover) /;
 
 const DELAY_SECONDS = 0.2;
-
-/** Whether the lab's scripts have this verb. */
-export const has = (verb) => Object.keys(lesson.forms).some((form) => form.split(' ')[0] === verb);
 
 const serverName = (number) => 'S' + number;
 const groupOf = (number) => Math.floor(number / 100);
 
 /** The line at which the run on display failed; undefined if it got through the script. */
 const failedLine = () => Number(/\bscript:(\d+):/.exec(shown.problem[0] ?? '')?.[1]) || undefined;
-
-export const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
 
 /**
  * The script up to the cursor, and whether anything was cut off. Returns null, with a message, if
@@ -262,15 +257,6 @@ export function fillActions() {
     groups: 'join',
   };
   for (const [id, verb] of Object.entries(verbs)) element(id).hidden = !has(verb);
-}
-
-export function fillCounts(text) {
-  element('count').value = /^\s*servers\s+(\d)/m.exec(text)?.[1] ?? '3';
-  const groups = Number(/^\s*groups\s+(\d)/m.exec(text)?.[1] ?? 1);
-  if (element('group').length === groups) return;
-  const names = Array.from({ length: groups }, (_, i) => 'G' + (i + 1));
-  element('group').replaceChildren(...names.map((name) => new Option(name)));
-  element('group').value = names.at(-1);
 }
 
 export function startActions() {

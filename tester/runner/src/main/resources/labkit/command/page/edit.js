@@ -1,5 +1,8 @@
 // Edits a script's text. Each line is an action, and a word that starts with # begins a comment.
 
+/** A request is sent by another thread, which needs an instant to run. See steps.js. */
+export const SETTLE = 'wait 0.001';
+
 const COMMENT = /(^|\s)#.*/;
 export const WAIT = /^wait\s+(\d+(\.\d+)?)$/;
 

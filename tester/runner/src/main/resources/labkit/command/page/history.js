@@ -3,7 +3,6 @@
 import { startDraft } from './drafts.js';
 import { element, setAria } from './elements.js';
 import { keepEditor } from './files.js';
-import { run } from './play.js';
 
 const MAX_HISTORY = 100;
 
@@ -19,7 +18,7 @@ export let committed = '';
 /** Whether the draft in the editor contains text that the user typed. */
 let hasTyped = false;
 
-export function markTyped() {
+function markTyped() {
   hasTyped = true;
 }
 
@@ -57,17 +56,15 @@ export function changeScript(text, keepsOld) {
   setScript(text, keepsOld);
 }
 
-function travel(isBack) {
+/** Returns whether there was a script to go to. */
+export function travel(isBack) {
   commitTyping();
   const [from, to] = isBack ? [undoable, redoable] : [redoable, undoable];
-  if (from.length === 0) return;
+  if (from.length === 0) return false;
   to.push(committed);
   setScript(from.pop());
-  return run();
+  return true;
 }
-
-export const undo = () => travel(true);
-export const redo = () => travel(false);
 
 export function showHistory() {
   const isTyping = element('script').value !== committed;
@@ -93,4 +90,11 @@ export function restoreHistory() {
   } catch {
     // This is a new tab.
   }
+}
+
+/** Puts the first script into the editor. */
+export function startWith(text) {
+  setScript(text, false);
+  startDraft(committed);
+  markTyped(); // perhaps before a reload
 }

@@ -1,104 +1,23 @@
 // The playground: each action changes the script, which then runs again on the user's code. The
 // viewer, `page`, draws the result.
 
-import { act, fillActions, fillCounts, has, isInPast, startActions } from './actions.js';
-import { addStoredDrafts, drafts, restoreSession, startDraft, unsent } from './drafts.js';
+import { act, fillActions, startActions } from './actions.js';
+import {
+  addStoredDrafts,
+  drafts,
+  restoreSession,
+  revisions,
+  startDraft,
+  unsent,
+} from './drafts.js';
 import { withActionAt } from './edit.js';
 import { element, setAria } from './elements.js';
-import { fillMenu, keepEditor, menuEntries, save, startWith } from './files.js';
-import {
-  changeScript,
-  commitTyping,
-  committed,
-  keepHistory,
-  redo,
-  restoreHistory,
-  showHistory,
-  undo,
-} from './history.js';
+import { fillMenu, keepEditor, menuEntries } from './files.js';
+import { changeScript, committed, restoreHistory, showHistory, startWith } from './history.js';
+import { isRunning, redo, run, shown, undo } from './run.js';
+import { ask, fetchLesson, lesson, newScript } from './server.js';
 
 const RECONNECT_MILLIS = 2000;
-
-/** The run on display: its data, its script, why it failed, and the version of the solution. */
-export let shown = { data: null, text: '', problem: [], version: 0 };
-export let lesson = { scripts: [], problems: [], forms: {}, first: '', lab: '' };
-
-/** The number of the latest request for a run. Replies to earlier ones are ignored. */
-let latest = 0;
-export let isRunning = false;
-
-/** Messages are slow enough to see, and no time passes until the user asks. */
-export const newScript = () => (isSharded() ? 'groups 2\n' : '') + 'latency 0.01\n';
-
-/** The lab's syntax is unknown until the solution has compiled, but its name is known at once. */
-const isSharded = () => has('groups') || lesson.lab === 'shardkv';
-
-// ---- Running the script
-
-/**
- * Runs the script, and shows its end. A problem that the last run did not have is shown instead.
- *
- * @param {'end' | 'question' | 'same step' | 'same time'} place where to put the cursor
- */
-export async function run(place = 'end') {
-  const number = ++latest;
-  const text = element('script').value;
-  commitTyping();
-  keepHistory();
-  keepEditor();
-  fillCounts(text);
-  setRunning(true);
-  const answer = await ask('run', { method: 'POST', body: text });
-  await page.ready;
-  if (number !== latest) return;
-  setRunning(false);
-  if (answer === null) return;
-  const { version, problem, printed, data } = answer;
-  if (data) showRun(data, place === 'same step' && text !== shown.text ? 'end' : place);
-  shown = data ? { data, text, problem, version } : { ...shown, version };
-  showError(data ? '' : problem.join('\n')); // otherwise the viewer shows the failure
-  element('output').hidden = printed.length === 0;
-  element('printed').textContent = printed.join('\n');
-}
-
-function showRun(data, place) {
-  const step = place === 'same step' && isInPast() ? Math.round(page.cursor.position) : null;
-  const [before, now] = [shown.data, data].map((each) => JSON.stringify(each?.cluster.problem));
-  data.run.replay = ''; // the script may not have been saved
-  if (place === 'same time' && data.verdict.result === 'PASSED') return page.loadLonger(data);
-  // After an action, the same operation is still worth following.
-  const story = page.followed;
-  const [was, is] = [shown.data, data].map((each) => each?.operations[story]);
-  page.selectedServers.clear();
-  page.load(data);
-  if (place === 'question' && data.verdict.result === 'PASSED') return;
-  if (page.followed === null && is && was?.fromMicros === is.fromMicros) page.follow(story);
-  if (now === undefined || now === before) page.goToStep(step ?? page.finalStep());
-}
-
-function setRunning(isOn) {
-  isRunning = isOn;
-  document.body.classList.toggle('running', isOn);
-}
-
-export function showError(text) {
-  element('error').textContent = text;
-  element('error').hidden = text === '';
-}
-
-/** Asks the server. If it refuses or cannot be reached, shows why and returns null. */
-export async function ask(what, options, read = (response) => response.json()) {
-  try {
-    const response = await fetch(what, options);
-    if (response.ok) return await read(response);
-    showError(await response.text());
-  } catch {
-    showError(
-      'Lost the connection to the "play" command. If you restart it, your draft will be in the menu of scripts. Until then, edits are not saved, so keep a copy.',
-    );
-  }
-  return null;
-}
 
 /** Runs the script again whenever the solution has changed, or a lost connection is back. */
 async function followSolution() {
@@ -117,10 +36,8 @@ async function followSolution() {
 }
 
 /** Fills in what depends on the lab: its scripts, its syntax and its actions. */
-export async function fillLesson() {
-  const answer = await ask('lesson');
-  if (answer === null) return;
-  lesson = answer;
+async function fillLesson() {
+  if (!(await fetchLesson())) return;
   document.title = 'Playground: ' + lesson.lab;
   fillMenu();
   fillActions();
@@ -132,6 +49,25 @@ export async function fillLesson() {
 }
 
 // ---- The editor
+
+async function save() {
+  const name = element('name')
+    .value.trim()
+    .replace(/\.play$/, '');
+  const request = {
+    method: 'POST',
+    headers: { 'If-Match': revisions.get(name) ?? '""' },
+    body: element('script').value,
+  };
+  element('saved').textContent = '';
+  const answer = await ask('save?' + encodeURIComponent(name), request, (response) => {
+    if (response.headers.has('ETag')) revisions.set(name, response.headers.get('ETag'));
+    return response.json();
+  });
+  element('saved').textContent = answer ?? 'Not saved.';
+  keepEditor();
+  if (answer !== null) await fillLesson();
+}
 
 function showEditor(isOn) {
   document.body.classList.toggle('editing', isOn);

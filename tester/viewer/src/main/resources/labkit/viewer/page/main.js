@@ -1,47 +1,51 @@
 // Starts the page: reads the run, and draws the first frame.
 
-import { panes, startPanes } from './beside.js';
-import { choose, selected, startPointer } from './controls.js';
-import { addressValue, cursor, followCursor, readAddress, resetCursor } from './cursor.js';
-import { element } from './dom.js';
-import { shown, startFilters } from './filters.js';
-import { measureFlights } from './flights.js';
-import { drawNow, redraw } from './frames.js';
-import { fillHeader } from './header.js';
-import { closeMenu, extendWith, startMenus, toggleServer } from './menu.js';
+import { element } from './lib/dom.js';
+import { measureFlights } from './data/flights.js';
+import { canReach, groupsAt, indexNestedCalls, indexPauses } from './data/moment.js';
 import {
-  canReach,
-  groupsAt,
   hasLogs,
-  indexNestedCalls,
-  indexPauses,
-  mainRun,
-  setMainRun,
-  statesInWords,
-} from './moment.js';
-import { invalidateOverview } from './overview.js';
-import { canvasPen, usePen } from './paint.js';
-import { stopPlaying } from './playback.js';
-import { hasProof } from './proof.js';
-import { fillKeyPicker } from './replica-values.js';
-import { selectedServers } from './ring.js';
-import { drawn, lanes, pane, readData } from './run.js';
-import { indexService } from './service.js';
-import { isHistory, setView, startShell, timings } from './shell.js';
-import {
-  finalStep,
-  goToStep,
-  indexSteps,
+  hasProof,
+  isHistory,
   isScript,
-  momentOfStep,
-  stepPosition,
-  steps,
-} from './steps.js';
-import { follow, followed, startStories } from './story.js';
-import { invalidateStoryboard, storyboardSvg } from './storyboard.js';
-import { svg } from './svg.js';
-import { fillTools, startTools } from './tools.js';
-import { showStart, view, zoom } from './view.js';
+  mainRun,
+  readData,
+  setMainRun,
+} from './data/run.js';
+import { indexService } from './data/service.js';
+import { finalStep, indexSteps, momentOfStep, steps } from './data/steps.js';
+import {
+  addressValue,
+  cursor,
+  followCursor,
+  readAddress,
+  resetCursor,
+  statesInWords,
+  stopPlaying,
+} from './state/cursor.js';
+import { shown, startFilters } from './state/filters.js';
+import { drawNow, redraw } from './state/frames.js';
+import { extendWith, selectedServers, toggleServer } from './state/mode.js';
+import { goToStep, stepPosition } from './state/navigation.js';
+import { drawn, lanes, pane } from './state/pane.js';
+import { panes, startPanes } from './state/panes.js';
+import { selected } from './state/selection.js';
+import { follow, followed } from './state/story.js';
+import { showStart, view, zoom } from './state/viewport.js';
+import { fillHeader } from './views/header.js';
+import { closeMenu, startMenus } from './views/menu.js';
+import { setView, startShell, timings } from './views/shell.js';
+import { rewindStepList } from './views/steps.js';
+import { startStories } from './views/story.js';
+import { fillKeyPicker } from './views/cluster/replica-values.js';
+import { invalidateStoryboard, storyboardSvg } from './views/cluster/storyboard.js';
+import { fillDifference } from './views/timeline/beside.js';
+import { choose } from './views/timeline/details.js';
+import { invalidateOverview } from './views/timeline/overview.js';
+import { canvasPen, usePen } from './views/timeline/paint.js';
+import { startPointer } from './views/timeline/pointer.js';
+import { svg } from './views/timeline/svg.js';
+import { fillTools, startTools } from './views/timeline/tools.js';
 
 /** Shows a run, at its first problem if it has one. Message filters stay as the user set them. */
 function load(run) {
@@ -70,6 +74,7 @@ function replaceRun(run) {
   for (const old of document.querySelectorAll('#tools .chip, #keys option')) old.remove();
   shown.hiddenServers.clear();
   startPanes(run);
+  fillDifference(run.beside);
   indexService();
   startFilters();
   Object.assign(shown, filters);
@@ -77,6 +82,7 @@ function replaceRun(run) {
   fillKeyPicker();
   fillHeader();
   indexSteps();
+  rewindStepList();
   indexPauses();
   indexNestedCalls();
   measureFlights();

@@ -1,0 +1,73 @@
+// Runs the script on the user's code, and hands the result to the viewer.
+
+import { element } from './elements.js';
+import { keepEditor } from './files.js';
+import { commitTyping, keepHistory, travel } from './history.js';
+import { ask, showError } from './server.js';
+
+/** The run on display: its data, its script, why it failed, and the version of the solution. */
+export let shown = { data: null, text: '', problem: [], version: 0 };
+
+/** The number of the latest request for a run. Replies to earlier ones are ignored. */
+let latest = 0;
+export let isRunning = false;
+
+export const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
+
+/**
+ * Runs the script, and shows its end. A problem that the last run did not have is shown instead.
+ *
+ * @param {'end' | 'question' | 'same step' | 'same time'} place where to put the cursor
+ */
+export async function run(place = 'end') {
+  const number = ++latest;
+  const text = element('script').value;
+  commitTyping();
+  keepHistory();
+  keepEditor();
+  fillCounts(text);
+  setRunning(true);
+  const answer = await ask('run', { method: 'POST', body: text });
+  await page.ready;
+  if (number !== latest) return;
+  setRunning(false);
+  if (answer === null) return;
+  const { version, problem, printed, data } = answer;
+  if (data) showRun(data, place === 'same step' && text !== shown.text ? 'end' : place);
+  shown = data ? { data, text, problem, version } : { ...shown, version };
+  showError(data ? '' : problem.join('\n')); // otherwise the viewer shows the failure
+  element('output').hidden = printed.length === 0;
+  element('printed').textContent = printed.join('\n');
+}
+
+function showRun(data, place) {
+  const step = place === 'same step' && isInPast() ? Math.round(page.cursor.position) : null;
+  const [before, now] = [shown.data, data].map((each) => JSON.stringify(each?.cluster.problem));
+  data.run.replay = ''; // the script may not have been saved
+  if (place === 'same time' && data.verdict.result === 'PASSED') return page.loadLonger(data);
+  // After an action, the same operation is still worth following.
+  const story = page.followed;
+  const [was, is] = [shown.data, data].map((each) => each?.operations[story]);
+  page.selectedServers.clear();
+  page.load(data);
+  if (place === 'question' && data.verdict.result === 'PASSED') return;
+  if (page.followed === null && is && was?.fromMicros === is.fromMicros) page.follow(story);
+  if (now === undefined || now === before) page.goToStep(step ?? page.finalStep());
+}
+
+function setRunning(isOn) {
+  isRunning = isOn;
+  document.body.classList.toggle('running', isOn);
+}
+
+function fillCounts(text) {
+  element('count').value = /^\s*servers\s+(\d)/m.exec(text)?.[1] ?? '3';
+  const groups = Number(/^\s*groups\s+(\d)/m.exec(text)?.[1] ?? 1);
+  if (element('group').length === groups) return;
+  const names = Array.from({ length: groups }, (_, i) => 'G' + (i + 1));
+  element('group').replaceChildren(...names.map((name) => new Option(name)));
+  element('group').value = names.at(-1);
+}
+
+export const undo = () => travel(true) && run();
+export const redo = () => travel(false) && run();

@@ -1,0 +1,153 @@
+// Looks up what the kit has inferred about the replicated service; see ServiceData.java.
+
+import { firstAtLeast, grouped, placesOf } from '../lib/lists.js';
+import { groupOf, mainRun } from './run.js';
+
+/** @type {Map<string, ServiceEntry[]>} by group and index */
+let entriesByIndex = new Map();
+
+/** @type {Map<string, ServiceEntry[]>} each key's successful writes, in log order */
+let writesByKey = new Map();
+
+/** @type {Map<number, ServiceAttempt[]>} */
+let attemptsByOperation = new Map();
+
+/** @type {Map<number, Finding>} */
+let findingsByOperation = new Map();
+
+/** By leader, the attempts whose entries waited for a while before any message carried them. */
+let unsentByServer = new Map();
+
+const UNSENT_MICROS = 1000;
+
+export function indexService() {
+  const { entries, attempts, findings } = mainRun.service;
+  entriesByIndex = grouped(entries, ({ group, index }) => `${group}/${index}`);
+  writesByKey = grouped(
+    entries.filter(({ newVersion }) => newVersion !== undefined),
+    ({ key }) => key,
+  );
+  attemptsByOperation = grouped(attempts, ({ operation }) => operation);
+  unsentByServer = grouped(
+    attempts
+      .filter(({ isMatched }) => isMatched)
+      .map((attempt) => ({ ...attempt, entry: entries[attempt.entries[0]] }))
+      .filter(({ deliveredMicros, entry }) => entry.seenMicros - deliveredMicros > UNSENT_MICROS),
+    ({ server }) => server,
+  );
+  findingsByOperation = new Map(findings.map((finding) => [finding.operation, finding]));
+}
+
+export const hasService = () => mainRun.service.entries.length > 0;
+
+export const findingOf = (operation) => findingsByOperation.get(operation);
+
+export const loggedAttemptsOf = (operation) => attemptsByOperation.get(operation) ?? [];
+
+/** The requests at an index, as of some time. Lab 5 may reuse a group's number for a new log. */
+function requestsAtIndex(group, index, micros) {
+  const life = mainRun.groups.findLast((it) => it.number === group && it.fromMicros <= micros);
+  const { fromMicros = 0, toMicros = Infinity } = life ?? {};
+  return (entriesByIndex.get(`${group}/${index}`) ?? []).filter(
+    ({ seenMicros }) => seenMicros >= fromMicros && seenMicros < toMicros,
+  );
+}
+
+/** The requests in a server's entry. There are several if the service batches them. */
+export function requestsIn(server, index, term) {
+  const all = requestsAtIndex(groupOf(server.number), index, server.atMicros);
+  const exact = all.filter((it) => term > 0 && it.term === term);
+  if (exact.length > 0 || index > server.commit) return exact;
+  return all.filter((it) => it.isCommitted && (it.term === 0 || term === 0));
+}
+
+/** A leader's log, plus the entries that later messages prove it to have appended by now. */
+export function withUnsentEntries(log, number, { term, snapshot }, micros) {
+  const unsent = (unsentByServer.get(number) ?? [])
+    .filter(({ deliveredMicros, entry }) => deliveredMicros <= micros && micros < entry.seenMicros)
+    .map(({ entry }) => entry)
+    .filter((entry) => entry.term === term)
+    .sort((a, b) => a.index - b.index);
+  const extended = [...log];
+  for (const { index } of unsent) {
+    const isNext = index === (extended.at(-1)?.last ?? snapshot) + 1;
+    if (isNext) extended.push({ first: index, last: index, term });
+  }
+  return extended;
+}
+
+/** The requests that were committed in place of an entry. */
+export const replacementsOf = ({ group, index, seenMicros }) =>
+  requestsAtIndex(group, index, seenMicros).filter(({ isCommitted }) => isCommitted);
+
+/** The keys that the log writes. Lab 4A's services have the single key ''. */
+export const writtenKeys = () => [...writesByKey.keys()];
+
+/**
+ * The last write to a key among the entries that a server has applied. Null if there is none, and
+ * undefined if the kit cannot tell.
+ */
+export function lastWriteAt({ applied }, key) {
+  if (applied < 0 || applied > mainRun.service.knownThrough) return undefined;
+  const writes = writesByKey.get(key) ?? [];
+  return writes[firstAtLeast(writes.length, (i) => writes[i].index, applied + 1) - 1] ?? null;
+}
+
+/** Where a server's current snapshot came from, in a few words; empty if that is unknown. */
+export function snapshotSource({ number, snapshot }) {
+  if (snapshot <= 0) return '';
+  const senders = mainRun.service.restores
+    .filter(({ server, index }) => server === number && index === snapshot)
+    .map(({ sender }) => sender);
+  const sender = senders.find((it) => it >= 0);
+  if (sender !== undefined) return 'from S' + sender;
+  // A snapshot beyond what the server has applied is being installed, so it is not its own.
+  const isOwn = mainRun.cluster.areLogsReadable && !senders.includes(UNKNOWN_SENDER);
+  return isOwn && !wasSentSnapshot(number, snapshot) ? 'its own' : '';
+}
+
+const UNKNOWN_SENDER = -2;
+
+/** Whether a server's snapshot reached an index before its service did. */
+function wasSentSnapshot(number, index) {
+  const { states } = mainRun.cluster.servers.find((it) => it.number === number);
+  return states.find(({ snapshot }) => snapshot === index).applied < index;
+}
+
+/** An operation's RPCs or its call of submit(), in order, each with the entries it may have become. */
+export function attemptsOf(operation) {
+  const { messages, service, operations } = mainRun;
+  const logged = new Set(loggedAttemptsOf(operation));
+  const loggedByMessage = new Map([...logged].map((attempt) => [attempt.message, attempt]));
+  /** @type {(Partial<ServiceAttempt> & {atMicros: number})[]} */
+  const attempts = placesOf(messages.operation, (its) => its === operation).map((message) => {
+    const known = loggedByMessage.get(message);
+    logged.delete(known);
+    const server = messages.parties[messages.to[message]].number;
+    return { ...known, message, server, atMicros: messages.sentMicros[message] };
+  });
+  for (const other of logged) attempts.push({ ...other, atMicros: other.deliveredMicros });
+  const { what, fromMicros } = operations[operation];
+  const submittedTo = /^submit\(.*\) to S(\d+)$/.exec(what)?.[1];
+  if (submittedTo && attempts.length === 0) {
+    attempts.push({ message: -1, server: Number(submittedTo), atMicros: fromMicros });
+  }
+  let count = 0;
+  return attempts
+    .sort((a, b) => a.atMicros - b.atMicros)
+    .map((attempt) => ({
+      ...attempt,
+      number: attempt.isCopy ? undefined : ++count,
+      isSubmit: submittedTo !== undefined,
+      hasTooManyEntries: attempt.entries?.length === 0 && !attempt.isWrong,
+      entries: (attempt.entries ?? []).map((i) => service.entries[i]),
+    }));
+}
+
+export const isUneventful = ({ entries, isWrong, isCopy, hasTooManyEntries }) =>
+  entries.length === 0 && !isWrong && !isCopy && !hasTooManyEntries;
+
+export const isHeld = ({ index, term }, servers) =>
+  servers.some(({ log }) =>
+    log.some((run) => run.first <= index && index <= run.last && [0, run.term].includes(term)),
+  );

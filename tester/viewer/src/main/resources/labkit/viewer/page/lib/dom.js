@@ -1,0 +1,92 @@
+// Builds and updates DOM nodes. Strings become text nodes, so a run's text is never parsed as HTML.
+
+export const element = /** @type {FindElement} */ ((id) => document.getElementById(id));
+
+/** The data attributes of the nearest matching ancestor of an event's target; empty if none. */
+export const closestData = (target, selector) => target.closest(selector)?.dataset ?? {};
+
+/** Sets an ARIA state, such as pressed, on an element. */
+export const setAria = (node, name, value) => node.setAttribute('aria-' + name, String(value));
+
+/** Rounds a coordinate, to keep SVG small. */
+export const short = (number) => Math.round(number * 100) / 100;
+
+const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
+
+/** Attributes and children that are false, null or undefined are left out. */
+function fill(node, attributes, children) {
+  const isPresent = (value) => value !== false && value !== null && value !== undefined;
+  for (const [name, value] of Object.entries(attributes)) {
+    if (isPresent(value)) node.setAttribute(name, typeof value === 'number' ? short(value) : value);
+  }
+  node.append(...children.flat(3).filter(isPresent));
+  return node;
+}
+
+export const html = (tag, attributes, ...children) =>
+  fill(document.createElement(tag), attributes, children);
+
+export const shape = (tag, attributes, ...children) =>
+  fill(document.createElementNS(SVG_NAMESPACE, tag), attributes, children);
+
+export const classes = (...names) => names.filter(Boolean).join(' ');
+
+export const clamp = (value, low, high) => Math.max(low, Math.min(high, value));
+
+/**
+ * Gives a node these children, reusing the ones it has where possible. Replacing them would lose
+ * the keyboard focus, and any click that is under way.
+ */
+export function patch(parent, ...children) {
+  const wanted = [...fill(document.createDocumentFragment(), {}, children).childNodes];
+  wanted.forEach((next, i) => {
+    const old = parent.childNodes[i];
+    if (!old) parent.append(next);
+    else if (old.nodeName !== next.nodeName) old.replaceWith(next);
+    else if (old.nodeType === Node.TEXT_NODE) {
+      if (old.data !== next.data) old.data = next.data;
+    } else if (!old.isEqualNode(next)) {
+      for (const name of old.getAttributeNames()) {
+        if (!next.hasAttribute(name)) old.removeAttribute(name);
+      }
+      for (const { name, value } of next.attributes) {
+        if (old.getAttribute(name) !== value) old.setAttribute(name, value);
+      }
+      patch(old, [...next.childNodes]);
+    }
+  });
+  while (parent.childNodes.length > wanted.length) parent.lastChild.remove();
+}
+
+/** How much larger than on a laptop everything is drawn. It follows the root font size. */
+export const uiScale = () =>
+  Number.parseFloat(getComputedStyle(document.documentElement).fontSize) / 15;
+
+/** Scrolls only the given container, just enough to show the node. */
+export function reveal(node, container) {
+  const inner = node.getBoundingClientRect();
+  const outer = container.getBoundingClientRect();
+  const margin = Math.min(60, outer.height / 4, outer.width / 4);
+  container.scrollTop +=
+    Math.min(0, inner.top - outer.top - margin) + Math.max(0, inner.bottom - outer.bottom + margin);
+  container.scrollLeft +=
+    Math.min(0, inner.left - outer.left) + Math.max(0, inner.right - outer.right);
+}
+
+export function downloadSvg(text, name) {
+  const link = document.createElement('a');
+  link.href = URL.createObjectURL(new Blob([text], { type: 'image/svg+xml' }));
+  link.download = `${name}.svg`.replace(/[^\w.-]/g, '_');
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
+}
+
+export function announce(text) {
+  element('said').textContent = text;
+}
+
+export function withText(tag, text) {
+  const made = document.createElement(tag);
+  made.textContent = text;
+  return made;
+}

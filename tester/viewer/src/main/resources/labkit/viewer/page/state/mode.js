@@ -1,0 +1,32 @@
+// Which view is showing, and what the playground adds to it.
+
+import { redraw } from './frames.js';
+
+/** 'cluster' or 'timeline'. */
+export let currentView = 'cluster';
+
+export function setCurrentView(name) {
+  currentView = name;
+}
+
+/**
+ * The playground's hooks; empty in a saved file. `server`, `message` and `client` each return the
+ * actions for one of these, as {label, title, run, isDisabled}. `changed` is told when the cursor
+ * or the selection has changed. `advance` lets more time pass at the end of the run, and resolves
+ * to whether it could.
+ *
+ * @type {Partial<Record<'server' | 'message' | 'client' | 'changed' | 'advance', Function>>}
+ */
+export let playground = {};
+
+export function extendWith(hooks) {
+  playground = hooks;
+}
+
+/** The servers that the user has selected in the playground. */
+export const selectedServers = new Set();
+
+export function toggleServer(number) {
+  if (!selectedServers.delete(number)) selectedServers.add(number);
+  redraw();
+}

@@ -1,0 +1,230 @@
+// Builds the panes, with their lanes and indexes: one for the run, and one for a passing run that
+// is almost the same, if there is one.
+
+import { placesOf } from '../lib/lists.js';
+import { TESTER, blamedOperations, groupOf, mainRun } from '../data/run.js';
+import { laneOfServer } from './filters.js';
+import { inOrder, item } from './items.js';
+import {
+  areSeveralGroups,
+  data,
+  enter,
+  laneOf,
+  lanes,
+  operationEndMicros,
+  pane,
+  serversOf,
+} from './pane.js';
+import { fitGutter } from './viewport.js';
+
+export let panes = [];
+export let isBeside = false;
+
+/** Makes the panes of a run and of the one beside it, and enters the first. */
+export function startPanes(run) {
+  const { beside } = run;
+  panes = (beside ? [run, beside.run] : [run]).map(newPane);
+  isBeside = false;
+  enter(panes[0]);
+}
+
+export function setBeside(isWanted) {
+  isBeside = isWanted && panes.length > 1;
+}
+
+/** Divides the canvas. Returns the panes that are shown. */
+export function placePanes(whole) {
+  panes[0].height = isBeside ? Math.round(whole * 0.55) : whole;
+  if (!isBeside) return [panes[0]];
+  Object.assign(panes[1], { top: panes[0].height, height: Math.floor(whole * 0.45) });
+  return panes;
+}
+
+/** Enters the pane at a y position of the canvas. Returns the position within the pane. */
+export function enterAt(y) {
+  enter(panes[isBeside && y >= panes[1].top ? 1 : 0]);
+  return y - pane.top;
+}
+
+/** Makes the pane of a run, and enters it. */
+function newPane(run) {
+  enter({
+    data: run,
+    lanes: [],
+    drawn: { boxes: [], segments: [] },
+    top: 0,
+    height: 0,
+    focused: new Set(blamedOperations(run)), // the operations that the verdict mentions
+    waiting: new Set(run.focus.waiting), // those that only wait because of a problem elsewhere
+    focusedMessages: new Set(run.focus.messages),
+    involvedClients: new Set(blamedOperations(mainRun).map((i) => mainRun.operations[i].client)),
+    callers: new Set(run.clients),
+    errorMarks: placesOf(run.marks, ({ kind }) => kind === 'ERROR'),
+    eventMicros: new Map(), // the sorted times of all events, by server; -1 stands for all servers
+  });
+  fitGutter();
+  addLanes();
+  indexOperations();
+  data.marks.forEach((mark, i) => (laneOf('server', mark.server) ?? lanes[0]).marks.push(i));
+  indexMessages();
+  indexShardMoves();
+  // In order of time, for the keys n and p.
+  pane.errors = inOrder([
+    ...blamedOperations(run).map((i) => item('operation', i)),
+    ...pane.errorMarks.map((i) => item('mark', i)),
+    ...placesOf(data.checks, ({ result }) => result === 'FAILED').map((i) => item('check', i)),
+  ]);
+  return pane;
+}
+
+function addLanes() {
+  addLane('test', TESTER, 'test');
+  for (const number of clientNumbers()) {
+    addLane('client', number, number === TESTER ? 'test' : 'C' + number);
+  }
+  for (const { number, phases, steps } of data.shards) {
+    addLane('shard', number, 'shard ' + number, {
+      phases: withEnds(phases),
+      steps: withEnds(steps),
+    });
+  }
+  for (const group of new Set(data.servers.map(({ number }) => groupOf(number)))) {
+    const servers = serversOf(group);
+    // A group with only one server needs no lane of its own.
+    if (areSeveralGroups() && servers.length > 1) {
+      const phases = withEnds(groupPhases(servers));
+      addLane('group', group, 'group ' + group, { lives: livesOf(group), phases });
+    }
+    for (const { number, roles, commit, applied } of servers) {
+      const progress = withEnds(joined(commit, applied));
+      addLane('server', number, 'S' + number, { phases: withEnds(roles), progress });
+    }
+  }
+}
+
+function addLane(kind, number, name, more = {}) {
+  lanes.push({ kind, number, name, operations: [], rows: 1, marks: [], y: 0, height: 0, ...more });
+}
+
+/** Gives each element the time at which the next one begins, or the run ends. */
+function withEnds(list) {
+  list.forEach((one, i) => (one.toMicros = list[i + 1]?.atMicros ?? data.endMicros));
+  return list;
+}
+
+// Includes clients that sent messages but called no operation.
+function clientNumbers() {
+  const numbers = new Set(data.clients);
+  for (const { kind, number } of data.messages.parties) if (kind === 'CLIENT') numbers.add(number);
+  return [...numbers].sort((a, b) => a - b);
+}
+
+/** Merges the steps of commit and applied into one list. */
+function joined(commit, applied) {
+  const text = (index) => (index < 0 ? '?' : index);
+  const all = [
+    ...commit.map(({ atMicros, index }) => ({ atMicros, commit: text(index) })),
+    ...applied.map(({ atMicros, index }) => ({ atMicros, applied: text(index) })),
+  ].sort((a, b) => a.atMicros - b.atMicros);
+  let last = { commit: 0, applied: 0 };
+  return all.map((step) => {
+    last = { ...last, ...step };
+    return last;
+  });
+}
+
+function indexOperations() {
+  data.operations.forEach((operation, i) => {
+    operation.lane = laneOf('client', operation.client);
+    operation.lane.operations.push(i);
+  });
+  for (const lane of lanes) {
+    putInRows(lane);
+    lane.latestMicros = latestEndsMicros(
+      lane.operations.map((i) => operationEndMicros(data.operations[i])),
+    );
+  }
+}
+
+// Puts concurrent operations of a lane into different rows, up to a limit.
+function putInRows(lane) {
+  const most = 4;
+  const freeMicros = []; // when each row becomes free
+  for (const i of lane.operations) {
+    const operation = data.operations[i];
+    let row = freeMicros.findIndex((micros) => micros <= operation.fromMicros);
+    if (row < 0) row = Math.min(freeMicros.length, most - 1);
+    freeMicros[row] = operationEndMicros(operation);
+    operation.row = row;
+  }
+  lane.rows = Math.max(1, freeMicros.length);
+}
+
+/** For each place, the latest end up to there. These values grow, which allows binary search. */
+function latestEndsMicros(endsMicros) {
+  const latestMicros = new Float64Array(endsMicros.length);
+  let mostMicros = -Infinity;
+  endsMicros.forEach((endMicros, i) => {
+    mostMicros = Math.max(mostMicros, endMicros);
+    latestMicros[i] = mostMicros;
+  });
+  return latestMicros;
+}
+
+function indexMessages() {
+  const { messages } = data;
+  joinLanes();
+  const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros, lostMicros } = messages;
+  messages.endsMicros = sentMicros.map((sent, i) =>
+    Math.max(sent, deliveredMicros[i], answeredMicros[i], arrivedMicros[i], lostMicros[i]),
+  );
+  messages.latestMicros = latestEndsMicros(messages.endsMicros);
+}
+
+/** Finds the lanes of all senders and receivers. They change when a group's servers are shown. */
+export function joinLanes() {
+  data.messages.lane = data.messages.parties.map(({ kind, number }) =>
+    kind === 'SERVER' ? laneOfServer(number) : laneOf('client', number),
+  );
+}
+
+/** When a group exists. The first one always does. */
+function livesOf(group) {
+  const lives = data.groups.filter(({ number }) => number === group);
+  return lives.length > 0 ? lives : [{ fromMicros: -Infinity }];
+}
+
+/** What a group was from some time on: its leader and that one's term, and how many servers ran. */
+function groupPhases(servers) {
+  const changes = servers
+    .flatMap(({ number, roles }) => roles.map((role) => ({ ...role, number })))
+    .sort((a, b) => a.atMicros - b.atMicros);
+  const now = new Map();
+  const phases = [];
+  for (const change of changes) {
+    now.set(change.number, change);
+    const running = [...now.values()].filter(({ role }) => role !== 'DOWN');
+    const leader = running
+      .filter(({ role }) => role === 'LEADER')
+      .reduce((best, one) => (best && best.term >= one.term ? best : one), null);
+    const phase = {
+      atMicros: change.atMicros,
+      leader: leader?.number ?? null,
+      term: leader?.term ?? 0,
+      running: running.length,
+      size: servers.length,
+    };
+    if (phases.at(-1)?.atMicros === phase.atMicros) phases.pop();
+    const isNews = (property) => phases.at(-1)?.[property] !== phase[property];
+    if (['leader', 'term', 'running'].some(isNews)) phases.push(phase);
+  }
+  return phases;
+}
+
+/** Maps the index of each request that moves a shard to that shard. */
+function indexShardMoves() {
+  pane.shardsOfSteps = new Map();
+  data.messages.shard.forEach((shard, i) => {
+    if (shard >= 0 && laneOf('shard', shard)) pane.shardsOfSteps.set(i, shard);
+  });
+}

@@ -1,0 +1,51 @@
+// How far the problem, the calls and the RPCs have come at the cursor.
+
+import { oneLine, withoutEmpty } from '../lib/text.js';
+import { flightsOf, sentBy } from '../data/flights.js';
+import { problemAt } from '../data/moment.js';
+import { mainRun } from '../data/run.js';
+import { loggedAttemptsOf } from '../data/service.js';
+import { cursor } from './cursor.js';
+import { followedFinding } from './story.js';
+
+/** Whether the cursor is at the problem, rather than merely past it. */
+export const isAtProblem = () =>
+  problemAt(cursor) !== null && cursor.micros === mainRun.cluster.problem.atMicros;
+
+/** The RPCs that led to the problem, while the cursor is there. */
+export const problemMessages = () =>
+  isAtProblem() ? mainRun.focus.messages.filter((i) => i < sentBy(cursor.micros)) : [];
+
+/** The servers that the failure is about, once it has happened. */
+export function suspectServers() {
+  const replier = followedFinding(cursor.micros)?.server ?? -1;
+  return [...(problemAt(cursor)?.servers ?? []), ...(replier >= 0 ? [replier] : [])];
+}
+
+/** Where a pending call's entry waits, such as "at index 3"; empty if that is unknown. */
+function waitingPlace(operation) {
+  const { messages, service } = mainRun;
+  const isPast = (micros) => micros >= 0 && micros <= cursor.micros;
+  const isOver = (i) => isPast(messages.answeredMicros[i]) || isPast(messages.lostMicros[i]);
+  const waiting = loggedAttemptsOf(operation).findLast(
+    (it) => it.isMatched && !it.isCopy && isPast(it.deliveredMicros) && !isOver(it.message),
+  );
+  return waiting ? 'at index ' + service.entries[waiting.entries[0]].index : '';
+}
+
+export function answerText({ index, answer, isPending, isBlamed }) {
+  if (!isPending) return oneLine(answer) || 'done';
+  if (isBlamed && answer !== '') return 'will return ' + oneLine(answer);
+  return withoutEmpty(['waiting', waitingPlace(index)]).join(' ') + '…';
+}
+
+export const callText = (call) => `${oneLine(call.what)} → ${answerText(call)}`;
+
+/** What has become of an RPC by some time. */
+export function outcomeSoFar(index, untilMicros = cursor.micros) {
+  const { outcome, answeredMicros, deliveredMicros } = mainRun.messages;
+  const isPast = (micros) => micros >= 0 && micros <= untilMicros;
+  if (untilMicros === Infinity || isPast(answeredMicros[index]) || flightsOf(index)[0].isLost)
+    return oneLine(outcome[index]);
+  return isPast(deliveredMicros[index]) ? 'no reply yet' : 'in flight';
+}

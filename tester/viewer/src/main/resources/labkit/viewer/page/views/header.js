@@ -1,0 +1,102 @@
+// The top of the page: what ran, how it ended, and the first thing that went wrong.
+
+import { classes, element } from '../lib/dom.js';
+import { at, oneLine } from '../lib/text.js';
+import { hasProof, isHistory, isScript, mainRun } from '../data/run.js';
+import { findingOf } from '../data/service.js';
+import { playground } from '../state/mode.js';
+
+const BADGES = { PASSED: 'passed', FAILED: 'failed', INTERRUPTED: 'warning', SKIPPED: 'warning' };
+
+export function fillHeader() {
+  const { run, verdict, notes, cluster } = mainRun;
+  if (!playground.server) {
+    document.title = oneLine(`${verdict.result}: ${run.test}`);
+    element('test').textContent = oneLine(run.test);
+  }
+  const isEmpty = verdict.result === 'PASSED' && hasDoneNothing();
+  element('result').textContent = isEmpty ? 'nothing run yet' : verdict.result.toLowerCase();
+  element('result').className = classes('badge', !isEmpty && BADGES[verdict.result]);
+  element('question').textContent = element('question').title = oneLine(
+    cluster.script?.question ?? '',
+  );
+  element('seed').textContent =
+    `seed ${run.seed}, ${run.isSimulated ? 'simulated' : 'in real time'}`;
+  element('seed').hidden =
+    element('question').textContent !== '' || Boolean(playground.server) || isHistory();
+  element('show-proof').hidden = !hasProof() || isHistory();
+  element('replay').textContent = run.replay;
+  element('again').hidden = run.replay === '';
+  element('notes').textContent = notes.map(oneLine).join('\n');
+  element('lines').textContent = verdict.lines.join('\n');
+  element('found').textContent = verdict.found
+    .flatMap(({ sentence, details }) => [sentence, ...details.map((detail) => '    ' + detail)])
+    .join('\n');
+  for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
+  element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
+  element('lanes').setAttribute(
+    'aria-label',
+    'Timeline. Press n for the next error, or ? for keyboard shortcuts.',
+  );
+  fillVerdict();
+  fillScript(run.asScript);
+}
+
+/** A script's lines that only configure the cluster. */
+const SETTING = /^(format|servers|groups|maxraftstate|latency|skip if unreachable)\b/;
+
+const hasDoneNothing = () =>
+  (isScript() || Boolean(playground.server)) &&
+  mainRun.cluster.steps.every(({ line, text }) => line === 0 || SETTING.test(text));
+
+/** States the problem once. The symptom is added only if it says something else. */
+function fillVerdict() {
+  const { verdict, cluster, notes } = mainRun;
+  const { problem } = cluster;
+  const isClean = verdict.result === 'PASSED' && !problem;
+  const symptom = (verdict.lines[0] ?? '').trim();
+  const finding = findingOf(mainRun.service.guilty);
+  const headline =
+    problem?.headline ??
+    finding?.sentences[0] ??
+    (isClean ? verdict.found[0]?.sentence : undefined) ??
+    verdict.sentence;
+  const isRepeated = problem?.isFailure || headline.includes(symptom) || symptom.includes(headline);
+  element('verdict').hidden = isClean && verdict.found.length + notes.length === 0;
+  element('verdict').className = verdict.result === 'FAILED' ? 'failed' : 'warning';
+  element('go-to-problem').hidden = !problem;
+  element('go-to-problem').textContent = problem
+    ? `${problem.label} at ${at(problem.atMicros, 1000)}`
+    : '';
+  element('sentence').textContent = oneLine(headline);
+  element('evidence').textContent = (problem?.evidence ?? '').split('\n').map(oneLine).join('\n');
+  // The story and the proof give the same evidence, with the log entries that it rests on.
+  element('evidence').hidden = finding?.server >= 0 || (problem?.isFailure && isStoryOfProof());
+  // A script's failure message numbers the operations that the finding calls by name.
+  element('symptom').hidden = isRepeated || (finding !== undefined && !problem && isScript());
+  element('symptom').textContent =
+    (problem || finding ? 'Afterward, the test reports: ' : '') + oneLine(symptom);
+}
+
+const isStoryOfProof = () =>
+  mainRun.focus.operations.includes(mainRun.service.guilty) &&
+  mainRun.cluster.problem.servers.length === 0;
+
+function fillScript(script) {
+  element('show-script').hidden = !script;
+  if (!script) return;
+  element('run-script').textContent = script.run;
+  element('play-script').textContent = script.play;
+  element('script-text').textContent = script.text;
+}
+
+/** Copies the replay command. If the browser refuses, selects it so that the user can. */
+export async function copyReplay() {
+  try {
+    await navigator.clipboard.writeText(mainRun.run.replay);
+    element('copy').textContent = 'Copied';
+  } catch {
+    getSelection().selectAllChildren(element('replay'));
+    element('copy').textContent = 'Selected; press Ctrl+C to copy';
+  }
+}

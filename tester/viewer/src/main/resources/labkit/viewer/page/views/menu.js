@@ -1,0 +1,168 @@
+// The panel that opens on a server, a message or a client: what is known about it, and what the
+// playground can do with it.
+
+import { clamp, element, html } from '../lib/dom.js';
+import { following } from '../lib/lists.js';
+import { at, oneLine, pretty } from '../lib/text.js';
+import { messageTitle } from '../data/flights.js';
+import { clientsAt, groupsAt, serverFacts, serverTitle } from '../data/moment.js';
+import { mainRun } from '../data/run.js';
+import { cursor, onCursorMove, stopPlaying } from '../state/cursor.js';
+import { messageFacts } from '../state/items.js';
+import { playground, toggleServer } from '../state/mode.js';
+import { enter } from '../state/pane.js';
+import { panes } from '../state/panes.js';
+import { callText } from '../state/progress.js';
+import { followed, openStory } from '../state/story.js';
+
+/** The element whose panel is open. It gets the focus back afterward. */
+let menuOwner = null;
+
+const MENU_TARGETS = '[data-server], [data-message], [data-client]';
+
+function openMenu(target) {
+  stopPlaying();
+  const { server, message, client, reply } = target.dataset;
+  let content;
+  if (server !== undefined) content = serverMenu(Number(server));
+  else if (message !== undefined) content = messageMenu(Number(message), reply === 'true');
+  else content = clientMenu(Number(client));
+  const { title, facts, texts = [], actions = [] } = content;
+  const present = (pairs) => pairs.filter(([, value]) => value !== '');
+  const notes = actions.map(({ note }) => note).filter(Boolean);
+  const menu = element('menu');
+  menu.replaceChildren(
+    html('h2', { id: 'menu-title' }, title),
+    html('div', { class: 'actions' }, actions.map(actionButton)),
+    ...notes.map((note) => html('p', { class: 'note' }, note)),
+    html(
+      'dl',
+      {},
+      present(facts).map(([name, value]) => [html('dt', {}, name), html('dd', {}, oneLine(value))]),
+    ),
+    ...present(texts).map(([name, text]) =>
+      html('details', {}, html('summary', {}, name), html('pre', {}, text)),
+    ),
+  );
+  menuOwner = target;
+  menu.hidden = false;
+  placeMenu(menu, target.getBoundingClientRect());
+  (menuStops().find((it) => it.matches('button')) ?? menu).focus();
+}
+
+const menuStops = () =>
+  /** @type {HTMLElement[]} */ ([...element('menu').querySelectorAll('button:enabled, summary')]);
+
+function placeMenu(menu, anchor) {
+  const { offsetWidth: width, offsetHeight: height } = menu;
+  const left = anchor.right + 8 + width < innerWidth ? anchor.right + 8 : anchor.left - 8 - width;
+  const top = clamp(anchor.top, 8, Math.max(8, innerHeight - height - 120));
+  Object.assign(menu.style, {
+    left: `${Math.max(8, left)}px`,
+    top: `${top}px`,
+    maxHeight: `${innerHeight - top - 8}px`,
+  });
+}
+
+export function closeMenu() {
+  if (!menuOwner) return;
+  const owner = menuOwner;
+  menuOwner = null;
+  if (element('menu').contains(document.activeElement)) owner.focus();
+  element('menu').hidden = true;
+}
+
+export function actionButton({ label, title, run, isDisabled }) {
+  const button = html('button', { title, disabled: isDisabled && '' }, label);
+  button.onclick = () => {
+    closeMenu();
+    run();
+  };
+  return button;
+}
+
+function serverMenu(number) {
+  const server = groupsAt(cursor)
+    .flatMap(({ servers }) => servers)
+    .find((each) => each.number === number);
+  return {
+    title: serverTitle(server),
+    facts: serverFacts(server),
+    actions: playground.server?.(server),
+  };
+}
+
+function messageMenu(index, isReply) {
+  const { request, reply, operation } = mainRun.messages;
+  enter(panes[0]);
+  return {
+    title: (isReply ? 'Reply to ' : '') + messageTitle(index),
+    facts: messageFacts(index).slice(1),
+    texts: [
+      ['Request', pretty(request[index])],
+      ['Reply', pretty(reply[index])],
+    ],
+    actions: [...(playground.message?.(index, isReply) ?? []), ...storyActions(operation[index])],
+  };
+}
+
+function clientMenu(number) {
+  const client = clientsAt(cursor).find((each) => each.number === number);
+  const { name, call, reach } = client;
+  const reached = reach
+    ? reach.map((server) => 'S' + server).join(' ') || 'no server'
+    : 'all servers';
+  return {
+    title: name,
+    facts: [
+      ['latest call', call ? callText(call) : ''],
+      ['called at', call ? at(call.fromMicros) : ''],
+      ['can reach', reached],
+    ],
+    actions: [...(playground.client?.(client) ?? []), ...storyActions(call?.index)],
+  };
+}
+
+const storyActions = (operation) =>
+  operation >= 0 && operation !== followed
+    ? [{ label: 'Follow operation', run: () => openStory(operation) }]
+    : [];
+
+export function startMenus() {
+  onCursorMove(closeMenu);
+  const stage = element('stage');
+  const activate = (event) => {
+    const target = event.target.closest(MENU_TARGETS);
+    if (!target) return;
+    event.preventDefault();
+    event.stopPropagation();
+    const isSelecting = event.shiftKey || event.ctrlKey || event.metaKey;
+    if (isSelecting && playground.server && 'server' in target.dataset) {
+      toggleServer(Number(target.dataset.server));
+    } else openMenu(target);
+  };
+  stage.onclick = activate;
+  stage.onkeydown = (event) => {
+    if (event.key === 'Enter' || event.key === ' ') activate(event);
+  };
+  // A moving message would be gone by the time the button is released.
+  element('ring').onpointerdown = stopPlaying;
+  const menu = element('menu');
+  for (const type of ['pointerdown', 'focusin']) {
+    document.addEventListener(type, ({ target }) => {
+      if (!(target instanceof Node && menu.contains(target))) closeMenu();
+    });
+  }
+  menu.onkeydown = (event) => {
+    const by = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
+    const stops = menuStops();
+    const move = event.key === 'Tab' ? (event.shiftKey ? -1 : 1) : by;
+    if (event.key === 'Escape') closeMenu();
+    else if (move)
+      stops[
+        following(stops.indexOf(/** @type {HTMLElement} */ (event.target)), move, stops)
+      ]?.focus();
+    if (move) event.preventDefault();
+    event.stopPropagation();
+  };
+}

@@ -1,0 +1,290 @@
+// What the two views share: switching between them, redrawing, the color scheme and the keys.
+
+import { closestData, downloadSvg, element, setAria, uiScale } from '../lib/dom.js';
+import { clientsAt, groupsAt, problemAt } from '../data/moment.js';
+import { hasLogs, isHistory, isScript, mainRun } from '../data/run.js';
+import { steps } from '../data/steps.js';
+import { cursor, followCursor, saveAddress, setCursor, stopPlaying } from '../state/cursor.js';
+import { redraw, startFrames } from '../state/frames.js';
+import { currentView, playground, selectedServers, setCurrentView } from '../state/mode.js';
+import {
+  goToNextFlight,
+  goToProblem,
+  goToStep,
+  sceneBy,
+  scrubTo,
+  stepBy,
+  stepCursor,
+} from '../state/navigation.js';
+import { enter } from '../state/pane.js';
+import { togglePlaying } from '../state/playback.js';
+import { selected, selectedIn } from '../state/selection.js';
+import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
+import { readColors } from './colors.js';
+import { copyReplay } from './header.js';
+import { closeMenu } from './menu.js';
+import { drawCaption, drawSteps, drawTransport } from './steps.js';
+import { drawStory } from './story.js';
+import { drawCalls, drawMessageList, listedCalls, toggleMore } from './cluster/activity.js';
+import { drawLogs, toggleExpandedLogs } from './cluster/log-grid.js';
+import { drawProof, isProofShown } from './cluster/proof.js';
+import { drawRing } from './cluster/ring.js';
+import {
+  drawStoryboard,
+  invalidateStoryboard,
+  storyScenes,
+  storyboardSvg,
+} from './cluster/storyboard.js';
+import { TIMELINE_KEYS } from './timeline/controls.js';
+import { invalidateOverview } from './timeline/overview.js';
+import { drawTimeline, fitCanvas } from './timeline/timeline.js';
+
+/** Whether the user wants the storyboard; null until they say. */
+let wantsStoryboard = null;
+
+/** Five rows that are tall enough to show a command below its term. */
+const MIN_LOGS_HEIGHT = 214;
+
+/** The least height at which the diagram is worth drawing above a story. */
+const MIN_DIAGRAM_HEIGHT = 170;
+
+/** For benchmarks. Times count from the page's request, except lastDrawMillis, a duration. */
+export const timings = { parsedMillis: 0, firstFrameMillis: 0, lastDrawMillis: 0 };
+
+function drawPage() {
+  if (!mainRun) return;
+  const beginMillis = performance.now();
+  const groups = groupsAt(cursor);
+  const isCluster = currentView === 'cluster';
+  const involved = problemAt(cursor) || followed !== null ? involvedClients() : null;
+  const clients = isCluster
+    ? clientsAt(cursor).filter((it) => involved?.has(it.number) ?? true)
+    : [];
+  const calls = isCluster ? listedCalls(clients) : [];
+  playground.changed?.();
+  drawTransport();
+  drawCaption();
+  showPanels(calls);
+  if (isCluster && !element('proof').hidden) drawProof();
+  if (hasLogs()) drawLogs(groups, logsHeight());
+  if (element('steps').offsetParent) drawSteps();
+  if (isCluster) {
+    drawCalls(calls);
+    drawMessageList();
+    if (!element('storyboard').hidden) drawStoryboard();
+    if (followed !== null) drawStory();
+    element('diagram').hidden = !hasRoomForDiagram();
+    if (!element('diagram').hidden) drawRing(groups, clients);
+  } else {
+    fitCanvas();
+    drawTimeline();
+  }
+  timings.lastDrawMillis = Math.max(0.01, performance.now() - beginMillis);
+}
+
+function showPanels(calls) {
+  // On a laptop screen, a failure or a story needs the storyboard's room.
+  const hasRoom = (element('verdict').hidden && followed === null) || innerHeight / uiScale() > 820;
+  const hasScenes = isScript() && storyScenes().length > 0;
+  const isShown = hasScenes && (wantsStoryboard ?? (hasRoom && storyScenes().length > 1));
+  element('storyboard').hidden = !isShown;
+  element('toggle-storyboard').hidden = !hasScenes;
+  setAria(element('toggle-storyboard'), 'pressed', isShown);
+  element('logs').hidden = !hasLogs();
+  element('unreadable').hidden = mainRun.cluster.areLogsReadable;
+  element('clients').hidden = calls.length === 0;
+  element('story').hidden = followed === null;
+  element('proof').hidden = !isProofShown();
+  element('activity').hidden = isProofShown() && (hasLogs() || isHistory());
+  document.body.classList.toggle('following', followed !== null);
+}
+
+/** A finding needs the whole column if it is long. Any other story scrolls instead. */
+function hasRoomForDiagram() {
+  if (followed === null || !followedFinding()) return true;
+  const body = element('story-body');
+  const needed = element('story').offsetHeight - body.clientHeight + body.scrollHeight;
+  return element('actors').clientHeight - needed >= MIN_DIAGRAM_HEIGHT * uiScale();
+}
+
+/** The height for the log tables. It leaves room for the proof, some clients or some messages. */
+function logsHeight() {
+  const scale = uiScale();
+  const around = element('logs').offsetHeight - element('log-grid').offsetHeight;
+  const height = element('panels').clientHeight - around;
+  if (currentView === 'timeline') return height;
+  if (isProofShown()) {
+    // The proof's claim and bars come first. Its further steps may scroll.
+    const top = element('proof').getBoundingClientRect().top - element('proof').scrollTop;
+    const needed = element('proof-bars').getBoundingClientRect().bottom - top + 40 * scale;
+    return height - Math.min(needed, height / 2);
+  }
+  // The number of rows must not depend on the cursor, or the grid would jump from step to step.
+  const { clients, focus } = mainRun;
+  const clientRows = Math.min(5, clients.length + focus.operations.length);
+  if (isPresenting() && clientRows === 0) return height;
+  // A failure needs more rows, for its evidence.
+  const wanted = mainRun.cluster.problem && followed === null ? 11 : Math.min(5, clientRows + 3);
+  const rows = isPresenting() ? clientRows : wanted;
+  const readable = Math.min(MIN_LOGS_HEIGHT * scale, height - 150 * scale);
+  return Math.max(isPresenting() ? 0 : readable, height - (48 + 20.5 * rows) * scale);
+}
+
+export function setView(name) {
+  setCurrentView(name);
+  document.body.dataset.view = name;
+  for (const each of ['cluster', 'timeline']) {
+    setAria(element('show-' + each), 'pressed', each === name);
+  }
+  closeMenu();
+  if (!mainRun) return;
+  if (name === 'timeline') {
+    fitCanvas();
+    followCursor();
+  }
+  redraw();
+}
+
+function switchView(name) {
+  setView(name);
+  saveAddress();
+}
+
+function togglePresenting() {
+  const isOn = document.documentElement.classList.toggle('presenting');
+  setAria(element('present'), 'pressed', isOn);
+  // Presentation mode also works in a window, if the browser refuses the full screen.
+  if (isOn) document.documentElement.requestFullscreen?.().catch(() => {});
+  else if (document.fullscreenElement) document.exitFullscreen();
+  redraw();
+}
+
+const isPresenting = () => document.documentElement.classList.contains('presenting');
+
+function toggleStoryboard() {
+  wantsStoryboard = element('storyboard').hidden;
+  redraw();
+}
+
+function setScheme(scheme) {
+  document.documentElement.dataset.scheme = scheme;
+  readColors();
+  invalidateOverview();
+  invalidateStoryboard();
+  redraw();
+}
+
+// ---- Keys and buttons
+
+const SHARED_KEYS = {
+  ' ': togglePlaying,
+  ']': () => stepCursor(1, false),
+  '[': () => stepCursor(-1, false),
+  t: () => switchView(currentView === 'cluster' ? 'timeline' : 'cluster'),
+  f: togglePresenting,
+  v: goToProblem,
+  '?': () => element('help').showModal(),
+};
+
+const CLUSTER_KEYS = {
+  ArrowRight: () => stepBy(1),
+  ArrowLeft: () => stepBy(-1),
+  // Presentation remotes send these two.
+  PageDown: () => stepBy(1),
+  PageUp: () => stepBy(-1),
+  ArrowDown: () => sceneBy(1),
+  ArrowUp: () => sceneBy(-1),
+  Home: () => goToStep(0),
+  End: () => goToStep(steps.length),
+  m: goToNextFlight,
+  s: toggleStoryboard,
+  Escape: () => {
+    if (selectedServers.size > 0) selectedServers.clear();
+    else if (followed !== null) follow(null);
+    else if (isPresenting()) togglePresenting();
+    redraw();
+  },
+};
+
+function onKey(event) {
+  const { target, key } = event;
+  // A menu keeps the focus after a choice, and stepping must not make another choice in it.
+  const isTyping =
+    target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre') ||
+    (target.matches('select') && !/^(ArrowLeft|ArrowRight|Page\w+|Home|End)$/.test(key));
+  const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
+  const isNative =
+    (key === ' ' && target.matches('button, summary, [type="checkbox"]')) ||
+    (key.startsWith('Arrow') && target.matches('.scrolls') && isScrollable(target));
+  if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]'))
+    return;
+  const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps, select');
+  const action =
+    SHARED_KEYS[key] ??
+    (steppingKeys ? CLUSTER_KEYS[key] : undefined) ??
+    (currentView === 'timeline' ? TIMELINE_KEYS[key] : undefined);
+  if (!action) return;
+  event.preventDefault();
+  if (selected) enter(selectedIn);
+  action();
+}
+
+const isScrollable = (node) =>
+  node.scrollHeight > node.clientHeight + 1 || node.scrollWidth > node.clientWidth + 1;
+
+export function startShell() {
+  startFrames(drawPage);
+  const withRun = (action) => () => mainRun && action();
+  const buttons = {
+    'show-cluster': () => switchView('cluster'),
+    'show-timeline': () => switchView('timeline'),
+    'previous-step': withRun(() => stepBy(-1)),
+    'next-step': withRun(() => stepBy(1)),
+    play: withRun(togglePlaying),
+    present: togglePresenting,
+    scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
+    'keys-help': () => element('help').showModal(),
+    'go-to-problem': goToProblem,
+    'show-proof': goToProof,
+    'show-report': () => element('report').showModal(),
+    'show-script': () => element('as-script').showModal(),
+    copy: copyReplay,
+    'expand-logs': toggleExpandedLogs,
+    'more-calls': toggleMore,
+    'more-messages': toggleMore,
+    'toggle-storyboard': toggleStoryboard,
+    'export-storyboard': () => downloadSvg(storyboardSvg(), mainRun.run.test + '-storyboard'),
+  };
+  for (const [id, action] of Object.entries(buttons)) element(id).onclick = action;
+  for (const id of ['steps', 'scenes']) {
+    element(id).onclick = ({ target }) => {
+      const { step } = closestData(target, '[data-step]');
+      if (step !== undefined) goToStep(Number(step));
+    };
+  }
+  element('scrubber').oninput = withRun(() => scrubTo(element('scrubber').valueAsNumber));
+  document.addEventListener('keydown', onKey);
+  document.addEventListener('fullscreenchange', () => {
+    if (!document.fullscreenElement && isPresenting()) togglePresenting();
+  });
+  const dark = matchMedia('(prefers-color-scheme: dark)');
+  const followSystem = () => setScheme(dark.matches ? 'dark' : 'light');
+  dark.onchange = followSystem;
+  followSystem();
+  new ResizeObserver(redraw).observe(element('stage'));
+}
+
+function goToProof() {
+  const operation = lastOfProof();
+  const { fromMicros, toMicros = fromMicros } = mainRun.operations[operation];
+  stopPlaying();
+  switchView('cluster');
+  setCursor(toMicros);
+  openStory(operation);
+}
+
+/** The operation whose reply made the history illegal, or else the proof's last one. */
+function lastOfProof() {
+  const { focus, service } = mainRun;
+  return focus.operations.includes(service.guilty) ? service.guilty : focus.operations.at(-1);
+}

@@ -1,0 +1,191 @@
+// An operation's story: each attempt, its reply, and what became of its log entry.
+
+import { classes, closestData, element, html, patch } from '../lib/dom.js';
+import { at, beginning, oneLine } from '../lib/text.js';
+import { groupsAt, termColor } from '../data/moment.js';
+import { operationTitle } from '../data/names.js';
+import { hasLogs, mainRun } from '../data/run.js';
+import { hasService, isHeld, isUneventful, replacementsOf } from '../data/service.js';
+import { cursor, followCursor, setCursor, stopPlaying } from '../state/cursor.js';
+import { outcomeSoFar } from '../state/progress.js';
+import {
+  follow,
+  followed,
+  followedAttempts,
+  followedEntries,
+  followedFinding,
+  openStory,
+  storyMicros,
+} from '../state/story.js';
+
+const MAX_UNFOLDED_ATTEMPTS = 6;
+
+/** The story that the card tells, and up to what time. */
+let told = { attempts: null, micros: 0 };
+
+const isSettled = ({ settledMicros }, micros) => settledMicros >= 0 && settledMicros <= micros;
+
+export function drawStory() {
+  const micros = storyMicros();
+  const isNew = told.attempts !== followedAttempts;
+  if (!isNew && told.micros === micros) return;
+  told = { attempts: followedAttempts, micros };
+  element('story-title').textContent = operationTitle(followed, micros);
+  element('story').classList.toggle('wrong', followedFinding() !== undefined);
+  patch(element('story-body'), storyParts(micros));
+  if (isNew) element('story-body').scrollTop = 0;
+}
+
+/** The open story as it stands at some time. */
+export function storyParts(micros) {
+  const finding = followedFinding(micros);
+  const attempts = followedAttempts.filter(({ atMicros }) => atMicros <= micros);
+  const traced = new Set(followedAttempts.flatMap(({ entries }) => entries));
+  const others = followedEntries.filter((it) => !traced.has(it) && it.seenMicros <= micros);
+  const rows = [
+    ...attemptRows(attempts, micros),
+    ...others.map((entry) =>
+      html('li', {}, html('p', {}, 'Also in the log:'), entryLine(entry, micros)),
+    ),
+  ];
+  return [
+    finding && findingBox(finding),
+    rows.length > 0 && html('ol', { class: 'attempts' }, rows),
+    html('p', { class: 'note' }, storyNote(rows.length, micros)),
+  ];
+}
+
+function storyNote(rowCount, micros) {
+  if (mainRun.operations[followed].fromMicros > micros) return 'It has not been called yet.';
+  if (rowCount === 0) return 'No request of this operation is recorded.';
+  if (!hasLogs()) return '';
+  return hasService()
+    ? 'Indexes are inferred from the messages, and results by replaying the log.'
+    : 'Its log entries are unknown, because the kit cannot find the requests in the log.';
+}
+
+/** @param {Finding} finding */
+function findingBox({ sentences, restore }) {
+  const [first, ...rest] = sentences.map(oneLine);
+  return html(
+    'div',
+    { class: 'finding' },
+    html('p', {}, html('strong', {}, first)),
+    rest.map((sentence) => html('p', {}, sentence)),
+    restore &&
+      html(
+        'button',
+        { 'data-micros': restore.atMicros + 1 },
+        `Go to S${restore.server}'s restore at ${at(restore.atMicros, 1000)}`,
+      ),
+  );
+}
+
+/** A long search for the leader folds into one row, so that it cannot push the rest out of view. */
+function attemptRows(attempts, micros) {
+  const rows = [];
+  for (let first = 0; first < attempts.length; ) {
+    let end = first;
+    while (end < attempts.length - 1 && isUneventful(attempts[end])) end++;
+    const stretch = attempts.slice(first, Math.max(end, first + 1));
+    const unfolded = stretch.map((attempt) => attemptRow(attempt, micros));
+    first += stretch.length;
+    if (stretch.length <= MAX_UNFOLDED_ATTEMPTS) {
+      rows.push(...unfolded);
+      continue;
+    }
+    const title = `Attempts ${stretch[0].number}–${stretch.at(-1).number}`;
+    const summary = html('summary', {}, html('b', {}, title), ', each followed by a retry');
+    const list = html('ol', { class: 'attempts' }, unfolded);
+    rows.push(html('li', {}, html('details', {}, summary, list)));
+  }
+  return rows;
+}
+
+function attemptRow(attempt, micros) {
+  const { message, server, number, atMicros, isSubmit, isWrong, isMatched } = attempt;
+  const entries = attempt.deliveredMicros <= micros ? attempt.entries : [];
+  const isMarked = isWrong && followedFinding(micros) !== undefined;
+  const title = isSubmit ? 'Call' : number === undefined ? 'Late copy' : 'Attempt ' + number;
+  const line = [
+    html('b', {}, title),
+    html('small', {}, at(atMicros, 1000)),
+    html('b', {}, 'to S' + server),
+    html('span', {}, isMarked && '✗ ', attemptOutcome(attempt, micros)),
+  ];
+  return html(
+    'li',
+    { class: classes(isMarked && 'wrong', entries.length > 0 && 'logged') },
+    message >= 0
+      ? html('button', { 'data-message': message, 'aria-haspopup': 'dialog' }, line)
+      : html('p', {}, line),
+    entries.map((entry) => entryLine(entry, micros, isMatched ? '' : 'possibly ')),
+    attempt.hasTooManyEntries &&
+      html('p', { class: 'fate' }, `index unknown: many equal requests were waiting at S${server}`),
+  );
+}
+
+function attemptOutcome({ message, isSubmit, isCopy }, micros) {
+  if (isSubmit) {
+    const { answer, toMicros = Infinity } = mainRun.operations[followed];
+    const hasReturned = toMicros !== Infinity && toMicros <= micros;
+    return hasReturned ? 'returned ' + beginning(answer, 120) : 'waiting';
+  }
+  if (message < 0)
+    return isCopy ? 'nobody waits for its reply' : 'its RPC is omitted from this page';
+  const { arrivedMicros } = mainRun.messages;
+  const outcome = beginning(outcomeSoFar(message, micros), 120);
+  const hasArrived = arrivedMicros[message] >= 0 && arrivedMicros[message] <= micros;
+  return hasArrived ? 'replied ' + outcome : outcome;
+}
+
+/** What became of an entry: its index, whether it was committed, and what executing it returns. */
+function entryLine(entry, micros, doubt = '') {
+  const { index, term, result, newVersion, key, settledMicros, seenMicros } = entry;
+  let fate = micros === Infinity ? 'never committed in this run' : 'not committed yet';
+  if (isSettled(entry, micros) && entry.isCommitted) {
+    const creates =
+      newVersion !== undefined && key !== '' ? ` and creates version ${newVersion}` : '';
+    fate =
+      result === undefined
+        ? 'committed; result unknown'
+        : `committed; executing it returns ${oneLine(result)}${creates}`;
+  } else if (isSettled(entry, micros)) {
+    const others = replacementsOf(entry);
+    const inTerm = others[0]?.term > 0 ? ' from term ' + others[0].term : '';
+    const label = others.length === 1 ? oneLine(others[0].label) : 'another entry';
+    fate = isStillHeld(entry, micros)
+      ? `will be overwritten, because ${label}${inTerm} was committed there`
+      : `overwritten by ${label}${inTerm}, and never executed`;
+  }
+  const moment = isSettled(entry, micros) ? settledMicros : seenMicros;
+  return html(
+    'p',
+    { class: 'fate' },
+    doubt,
+    html(
+      'button',
+      { class: termColor(term), 'data-micros': moment + 1, title: 'Go to this moment' },
+      `index ${index}${term > 0 ? ', term ' + term : ''}`,
+    ),
+    ' ',
+    fate,
+  );
+}
+
+/** Whether some server still has the entry at the cursor, in a story that is told up to there. */
+const isStillHeld = (entry, micros) =>
+  micros !== Infinity &&
+  groupsAt(cursor).some(({ number, servers }) => number === entry.group && isHeld(entry, servers));
+
+export function startStories() {
+  element('stage').addEventListener('click', ({ target }) => {
+    const { operation, micros } = closestData(target, '[data-operation], [data-micros]');
+    if (operation !== undefined) openStory(Number(operation));
+    if (micros === undefined) return;
+    stopPlaying();
+    setCursor(Number(micros));
+    followCursor();
+  });
+  element('close-story').onclick = () => follow(null);
+}

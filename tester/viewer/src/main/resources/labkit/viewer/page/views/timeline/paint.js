@@ -1,0 +1,135 @@
+// The pen, and the drawing functions that all parts of the timeline use.
+
+import { oneLine, withoutHalf } from '../../lib/text.js';
+import { colors } from '../colors.js';
+
+export const FONT =
+  '11px system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
+export const BOLD = 'bold ' + FONT;
+
+/** The drawing context of the lanes' canvas, see canvasPen; or one that writes SVG. */
+export let pen;
+
+export function usePen(next) {
+  pen = next;
+}
+
+/** Patterns by color and gap. */
+const hatchings = {};
+
+/** The drawing context of a canvas, with the four functions that SvgPen has besides its own. */
+export function canvasPen(canvas) {
+  const context = canvas.getContext('2d');
+  return Object.assign(context, {
+    newPath: () => new Path2D(),
+    hatching: (name, gap) => (hatchings[colors[name] + gap] ??= makeHatching(colors[name], gap)),
+    openPane(top, width, height) {
+      context.save();
+      context.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, top * devicePixelRatio);
+      context.beginPath();
+      context.rect(0, 0, width, height);
+      context.clip();
+    },
+    closePane() {
+      context.restore();
+    },
+  });
+}
+
+/** A pattern of slanted lines. */
+export const hatching = (name, gap = 6) => pen.hatching(name, gap);
+
+function makeHatching(color, gap) {
+  const tile = document.createElement('canvas');
+  tile.width = tile.height = gap;
+  const ink = tile.getContext('2d');
+  ink.strokeStyle = color;
+  ink.beginPath();
+  for (const shift of [-gap, 0, gap]) {
+    ink.moveTo(shift, gap);
+    ink.lineTo(shift + gap, 0);
+  }
+  ink.stroke();
+  return pen.createPattern(tile, 'repeat');
+}
+
+export function fillBox(style, x1, y1, x2, y2) {
+  pen.fillStyle = style;
+  pen.fillRect(x1, y1, x2 - x1, y2 - y1);
+}
+
+export function strokeBox(color, x, y, width, height, lineWidth = 1) {
+  pen.strokeStyle = color;
+  pen.lineWidth = lineWidth;
+  pen.strokeRect(x, y, width, height);
+  pen.lineWidth = 1;
+}
+
+export function line(color, x1, y1, x2, y2) {
+  pen.strokeStyle = color;
+  pen.beginPath();
+  pen.moveTo(x1, y1);
+  pen.lineTo(x2, y2);
+  pen.stroke();
+}
+
+// Limits labels with huge values, which the panel shows in full.
+export const WIDEST_LABEL = 560;
+
+/** Sets the font of the pen, and measures a text in it. */
+export function widthOf(text, font = FONT) {
+  pen.font = font;
+  return pen.measureText(text).width;
+}
+
+/** The first of these texts for which there is room; undefined if there is none. */
+export const firstFitting = (texts, room, font) =>
+  texts.find((text) => widthOf(text, font) <= room);
+
+/** Writes as much of a text as there is room for, and returns its width. */
+export function write(text, x, y, room, color, font = FONT) {
+  const fitting = fit(text, room, font);
+  return fitting === '' ? 0 : writeWhole(fitting, x, y, color, font);
+}
+
+export function writeWhole(text, x, y, color, font) {
+  const width = widthOf(text, font);
+  pen.fillStyle = color;
+  pen.fillText(text, x, y);
+  return width;
+}
+
+/** Like write, but readable over arrows. */
+export function writeOver(text, x, y, room, color) {
+  const fitting = fit(text, room, FONT);
+  if (fitting === '') return 0;
+  Object.assign(pen, { strokeStyle: colors.paper, lineWidth: 3, lineJoin: 'round' });
+  pen.strokeText(fitting, x, y);
+  pen.lineWidth = 1;
+  return writeWhole(fitting, x, y, color, FONT);
+}
+
+/** Writes a text with a background, readable over anything. */
+export function writeLabel(text, x, y, room, color, ground, font = FONT) {
+  const fitting = fit(text, room - 6, font);
+  if (fitting === '') return;
+  fillBox(ground, x, y - 7, x + widthOf(fitting, font) + 6, y + 7);
+  writeWhole(fitting, x + 3, y, color, font);
+}
+
+/** As much of a text as fits into a width in pixels; empty if not even a letter fits. */
+export function fit(text, width, font) {
+  if (width < 8) return '';
+  // Letters are at least 3 pixels wide, so longer texts need not be measured.
+  const most = Math.ceil(width / 3);
+  const line = oneLine(text.slice(0, most));
+  if (text.length <= most && widthOf(line, font) <= width) return line;
+  let low = 0;
+  let high = line.length;
+  while (low < high) {
+    const middle = (low + high + 1) >> 1;
+    if (widthOf(line.slice(0, middle) + '…', font) <= width) low = middle;
+    else high = middle - 1;
+  }
+  return low === 0 ? '' : withoutHalf(line.slice(0, low)) + '…';
+}
