@@ -1,5 +1,6 @@
 // The types that tsc checks the pages against. The data mirrors the records in PageData.java,
-// ClusterData.java and ServiceData.java, which explain each field. A null field is left out.
+// ClusterData.java, ServiceData.java and FieldData.java, which explain each field. A null field is
+// left out.
 
 interface RunData {
   run: { test: string; seed: string; isSimulated: boolean; replay: string; asScript?: ReproScript };
@@ -28,6 +29,7 @@ interface RunData {
   clients: number[];
   operations: Operation[];
   marks: Mark[];
+  recorded: { fields: RecordedField[]; stoppedMicros?: number; notes: string[] };
   messages: Messages;
   bands: { fromMicros: number; toMicros?: number; kind: string; text: string; sides: number[][] }[];
   checks: { atMicros: number; text: string; result: 'NONE' | 'OK' | 'FAILED'; more?: string }[];
@@ -186,6 +188,15 @@ interface Finding {
   sentences: string[];
   indexes: number[];
   restore?: Restore;
+}
+
+interface RecordedField {
+  server?: number;
+  type: string;
+  object: string;
+  name: string;
+  end?: { event: number; atMicros: number };
+  values: { event: number; atMicros: number; text: string; change: string; origin: string }[];
 }
 
 /** A point in a run. If it is at a step, `step` is that step's position. */

@@ -115,7 +115,8 @@ public final class TextLog {
 
   /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String description) {
-    return line(entry.nanos(), formatter.laneName(entry.event()), entry.event().laneServer(), description);
+    return line(
+        entry.nanos(), formatter.laneName(entry.event()), entry.event().laneServer(), description);
   }
 
   private String line(FieldHistory fields, FieldChange change) {

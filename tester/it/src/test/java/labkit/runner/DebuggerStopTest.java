@@ -87,7 +87,8 @@ class DebuggerStopTest {
     String command = "exec ./lab AOT= SIM=1 SEED=1 DEBUG=%d %s".formatted(port, arguments);
     Process lab = ChildProcess.of(List.of("sh", "-c", command)).redirectErrorStream(true).start();
     try (BufferedReader output = lab.inputReader()) {
-      assertThat(output.lines().anyMatch(line -> line.contains("Listening for transport"))).isTrue();
+      assertThat(output.lines().anyMatch(line -> line.contains("Listening for transport")))
+          .isTrue();
       VirtualMachine worker = attach(port);
       StackFrame frame = stepOutOfStop(worker);
       String method = frame.location().method().name();
@@ -95,7 +96,8 @@ class DebuggerStopTest {
       String me = fieldOf(frame.thisObject(), "me");
       String commitIndex = fieldOf(frame.thisObject(), "commitIndex");
       worker.dispose();
-      return new Session(method, line, me, commitIndex, output.lines().collect(Collectors.joining("\n")));
+      return new Session(
+          method, line, me, commitIndex, output.lines().collect(Collectors.joining("\n")));
     } finally {
       lab.descendants().forEach(ProcessHandle::destroyForcibly);
       lab.destroyForcibly();

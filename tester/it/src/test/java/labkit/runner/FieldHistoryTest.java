@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.regex.Pattern;
 import java.util.spi.ToolProvider;
-import labkit.Sampled;
 import mutants.PatchedSolution;
 import mutants.SolutionSources;
 import org.junit.jupiter.api.Tag;
@@ -20,7 +19,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * {@code FIELD=} on the command line. The kit shows a history only if the recorded run has the same
@@ -37,7 +35,8 @@ class FieldHistoryTest {
   @TempDir Path output;
 
   private ShellCommand.Result run(String arguments) throws Exception {
-    return ShellCommand.run("./lab SIM=1 SEED=1 VIS_FILE=%s/run.html %s".formatted(output, arguments));
+    return ShellCommand.run(
+        "./lab SIM=1 SEED=1 VIS_FILE=%s/run.html %s".formatted(output, arguments));
   }
 
   private String log() throws IOException {
@@ -108,7 +107,8 @@ class FieldHistoryTest {
     edit("kvraft/KvServer.java", "final (Map<String, Versioned> values =)", "$1");
     edit("kvraft/KvServer.java", "rsm = new Rsm.*;", "$0 values = new TreeMap<>();");
     String printed =
-        run("SOLUTION=%s FIELD=S2.values kvraft1 -run TestSnapshotRecover4C".formatted(solution)).text();
+        run("SOLUTION=%s FIELD=S2.values kvraft1 -run TestSnapshotRecover4C".formatted(solution))
+            .text();
     assertThat(printed).containsSubsequence("S2   restarts", "]} -> {}", "at new KvServer(");
     assertThat(log()).contains("[at restore(").doesNotContainPattern(" S[013] .* change \\d+:");
   }

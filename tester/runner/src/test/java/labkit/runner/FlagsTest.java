@@ -170,6 +170,7 @@ class FlagsTest {
   @CsvSource({
     "-seeds=1-9 -vis=always, VIS_ENABLE",
     "-seeds=1-9 -trace=all, TRACE",
+    "-seeds=1-9 -field=all, FIELD",
     "-seeds=1-9 -j=1000000, J=1000000",
     "-vis=never -vis-file=a.html, VIS_FILE",
     "-sim -j=2, J ",
@@ -179,6 +180,27 @@ class FlagsTest {
   })
   void notesASettingThatHasNoEffect(String arguments, String setting) {
     assertThat(parse(arguments).ignoredSettings()).singleElement().asString().contains(setting);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "-field=log, SIM=1",
+    "-sim -field=log[1], not a field name",
+    "-sim -field=S1., not a field name",
+    "-sim -stop=3, FIELD",
+    "-sim -stop=0, number",
+    "-sim -stop=rpc3, DEBUG=1"
+  })
+  void rejectsAFieldOrStopThatCannotWork(String arguments, String advice) {
+    assertThatThrownBy(() -> parse(arguments))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(advice);
+  }
+
+  @Test
+  void aSweepRecordsNoFields() {
+    assertThat(parse("-seeds=1-9 -field=all").workerSetup())
+        .isEqualTo(parse("-seeds=1-9").workerSetup());
   }
 
   @Test

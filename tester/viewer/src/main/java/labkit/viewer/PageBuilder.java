@@ -89,6 +89,7 @@ final class PageBuilder {
         testSteps,
         servers.history().toData(thinning, ClusterProblem.of(timeline, cause, initialFocus)),
         PageService.toData(timeline, service, rpcs, guilty),
+        FieldData.of(recording.log().fieldHistory()),
         thinning.notes(),
         similar.flatMap(other -> comparison(timeline, other, summary)).orElse(null));
   }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A lane is a row of the timeline: a server, a client, a shard or the test. {@code cluster} has
  * the servers' states and logs over time, {@code service} follows the operations through those
- * logs, {@code notes} say what was omitted, and {@code beside} is a run that is shown next to this
- * one.
+ * logs, {@code recorded} has the solution's own fields, {@code notes} say what was omitted, and
+ * {@code beside} is a run that is shown next to this one.
  */
 public record PageData(
     Run run,
@@ -41,6 +41,7 @@ public record PageData(
     List<Check> checks,
     ClusterData cluster,
     ServiceData service,
+    FieldData recorded,
     List<String> notes,
     @Nullable Comparison beside) {
 

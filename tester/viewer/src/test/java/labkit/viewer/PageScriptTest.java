@@ -28,7 +28,8 @@ class PageScriptTest {
             "export const c = 1;\n");
     String script = PageScript.link("main.js", name -> Objects.requireNonNull(modules.get(name)));
     assertThat(script)
-        .containsOnlyOnce("const c").containsSubsequence("const c", "\nfunction b()", "\nconst a = b();")
+        .containsOnlyOnce("const c")
+        .containsSubsequence("const c", "\nfunction b()", "\nconst a = b();")
         .doesNotContain("import", "export");
   }
 

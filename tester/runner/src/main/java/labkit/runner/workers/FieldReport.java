@@ -3,14 +3,11 @@ package labkit.runner.workers;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
@@ -34,7 +31,8 @@ record FieldReport(FieldQuery query, FieldHistory history) {
   private static final String INDENT = "    ";
   private static final String ORIGIN_INDENT = " ".repeat(INDENT.length() + LogLine.TIME_WIDTH + 1);
   private static final String HINT =
-      INDENT + "hint: to see where one of your fields changed, add FIELD=name to the replay command";
+      INDENT
+          + "hint: to see where one of your fields changed, add FIELD=name to the replay command";
 
   private record Row(long event, int change, List<String> lines) {}
 
@@ -47,7 +45,10 @@ record FieldReport(FieldQuery query, FieldHistory history) {
     return setup
         .fields()
         .map(query -> new FieldReport(query, log.fieldHistory()).lines(summary.replayCommand()))
-        .orElse(summary.result() == RunSummary.Result.FAILED && log.hasServers() ? List.of(HINT) : List.of());
+        .orElse(
+            summary.result() == RunSummary.Result.FAILED && log.hasServers()
+                ? List.of(HINT)
+                : List.of());
   }
 
   /** The changes' numbers hold only for the run that {@code replayCommand} repeats. */
@@ -58,9 +59,13 @@ record FieldReport(FieldQuery query, FieldHistory history) {
     // Each name gets its share, so that a busy field does not hide a quiet one.
     for (Selector selector : query.selectors()) {
       List<FieldChange> own = all.stream().filter(selector::covers).toList();
-      shown.addAll(last(own, Math.max(MIN_CHANGES_PER_NAME, MAX_CHANGES / query.selectors().size())));
+      shown.addAll(
+          last(own, Math.max(MIN_CHANGES_PER_NAME, MAX_CHANGES / query.selectors().size())));
       // Replacing a whole collection matters long after the changes to its elements have begun.
-      shown.addAll(last(own.stream().filter(it -> it.kind() == FieldChange.Kind.ASSIGNMENT).toList(), MIN_ASSIGNMENTS_PER_NAME));
+      shown.addAll(
+          last(
+              own.stream().filter(it -> it.kind() == FieldChange.Kind.ASSIGNMENT).toList(),
+              MIN_ASSIGNMENTS_PER_NAME));
       if (own.isEmpty()) {
         notes.add(whyNoChanges(selector));
       }
@@ -76,9 +81,7 @@ record FieldReport(FieldQuery query, FieldHistory history) {
     }
     notes.forEach(note -> lines.add(INDENT + "note: " + note));
     if (!shown.isEmpty() && query.stop() == null) {
-      lines.add(
-          INDENT
-              + "debug: " + replayCommand + " DEBUG=1 STOP=" + shown.last().number());
+      lines.add(INDENT + "debug: " + replayCommand + " DEBUG=1 STOP=" + shown.last().number());
     }
     return lines;
   }
@@ -88,12 +91,15 @@ record FieldReport(FieldQuery query, FieldHistory history) {
         + query.names()
         + (shown == total
             ? ":"
-            : String.format(Locale.ROOT, " (%d of %,d changes; see the log for more):", shown, total));
+            : String.format(
+                Locale.ROOT, " (%d of %,d changes; see the log for more):", shown, total));
   }
 
   private String whyNoChanges(Selector selector) {
     Integer server = selector.server();
-    return server == null || history.lifecycle().isEmpty() || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
+    return server == null
+            || history.lifecycle().isEmpty()
+            || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
         ? "no change to " + selector + " was recorded"
         : "this run has no server S" + server;
   }
@@ -111,7 +117,9 @@ record FieldReport(FieldQuery query, FieldHistory history) {
     List<Row> rows = new ArrayList<>();
     firstChanges.forEach((server, firstChange) -> {
       List<RecordedEvent> own =
-          history.lifecycle().stream().filter(it -> Caller.server(serverOf(it)).equals(server)).toList();
+          history.lifecycle().stream()
+              .filter(it -> Caller.server(serverOf(it)).equals(server))
+              .toList();
       long earlier = own.stream().filter(it -> it.number() <= firstChange).count();
       for (RecordedEvent entry : own.stream().skip(Math.max(1, earlier - 1)).toList()) {
         String text =
@@ -139,7 +147,12 @@ record FieldReport(FieldQuery query, FieldHistory history) {
   }
 
   private static String line(long nanos, Caller owner, String text) {
-    return INDENT + LogLine.time(nanos) + " " + StringUtils.rightPad(owner.toString(), OWNER_WIDTH) + " " + text;
+    return INDENT
+        + LogLine.time(nanos)
+        + " "
+        + StringUtils.rightPad(owner.toString(), OWNER_WIDTH)
+        + " "
+        + text;
   }
 
   private static <T> List<T> last(List<T> list, int count) {

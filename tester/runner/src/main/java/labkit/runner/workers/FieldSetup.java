@@ -40,10 +40,9 @@ final class FieldSetup {
     List<String> closest =
         solution.fields().stream()
             .sorted(
-                Comparator.comparingDouble(
-                        (DeclaredField it) ->
-                            -similarity(
-                                wanted, selector.field() == null ? it.qualifiedName() : it.name()))
+                Comparator.comparingDouble((DeclaredField it) ->
+                        -similarity(
+                            wanted, selector.field() == null ? it.qualifiedName() : it.name()))
                     .thenComparing(it -> !it.isState()))
             .limit(MAX_SUGGESTIONS)
             .map(DeclaredField::qualifiedName)

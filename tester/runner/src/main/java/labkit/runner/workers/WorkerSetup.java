@@ -90,7 +90,13 @@ public record WorkerSetup(
     /** Runs each test once, with no extra faults, race detection or minimization. */
     public static SimulationSetup defaults(Duration hangTimeout) {
       return new SimulationSetup(
-          Set.of(), RaceDetection.OFF, Runs.ONCE, hangTimeout.toMillis(), "", Minimization.NONE, null);
+          Set.of(),
+          RaceDetection.OFF,
+          Runs.ONCE,
+          hangTimeout.toMillis(),
+          "",
+          Minimization.NONE,
+          null);
     }
 
     public SimulationSetup with(RaceDetection races, String newOnly, Minimization search) {

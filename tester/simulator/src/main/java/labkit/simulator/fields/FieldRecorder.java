@@ -118,7 +118,10 @@ public final class FieldRecorder implements ChangeHooks.Listener {
       fields.forEach(field -> add(Kind.DEFAULT_VALUE, field, "", List.of(), thread));
     }
     for (RecordedField field : fields) {
-      field.refresh().ifPresent(difference -> record(Kind.ASSIGNMENT, field, difference + SET_EARLIER, thread));
+      field
+          .refresh()
+          .ifPresent(
+              difference -> record(Kind.ASSIGNMENT, field, difference + SET_EARLIER, thread));
     }
   }
 
@@ -130,7 +133,9 @@ public final class FieldRecorder implements ChangeHooks.Listener {
       }
     }
     for (Mirror mirror : mirrors.affectedBy(object, rpcs.actor(thread))) {
-      mirror.refresh().forEach(difference -> record(Kind.CONTENTS, mirror.field, difference, thread));
+      mirror
+          .refresh()
+          .forEach(difference -> record(Kind.CONTENTS, mirror.field, difference, thread));
     }
   }
 
@@ -169,7 +174,8 @@ public final class FieldRecorder implements ChangeHooks.Listener {
   private static String describe(List<StackFrame> stack) {
     return stack.stream()
         .limit(MAX_FRAMES_SHOWN)
-        .map(frame -> methodName(frame) + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
+        .map(frame ->
+            methodName(frame) + "(" + frame.getFileName() + ":" + frame.getLineNumber() + ")")
         .collect(Collectors.joining(" < "));
   }
 

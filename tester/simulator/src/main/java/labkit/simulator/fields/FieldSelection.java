@@ -33,7 +33,9 @@ public final class FieldSelection {
     }
   }
 
-  /** {@code term} means the server's term rather than that of every message, if there is a choice. */
+  /**
+   * {@code term} means the server's term rather than that of every message, if there is a choice.
+   */
   private List<DeclaredField> resolve(Selector selector) {
     List<DeclaredField> named =
         solution.fields().stream()

@@ -59,7 +59,9 @@ final class RecordedField {
 
   /** A test's thread may call into any server. */
   boolean isReachableBy(Caller actor) {
-    return actor.kind() != Caller.Kind.SERVER || variable.isStatic() || server.equals(Optional.of(actor));
+    return actor.kind() != Caller.Kind.SERVER
+        || variable.isStatic()
+        || server.equals(Optional.of(actor));
   }
 
   String valueText() {

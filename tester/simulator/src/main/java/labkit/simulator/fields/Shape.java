@@ -47,7 +47,6 @@ final class Shape {
   }
 
   /** An object's parts. Only a map's keys differ from its values. */
-  @SuppressWarnings("ArrayRecordComponent") // never compared, and too frequent to copy
   record Contents(@Nullable Object[] keys, @Nullable Object[] values) {}
 
   private static final Pattern SCALARS =

@@ -124,7 +124,8 @@ public final class ChangeInstrumenter implements CodeTransform {
         code.with(call);
       }
       case InvokeInstruction call -> emitCall(code, call, freeSlot);
-      case InvokeDynamicInstruction lambda when lambda.bootstrapMethod().methodName().equals("metafactory") ->
+      case InvokeDynamicInstruction lambda
+          when lambda.bootstrapMethod().methodName().equals("metafactory") ->
           references.emitRedirected(code, lambda, line, this::hookedBody);
       case ReturnInstruction _ when isConstructor && selection.hasFieldsOf(owner) -> {
         emitHook(code.aload(0), "afterConstruction");
@@ -167,7 +168,9 @@ public final class ChangeInstrumenter implements CodeTransform {
     String declarer = classes.simulatedOwnerOf(field).orElse("");
     boolean isSelected = !selection.selectorsOf(declarer, field.name().stringValue()).isEmpty();
     boolean isInstanceWrite = field.opcode() == Opcode.PUTFIELD;
-    if (isInstanceWrite ? isBeforeSuperCall || !selection.solution.contains(declarer) : !isSelected) {
+    if (isInstanceWrite
+        ? isBeforeSuperCall || !selection.solution.contains(declarer)
+        : !isSelected) {
       code.with(field);
     } else if (FieldInstrumenter.isWrite(field)) {
       TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();

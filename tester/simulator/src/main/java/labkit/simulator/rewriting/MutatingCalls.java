@@ -31,7 +31,10 @@ final class MutatingCalls {
   /** The indexes of the arguments that the call may change, and perhaps {@link #RECEIVER}. */
   static List<Integer> changedOperands(ClassFiles classes, ClassDesc type, String method) {
     String owner =
-        classes.ancestors(type).stream().filter(it -> it.startsWith("java/")).findFirst().orElse("");
+        classes.ancestors(type).stream()
+            .filter(it -> it.startsWith("java/"))
+            .findFirst()
+            .orElse("");
     if (owner.equals("java/lang/System")) {
       return method.equals("arraycopy") ? List.of(2) : List.of();
     }
@@ -50,7 +53,11 @@ final class MutatingCalls {
       return List.of(RECEIVER, 0);
     }
     return switch (CollectionMethods.effect(owner, method)) {
-      case REPLACES_ELEMENT, ADDS_OR_REPLACES, MAY_ADD_OR_REMOVE, CHANGES_STRUCTURE, SETS_ENTRY_VALUE ->
+      case REPLACES_ELEMENT,
+          ADDS_OR_REPLACES,
+          MAY_ADD_OR_REMOVE,
+          CHANGES_STRUCTURE,
+          SETS_ENTRY_VALUE ->
           List.of(RECEIVER);
       case READS_ALL, READS_NEXT, READS_STRUCTURE, READS_ELEMENT, NONE ->
           THREAD_SAFE_MUTATORS.contains(method) ? List.of(RECEIVER) : List.of();

@@ -24,7 +24,7 @@ const NO_STATE = {
 /** The name of the color for a term or a group. Unknown terms are gray. */
 export const termColor = (term) => 'term-' + (term > 0 ? 1 + ((term - 1) % TERM_COLORS) : 0);
 
-const hasHappened = (change, { micros, event }) =>
+export const hasHappened = (change, { micros, event }) =>
   change.atMicros <= micros && change.event <= event;
 
 /** The position of the last change that has happened by a moment; -1 if there is none. */

@@ -7,6 +7,7 @@ import { at, oneLine, pretty } from '../lib/text.js';
 import { messageTitle } from '../data/flights.js';
 import { clientsAt, groupsAt, serverFacts, serverTitle } from '../data/moment.js';
 import { mainRun } from '../data/run.js';
+import { drawNow } from '../state/frames.js';
 import { cursor, onCursorMove, stopPlaying } from '../state/cursor.js';
 import { messageFacts } from '../state/items.js';
 import { playground, toggleServer } from '../state/mode.js';
@@ -14,6 +15,7 @@ import { enter } from '../state/pane.js';
 import { panes } from '../state/panes.js';
 import { callText } from '../state/progress.js';
 import { followed, openStory } from '../state/story.js';
+import { fieldParts, goToClickedChange } from './fields.js';
 
 /** The element whose panel is open. It gets the focus back afterward. */
 let menuOwner = null;
@@ -43,6 +45,7 @@ function openMenu(target) {
     ...present(texts).map(([name, text]) =>
       html('details', {}, html('summary', {}, name), html('pre', {}, text)),
     ),
+    html('div', { class: 'fields' }, server !== undefined && fieldParts(Number(server))),
   );
   menuOwner = target;
   menu.hidden = false;
@@ -128,6 +131,24 @@ const storyActions = (operation) =>
     ? [{ label: 'Follow operation', run: () => openStory(operation) }]
     : [];
 
+/** Moving the cursor closes the panel, so this reopens it for the same server at the new time. */
+function followChange(event) {
+  const menu = element('menu');
+  const [server, place] = [menuOwner?.dataset.server, menu.style.cssText];
+  if (!goToClickedChange(event)) return;
+  drawNow();
+  const owner = [...document.querySelectorAll(`[data-server="${server}"]`)].find(
+    (it) => it.getClientRects().length > 0,
+  );
+  if (!owner) return; // a static field may be older than the server
+  openMenu(owner);
+  menu.style.cssText = place;
+  menuStops()
+    .find((it) => it.matches('.earlier'))
+    ?.focus();
+  menu.querySelector('.change')?.scrollIntoView({ block: 'nearest' });
+}
+
 export function startMenus() {
   onCursorMove(closeMenu);
   const stage = element('stage');
@@ -153,6 +174,7 @@ export function startMenus() {
       if (!(target instanceof Node && menu.contains(target))) closeMenu();
     });
   }
+  menu.onclick = followChange;
   menu.onkeydown = (event) => {
     const by = { ArrowRight: 1, ArrowDown: 1, ArrowLeft: -1, ArrowUp: -1 }[event.key];
     const stops = menuStops();

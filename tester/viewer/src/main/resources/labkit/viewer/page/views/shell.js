@@ -20,6 +20,7 @@ import { enter } from '../state/pane.js';
 import { togglePlaying } from '../state/playback.js';
 import { selected, selectedIn } from '../state/selection.js';
 import { follow, followed, followedFinding, involvedClients, openStory } from '../state/story.js';
+import { goToClickedChange } from './fields.js';
 import { readColors } from './colors.js';
 import { copyReplay } from './header.js';
 import { closeMenu } from './menu.js';
@@ -35,6 +36,7 @@ import {
   storyScenes,
   storyboardSvg,
 } from './cluster/storyboard.js';
+import { drawDetailFields } from './timeline/details.js';
 import { TIMELINE_KEYS } from './timeline/controls.js';
 import { invalidateOverview } from './timeline/overview.js';
 import { drawTimeline, fitCanvas } from './timeline/timeline.js';
@@ -78,6 +80,7 @@ function drawPage() {
   } else {
     fitCanvas();
     drawTimeline();
+    drawDetailFields();
   }
   timings.lastDrawMillis = Math.max(0.01, performance.now() - beginMillis);
 }
@@ -249,6 +252,7 @@ export function startShell() {
     'show-report': () => element('report').showModal(),
     'show-script': () => element('as-script').showModal(),
     copy: copyReplay,
+    'details-fields': goToClickedChange,
     'expand-logs': toggleExpandedLogs,
     'more-calls': toggleMore,
     'more-messages': toggleMore,

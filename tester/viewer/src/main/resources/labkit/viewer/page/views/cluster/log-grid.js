@@ -3,6 +3,7 @@
 import { clamp, classes, element, html, patch, setAria, uiScale } from '../../lib/dom.js';
 import { sum } from '../../lib/lists.js';
 import { abbreviated, indexRange, oneLine, withoutEmpty } from '../../lib/text.js';
+import { hasFields } from '../../data/fields.js';
 import { cellColor, logCells, logColumns, termsText } from '../../data/log-columns.js';
 import { commandAt, problemAt, roleName } from '../../data/moment.js';
 import { mainRun } from '../../data/run.js';
@@ -165,7 +166,14 @@ function logTable({ group, columns, highlighted, wrong, wide }, suspects, key, c
         html(
           'b',
           {},
-          server.name,
+          // A long story hides the diagram, so the fields must be reachable from here too.
+          hasFields()
+            ? html(
+                'button',
+                { 'data-server': server.number, 'aria-haspopup': 'dialog' },
+                server.name,
+              )
+            : server.name,
           isSuspect && html('i', { title: 'involved in the failure' }, '!'),
         ),
         ' ',

@@ -7,8 +7,9 @@ import { TYPES } from '../../state/items.js';
 import { playground } from '../../state/mode.js';
 import { data, pane } from '../../state/pane.js';
 import { panes } from '../../state/panes.js';
-import { setSelected } from '../../state/selection.js';
+import { selected, selectedIn, setSelected } from '../../state/selection.js';
 import { follow, followed } from '../../state/story.js';
+import { fieldParts } from '../fields.js';
 import { actionButton } from '../menu.js';
 import { storyParts } from '../story.js';
 import { fitCanvas } from './timeline.js';
@@ -24,6 +25,12 @@ export function choose(one) {
     fitCanvas();
   }
   redraw();
+}
+
+/** Unlike the other details, a server's fields follow the cursor. */
+export function drawDetailFields() {
+  const isServer = selected?.type === 'role' && selectedIn === panes[0];
+  patch(element('details-fields'), isServer && fieldParts(selected.server));
 }
 
 /** The operation that an item is or belongs to; -1 if there is none. */
