@@ -66,7 +66,7 @@ record FieldReport(FieldQuery query, FieldHistory history) {
           last(
               own.stream().filter(it -> it.kind() == FieldChange.Kind.ASSIGNMENT).toList(),
               MIN_ASSIGNMENTS_PER_NAME));
-      if (own.isEmpty()) {
+      if (own.isEmpty() && (history.notes().isEmpty() || !all.isEmpty())) {
         notes.add(whyNoChanges(selector));
       }
     }
@@ -98,9 +98,8 @@ record FieldReport(FieldQuery query, FieldHistory history) {
   private String whyNoChanges(Selector selector) {
     Integer server = selector.server();
     return server == null
-            || history.lifecycle().isEmpty()
             || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
-        ? "no change to " + selector + " was recorded"
+        ? "no change was recorded for FIELD=" + selector
         : "this run has no server S" + server;
   }
 

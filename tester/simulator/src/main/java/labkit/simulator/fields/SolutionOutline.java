@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.UserCode;
 
@@ -89,10 +90,21 @@ public final class SolutionOutline {
     if (method.flags().has(AccessFlag.PUBLIC)
         && !method.flags().has(AccessFlag.STATIC)
         && types.matches()) {
-      requestTypes.add(types.group(1));
-      replyTypes.add(types.group(2));
+      addWithSupertypes(types.group(1), requestTypes);
+      addWithSupertypes(types.group(2), replyTypes);
       addEncodedType(types.group(1));
       addEncodedType(types.group(2));
+    }
+  }
+
+  /** An event loop often passes its messages around as one sealed type. */
+  private void addWithSupertypes(String name, Set<String> types) {
+    ClassModel model = classes.get(name);
+    if (types.add(name) && model != null) {
+      Stream.concat(model.superclass().stream(), model.interfaces().stream())
+          .map(ClassEntry::asInternalName)
+          .filter(this::contains)
+          .forEach(supertype -> addWithSupertypes(supertype, types));
     }
   }
 
