@@ -170,7 +170,7 @@ final class SimulatedMonitors {
     monitor.holdCount = 0;
     if (owner != null) {
       owner.heldLocks.remove(monitor.object);
-      HappensBeforeHooks.release(monitor.object);
+      HappensBeforeHooks.releaseMonitor(monitor.object);
     }
     // Not forEach: the JVM enters monitors while it links a lambda, which would reenter this class.
     for (SimulatedThread thread : monitor.entering) {

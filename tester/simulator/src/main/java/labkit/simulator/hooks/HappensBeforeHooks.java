@@ -1,5 +1,7 @@
 package labkit.simulator.hooks;
 
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import labkit.simulator.hooks.ShadowState.Role;
 import org.jspecify.annotations.Nullable;
 
@@ -35,6 +37,18 @@ public final class HappensBeforeHooks {
     ThreadState thread = edgeRecordingThread();
     if (thread != null && object != null) {
       thread.release(thread.detector.shadows.getOrCreate(object).sync());
+    }
+  }
+
+  /**
+   * Like {@link #release}, except for a ConcurrentHashMap's bins, whose edges {@link MapHooks}
+   * supplies. The JDK's caches lock bins mostly in a process's first run, and each release can add
+   * a preemption point, so that run would differ from later ones.
+   */
+  public static void releaseMonitor(Object monitor) {
+    if (edgeRecordingThread() != null
+        && !(monitor instanceof Map.Entry && monitor.getClass().getNestHost() == ConcurrentHashMap.class)) {
+      release(monitor);
     }
   }
 
