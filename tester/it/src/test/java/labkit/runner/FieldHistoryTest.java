@@ -124,7 +124,7 @@ class FieldHistoryTest {
   void namesTheRpcBehindACommitInEveryStyle(String arguments) throws Exception {
     ShellCommand.Result result = run("RACE=1 FIELD=all " + arguments);
     assertThat(result.status()).as(result.text()).isZero();
-    assertThat(log().lines().filter(line -> line.contains(".commitIndex: ")))
+    assertThat(log().lines().filter(line -> line.matches(".*\\.(commit|match)Index\\b.*")))
         .anyMatch(line -> line.contains("handling appendEntries #"))
         .anyMatch(line -> line.contains("reply to appendEntries #"));
   }

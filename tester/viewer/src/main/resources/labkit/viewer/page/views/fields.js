@@ -32,7 +32,7 @@ export function fieldParts(server) {
 const changeButton = ({ atMicros, event }, look, label) =>
   html(
     'button',
-    { class: look, 'data-change-micros': atMicros, 'data-change-event': event },
+    { class: look, 'data-change-micros': atMicros, 'data-change-event': String(event) },
     label,
   );
 
