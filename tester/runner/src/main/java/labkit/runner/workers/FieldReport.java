@@ -97,8 +97,7 @@ record FieldReport(FieldQuery query, FieldHistory history) {
 
   private String whyNoChanges(Selector selector) {
     Integer server = selector.server();
-    return server == null
-            || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
+    return server == null || history.lifecycle().stream().anyMatch(it -> serverOf(it) == server)
         ? "no change was recorded for FIELD=" + selector
         : "this run has no server S" + server;
   }

@@ -47,7 +47,8 @@ public final class HappensBeforeHooks {
    */
   public static void releaseMonitor(Object monitor) {
     if (edgeRecordingThread() != null
-        && !(monitor instanceof Map.Entry && monitor.getClass().getNestHost() == ConcurrentHashMap.class)) {
+        && !(monitor instanceof Map.Entry
+            && monitor.getClass().getNestHost() == ConcurrentHashMap.class)) {
       release(monitor);
     }
   }
