@@ -36,8 +36,8 @@ public record FailureArtifacts(
     PLAYGROUND_JSON
   }
 
-  /** The test's name above a report, and a hint and the verdicts below it. */
-  private static final int FRAME_ROWS = 5;
+  /** The test's name above a report, and the verdicts below it. */
+  private static final int FRAME_ROWS = 4;
 
   public static final FailureArtifacts DEFAULT =
       new FailureArtifacts(TimelinePolicy.FAILED, null, MessageDetail.SHORT);

@@ -92,7 +92,7 @@ record FieldReport(FieldQuery query, FieldHistory history) {
         + (shown == total
             ? ":"
             : String.format(
-                Locale.ROOT, " (%d of %,d changes; see the log for more):", shown, total));
+                Locale.ROOT, " (%d of %,d changes; more in the .log file):", shown, total));
   }
 
   private String whyNoChanges(Selector selector) {
