@@ -9,6 +9,7 @@ import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;
+import java.util.Base64;
 import java.util.List;
 import java.util.Random;
 import java.util.regex.Pattern;
@@ -60,6 +61,21 @@ class QuickJsonTest {
               .replaceAll(it -> "\\\\u%04x".formatted((int) it.group().charAt(0)));
       assertThat(new String(quick.finish(), UTF_8)).isEqualTo(escaped);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 12_287, 12_288, 12_289, 100_000})
+  void writesBase64OfAnyLength(int length) {
+    byte[] data = new byte[length];
+    new Random(length).nextBytes(data);
+    assertThat(new String(Json.encode(data), UTF_8))
+        .isEqualTo('"' + Base64.getEncoder().encodeToString(data) + '"');
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {-1, 0, 9, 10, 999_999_999, 1_000_000_000, Integer.MAX_VALUE, 1L << 31})
+  void writesLongs(long number) {
+    assertThat(new String(Json.encode(number), UTF_8)).isEqualTo(Long.toString(number));
   }
 
   @Test

@@ -2,7 +2,6 @@ package labkit.serve;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.NoSuchFileException;
@@ -69,10 +68,15 @@ final class FileAppender implements Appender {
   }
 
   private boolean hasOurContents() throws IOException {
-    byte[] bytes = new byte[Math.toIntExact(length)];
+    CRC32C actual = new CRC32C();
+    byte[] chunk = new byte[Storage.CHUNK_BYTES];
     file.seek(0);
-    file.readFully(bytes);
-    return StateFormat.crc(ByteBuffer.wrap(bytes)) == (int) checksum.getValue();
+    for (long left = length; left > 0; left -= chunk.length) {
+      int count = (int) Math.min(left, chunk.length);
+      file.readFully(chunk, 0, count);
+      actual.update(chunk, 0, count);
+    }
+    return actual.getValue() == checksum.getValue();
   }
 
   private BasicFileAttributes attributes() throws IOException {

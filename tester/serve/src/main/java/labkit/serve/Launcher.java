@@ -31,10 +31,6 @@ public final class Launcher {
   private static final List<String> JVM_OPTIONS =
       List.of(
           "-ea",
-          // The replicas share one machine, so parallel collectors would only compete.
-          "-XX:+UseSerialGC",
-          "-Xms96m",
-          "-Xmx1g",
           "-XX:+ExitOnOutOfMemoryError",
           "-XX:-UsePerfData",
           "-XX:ErrorFile=target/hs_err_pid%p.log",
@@ -133,6 +129,7 @@ public final class Launcher {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
+    command.addAll(HeapTrimmer.JVM_OPTIONS);
     command.addAll(List.of("-cp", classPath, ReplicaMain.class.getName()));
     command.addAll(ReplicaMain.arguments(layout, replica, traceTopics, advice));
     return command;

@@ -5,6 +5,7 @@ import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.net.Socket;
 
@@ -63,8 +64,11 @@ final class Link implements Closeable {
     if (length < 0 || length > MAX_MESSAGE_BYTES) {
       throw new IOException("a message of " + length + " bytes");
     }
-    byte[] message = new byte[length];
-    in.readFully(message);
+    // Allocates only as bytes arrive: after a pause, many abandoned requests come in at once.
+    byte[] message = in.readNBytes(length);
+    if (message.length < length) {
+      throw new EOFException();
+    }
     return message;
   }
 

@@ -36,6 +36,7 @@ final class PeerClient implements Transport, Closeable {
   private final int peer;
   private final Disk disk;
   private final Deadlines deadlines;
+  private final SendWindow window = new SendWindow();
 
   /** The most recently used connection comes first. */
   private final Deque<IdleLink> idle = new ConcurrentLinkedDeque<>();
@@ -50,7 +51,19 @@ final class PeerClient implements Transport, Closeable {
 
   @Override
   public byte @Nullable [] exchange(
-      String method, String argsType, String replyType, byte[] request) {
+      String method, String argsType, String replyType, byte[] request)
+      throws InterruptedException {
+    if (!window.tryAcquire(request.length)) {
+      return null;
+    }
+    try {
+      return call(method, request);
+    } finally {
+      window.release(request.length);
+    }
+  }
+
+  private byte @Nullable [] call(String method, byte[] request) {
     try {
       disk.sync();
       Link link = reuseOrConnect();

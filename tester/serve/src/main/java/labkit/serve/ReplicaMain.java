@@ -42,6 +42,7 @@ final class ReplicaMain {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
+    HeapTrimmer.start();
     int me = Integer.parseInt(arguments[0]);
     Layout layout =
         new Layout(

@@ -17,6 +17,11 @@ import java.nio.file.StandardCopyOption;
  */
 class Storage {
 
+  /**
+   * The JDK copies each read or write through native memory, which the process then holds on to.
+   */
+  static final int CHUNK_BYTES = 64 << 10;
+
   /** An open file. What has been appended may be lost until {@link #sync} returns. */
   interface Appender extends Closeable {
     void append(byte[] bytes) throws IOException;
@@ -31,7 +36,9 @@ class Storage {
   void write(Path path, byte[] contents) throws IOException {
     try (RandomAccessFile file = new RandomAccessFile(path.toFile(), "rw")) {
       file.setLength(0);
-      file.write(contents);
+      for (int start = 0; start < contents.length; start += CHUNK_BYTES) {
+        file.write(contents, start, Math.min(CHUNK_BYTES, contents.length - start));
+      }
       sync(file);
     }
   }
