@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -85,7 +86,27 @@ class LabSwitchTest {
       List<Long> before = workers();
 
       assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-      assertThat(workers()).hasSize(1).isEqualTo(before);
+      // The second JVM supplied the order, and stays on for the determinism checks.
+      assertThat(workers()).hasSize(2).containsAll(before);
+    }
+  }
+
+  @Test
+  void checksDeterminismWithoutANewJvmOnceTheOrderIsKnown() throws Exception {
+    RunKey checked =
+        IntStream.iterate(1, number -> number + 1)
+            .mapToObj(number -> new RunKey("test", RaftImplementation.OWN, number))
+            .filter(SubmissionRunner::needsDeterminismCheck)
+            .findFirst()
+            .orElseThrow();
+    try (SubmissionRunner runner = runner()) {
+      for (String lab : List.of("RedFirst", "BlueFirst", "RedFirst")) {
+        run(runner, lab);
+      }
+      List<Long> before = workers();
+
+      assertSameRun(run(runner, "BlueFirst", checked), freshBlueFirst);
+      assertThat(workers()).hasSize(2).containsAll(before);
     }
   }
 
@@ -98,7 +119,7 @@ class LabSwitchTest {
       List<Long> before = workers();
 
       assertSameRun(run(runner, "BlueFirst"), freshBlueFirst);
-      assertThat(workers()).hasSize(1).doesNotContainAnyElementsOf(before);
+      assertThat(workers()).hasSize(2).doesNotContainAnyElementsOf(before);
     }
   }
 
@@ -145,9 +166,13 @@ class LabSwitchTest {
   }
 
   private static CompletedRun run(SubmissionRunner runner, String name) throws Exception {
+    return run(runner, name, new RunKey("test", RaftImplementation.OWN, 1));
+  }
+
+  private static CompletedRun run(SubmissionRunner runner, String name, RunKey key)
+      throws Exception {
     Lab lab =
         new Lab(ProjectLayout.CURRENT, name, name, "dice." + name, Set.of("dice"), Set.of(), "");
-    RunKey key = new RunKey("test", RaftImplementation.OWN, 1);
     return runner.run(classPath, RunFixtures.IDENTITY, lab, key, 42);
   }
 
