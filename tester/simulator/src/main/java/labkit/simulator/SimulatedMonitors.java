@@ -21,8 +21,8 @@ final class SimulatedMonitors {
     final Object object;
     @Nullable SimulatedThread owner;
     int holdCount;
-    final List<SimulatedThread> entering = new ArrayList<>(2);
-    final List<Waiter> waiting = new ArrayList<>(2);
+    final ArrayList<SimulatedThread> entering = new ArrayList<>();
+    final ArrayList<Waiter> waiting = new ArrayList<>();
 
     Monitor(Object object) {
       this.object = object;
@@ -46,7 +46,7 @@ final class SimulatedMonitors {
 
   // Not an identity map: there are few monitors, and the JVM gives all objects the same identity
   // hash (see IdentityHashes).
-  private final List<Monitor> inUse = new ArrayList<>();
+  private final ArrayList<Monitor> inUse = new ArrayList<>();
   private final Scheduler scheduler;
 
   SimulatedMonitors(Scheduler scheduler) {
@@ -173,8 +173,8 @@ final class SimulatedMonitors {
       HappensBeforeHooks.releaseMonitor(monitor.object);
     }
     // Not forEach: the JVM enters monitors while it links a lambda, which would reenter this class.
-    for (SimulatedThread thread : monitor.entering) {
-      LockSupport.unpark(thread.thread());
+    for (int i = 0; i < monitor.entering.size(); i++) {
+      LockSupport.unpark(monitor.entering.get(i).thread());
     }
     if (monitor.isUnused()) {
       inUse.remove(monitor);

@@ -42,12 +42,18 @@ public final class HeldLocks {
   }
 
   public boolean hasUserLock() {
-    return locks.stream().anyMatch(HeldLocks::isUserLock);
+    // Not a stream: this runs for every RPC.
+    for (int i = 0; i < locks.size(); i++) {
+      if (isUserLock(locks.get(i))) {
+        return true;
+      }
+    }
+    return false;
   }
 
   /** Locks from java.util.concurrent, except reentrant ones, count as internal to the JDK. */
   static boolean isUserLock(Object lock) {
-    return isReentrantSync(lock) || !lock.getClass().getName().startsWith("java.util.concurrent.");
+    return !lock.getClass().getName().startsWith("java.util.concurrent.") || isReentrantSync(lock);
   }
 
   /** Whether this is the synchronizer inside a ReentrantLock or ReentrantReadWriteLock. */
