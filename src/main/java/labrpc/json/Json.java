@@ -70,19 +70,6 @@ public final class Json {
   public static Object decodeAs(Type declared, byte[] bytes) {
     TypeAdapter<Object> adapter = TypeAnalyzer.adapterFor(declared);
     try {
-      QuickReader in = QuickReader.acquire(bytes);
-      Object value = read(adapter, in);
-      in.release();
-      return value;
-    } catch (QuickReader.FallbackException _) {
-      return decodeWithGson(declared, adapter, bytes);
-    } catch (IOException | RuntimeException e) {
-      throw undecodable(bytes, declared, e);
-    }
-  }
-
-  private static Object decodeWithGson(Type declared, TypeAdapter<Object> adapter, byte[] bytes) {
-    try {
       return read(adapter, new JsonReader(Reader.of(new String(bytes, StandardCharsets.UTF_8))));
     } catch (IOException | RuntimeException e) {
       throw undecodable(bytes, declared, e);

@@ -2,12 +2,9 @@ package labrpc.json;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
-import java.io.StringReader;
 import java.io.StringWriter;
 import java.util.Base64;
 import java.util.List;
@@ -17,8 +14,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The kit's fast JSON reader and writer behave exactly like Gson's. */
-class QuickJsonTest {
+/** The kit's fast JSON writer behaves exactly like Gson's. */
+class QuickWriterTest {
 
   private static final String ALPHABET =
       "ab\"\\/\b\t\n\f\r\0\u001f\u007fäß€\u2027\u2028\u2029\u202a\ud83d\ude00";
@@ -79,35 +76,10 @@ class QuickJsonTest {
   }
 
   @Test
-  void readsTheSameAsGson() throws IOException {
+  void stringsSurviveARoundTrip() {
     for (String text : sampleStrings()) {
-      StringWriter json = new StringWriter();
-      JsonWriter out = new JsonWriter(json);
-      out.beginArray().value(text).endArray();
-      String sent = new String(json.toString().getBytes(UTF_8), UTF_8);
-      JsonReader gson = new JsonReader(new StringReader(sent));
-      QuickReader quick = QuickReader.acquire(sent.getBytes(UTF_8));
-      gson.beginArray();
-      quick.beginArray();
-      assertThat(quick.nextString()).isEqualTo(gson.nextString());
-      quick.endArray();
-      assertThat(quick.peek()).isEqualTo(com.google.gson.stream.JsonToken.END_DOCUMENT);
+      assertThat(Json.decode(Json.encode(text), String.class)).isEqualTo(text);
     }
-  }
-
-  @ParameterizedTest
-  @ValueSource(longs = {0, 7, -1, Long.MAX_VALUE, Long.MIN_VALUE, Integer.MIN_VALUE, 1L << 32})
-  void parsesLongs(long number) {
-    assertThat(QuickReader.acquire(Long.toString(number).getBytes(UTF_8)).nextLong())
-        .isEqualTo(number);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"9223372036854775808", "-9223372036854775809", "-0", "01", "1.5", "1e3", ""})
-  void otherNumbersAreLeftToGson(String number) {
-    assertThatThrownBy(() -> QuickReader.acquire(number.getBytes(UTF_8)).nextLong())
-        .isInstanceOf(QuickReader.FallbackException.class);
   }
 
   /** Such JSON may be written by hand or by another program. */
