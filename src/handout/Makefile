@@ -13,6 +13,7 @@ endif
 LABS := $(shell LC_ALL=C sed -n 's/^\([a-z][a-z0-9_-]*\) .*/\1/p' build/labs | awk '!seen[$$0]++')
 # The kit's own repository defines its own test target, which also tests the kit.
 COMMANDS := $(sort $(LABS) all $(if $(wildcard lib/kit.jar),test) check check-submission serve)
+MODIFIERS := why play $(filter-out $(LABS),explore)
 
 # Every target that has a rule, including those of a file that includes this one.
 KNOWN_GOALS = $(shell LC_ALL=C MAKEFLAGS= $(MAKE) -f $(firstword $(MAKEFILE_LIST)) -pqr help 2>/dev/null | \
@@ -20,7 +21,7 @@ KNOWN_GOALS = $(shell LC_ALL=C MAKEFLAGS= $(MAKE) -f $(firstword $(MAKEFILE_LIST
 
 # Make would notice a mistyped goal only after running the goals before it. So ./lab checks any goal without a rule
 # right away, as well as any series of labs. A goal that it accepts is a lab whose line LABS did not recognize.
-OTHER_GOALS := $(filter-out $(COMMANDS) help why play clean list-targets,$(MAKECMDGOALS))
+OTHER_GOALS := $(filter-out $(COMMANDS) help $(MODIFIERS) clean list-targets,$(MAKECMDGOALS))
 UNKNOWN_GOALS := $(if $(OTHER_GOALS),$(filter-out $(KNOWN_GOALS),$(OTHER_GOALS)))
 ifneq ($(UNKNOWN_GOALS)$(word 2,$(filter $(LABS),$(MAKECMDGOALS))),)
 QUOTED_GOALS := $(foreach goal,$(filter $(LABS) $(UNKNOWN_GOALS),$(MAKECMDGOALS)),'$(subst ','\'',$(goal))')
@@ -30,10 +31,10 @@ endif
 
 .DEFAULT_GOAL := help
 .NOTPARALLEL:
-.PHONY: $(COMMANDS) help why play clean list-targets
+.PHONY: $(COMMANDS) help $(MODIFIERS) clean list-targets
 
 $(COMMANDS):
-	@exec sh lab $(filter why play,$(MAKECMDGOALS)) $@
+	@exec sh lab $(filter $(MODIFIERS),$(MAKECMDGOALS)) $@
 
 help::
 	@sh lab help
@@ -43,8 +44,8 @@ clean:
 
 # The targets that ./lab may pass to make. They exclude those that make passes to ./lab, so the two cannot loop.
 list-targets:
-	@:$(info $(filter-out $(COMMANDS) why play,$(KNOWN_GOALS)))
+	@:$(info $(filter-out $(COMMANDS) $(MODIFIERS),$(KNOWN_GOALS)))
 
-# These two modify another target: why precedes the arguments of a replay line, and play precedes a lab.
-why play:
-	@$(if $(filter-out why play,$(MAKECMDGOALS)),:,exec sh lab $@)
+# These modify another target: why precedes the arguments of a replay line, and the others precede a lab.
+$(MODIFIERS):
+	@$(if $(filter-out $(MODIFIERS),$(MAKECMDGOALS)),:,exec sh lab $@)

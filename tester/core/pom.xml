@@ -37,6 +37,7 @@
         <targetPath>scripts</targetPath>
         <includes>
           <include>**/*.play</include>
+          <include>*/choices.txt</include>
         </includes>
         <excludes>
           <exclude>**/.*</exclude>

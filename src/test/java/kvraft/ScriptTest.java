@@ -1,9 +1,11 @@
 package kvraft;
 
 import java.util.Optional;
+import java.util.Set;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.raft.ClientActions;
+import labkit.cluster.raft.ExplorationActions;
 import labkit.cluster.raft.NetworkActions;
 import labkit.cluster.raft.PlaysScript;
 import labkit.cluster.raft.RunsScripts;
@@ -12,8 +14,11 @@ import labkit.cluster.raft.ServerActions;
 import labkit.labs.kvraft.KvCluster;
 import labkit.labs.kvraft.RecordedClerk;
 import labkit.script.Action.Connect;
+import labkit.script.Action.ExpectFinished;
+import labkit.script.Action.ExpectRecovery;
 import labkit.script.Action.MaxRaftState;
 import labkit.script.Action.OfClients;
+import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfReplicatedStore;
 import labkit.script.Action.OfServers;
 import org.junit.jupiter.api.Test;
@@ -23,7 +28,13 @@ import org.junit.jupiter.api.Test;
  * own with {@code make SCRIPT=FILE kvraft1}.
  */
 @LabTest
-@RunsScripts({OfServers.class, OfClients.class, OfReplicatedStore.class})
+@RunsScripts({
+  OfServers.class,
+  OfClients.class,
+  OfReplicatedStore.class,
+  OfExploration.class,
+  ExpectFinished.class
+})
 class ScriptTest {
 
   private static final int NO_SNAPSHOTS = -1;
@@ -42,13 +53,23 @@ class ScriptTest {
     ClientActions<RecordedClerk> clients = new ClientActions<>(kv.cluster().run(), kv::makeClerk);
     play.run(
         network,
-        action ->
-            switch (action) {
-              case OfClients ofClients -> clients.perform(ofClients);
-              case OfReplicatedStore ofStore -> perform(clients, ofStore);
-              case OfServers ofServers -> servers.perform(ofServers);
-              default -> throw new IllegalArgumentException(action.toString());
-            });
+        new ExplorationActions(
+                play.script(),
+                network,
+                servers,
+                Set.of("kvraft"),
+                action ->
+                    switch (action) {
+                      case ExpectRecovery() -> {
+                        clients.clerks().forEach(RecordedClerk::connectAll);
+                        yield Optional.empty();
+                      }
+                      case OfClients ofClients -> clients.perform(ofClients);
+                      case OfReplicatedStore ofStore -> perform(clients, ofStore);
+                      case OfServers ofServers -> servers.perform(ofServers);
+                      default -> throw new IllegalArgumentException(action.toString());
+                    })
+            .withClients(clients, KvCluster.OPERATION_LIMIT));
     kv.checkHistory();
     kv.cluster().end();
   }
@@ -99,6 +120,28 @@ class ScriptTest {
   @Test
   @PlaysScript("lagging-replica")
   void TestScriptLaggingReplica4C() throws InterruptedException {
+    TestScript();
+  }
+
+  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+
+  @Test
+  void TestExploreRequests4B() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreOutages4B() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreRequests4C() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreReplicas4C() throws InterruptedException {
     TestScript();
   }
 

@@ -3,9 +3,11 @@ package rsm;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.cluster.LabTest;
+import labkit.cluster.raft.ExplorationActions;
 import labkit.cluster.raft.NetworkActions;
 import labkit.cluster.raft.PlaysScript;
 import labkit.cluster.raft.RunsScripts;
@@ -13,9 +15,14 @@ import labkit.cluster.raft.ScriptPlay;
 import labkit.cluster.raft.ServerActions;
 import labkit.labs.rsm.LedgerCluster;
 import labkit.script.Action.ExpectApplied;
+import labkit.script.Action.ExpectAppliedAnywhere;
 import labkit.script.Action.ExpectNotApplied;
+import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectReturned;
 import labkit.script.Action.ExpectSubmit;
+import labkit.script.Action.Kill;
 import labkit.script.Action.MaxRaftState;
+import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfRsm;
 import labkit.script.Action.OfServers;
 import labkit.script.Action.Submit;
@@ -28,7 +35,14 @@ import rsm.SubmitResult.Done;
  * with {@code make SCRIPT=FILE rsm1}. See docs/scripts.md.
  */
 @LabTest
-@RunsScripts({OfServers.class, OfRsm.class})
+@RunsScripts({
+  OfServers.class,
+  OfRsm.class,
+  OfExploration.class,
+  ExpectAppliedAnywhere.class,
+  ExpectReturned.class,
+  Kill.class
+})
 class ScriptTest {
 
   private static final Optional<String> DONE = Optional.empty();
@@ -48,14 +62,32 @@ class ScriptTest {
         new LedgerCluster(Rsm::new, play.script().servers(), maxRaftState, play.script().name());
     NetworkActions network = new NetworkActions(ledgers.cluster());
     ServerActions servers = new ServerActions(ledgers, network);
+    if (play.script().has(ExpectRecovery.class)) {
+      ledgers.checkRefusals();
+    }
     play.run(
         network,
-        action ->
-            switch (action) {
-              case OfRsm ofRsm -> perform(ledgers, ofRsm);
-              case OfServers ofServers -> servers.perform(ofServers);
-              default -> throw new IllegalArgumentException(action.toString());
-            });
+        new ExplorationActions(
+            play.script(),
+            network,
+            servers,
+            Set.of("rsm"),
+            action ->
+                switch (action) {
+                  case ExpectReturned(int server) -> ledgers.describePendingCall(server);
+                  case Kill(int server) -> {
+                    ledgers.kill(server);
+                    yield DONE;
+                  }
+                  case ExpectRecovery() -> {
+                    ledgers.restartKilled();
+                    ledgers.checkAllReturn();
+                    yield DONE;
+                  }
+                  case OfRsm ofRsm -> perform(ledgers, ofRsm);
+                  case OfServers ofServers -> servers.perform(ofServers);
+                  default -> throw new IllegalArgumentException(action.toString());
+                }));
     ledgers.cluster().end();
   }
 
@@ -77,6 +109,28 @@ class ScriptTest {
   @Test
   @PlaysScript("skipped-index")
   void TestScriptSkippedIndex4C() throws InterruptedException {
+    TestScript();
+  }
+
+  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+
+  @Test
+  void TestExploreSubmits4A() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreCalls4A() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreCalls4C() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreSubmits4C() throws InterruptedException {
     TestScript();
   }
 

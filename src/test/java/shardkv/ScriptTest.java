@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -15,6 +16,7 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.RecordedStore;
 import labkit.cluster.raft.ClientActions;
+import labkit.cluster.raft.ExplorationActions;
 import labkit.cluster.raft.NetworkActions;
 import labkit.cluster.raft.PlaysScript;
 import labkit.cluster.raft.RunsScripts;
@@ -25,11 +27,14 @@ import labkit.labs.shardkv.ShardCluster.TestController;
 import labkit.labs.shardkv.ShardSteps;
 import labkit.script.Action.Disconnect;
 import labkit.script.Action.ExpectAgreement;
+import labkit.script.Action.ExpectFinished;
+import labkit.script.Action.ExpectRecovery;
 import labkit.script.Action.Groups;
 import labkit.script.Action.Join;
 import labkit.script.Action.Leave;
 import labkit.script.Action.MaxRaftState;
 import labkit.script.Action.OfClients;
+import labkit.script.Action.OfExploration;
 import labkit.script.Action.OfGroups;
 import labkit.script.Action.OfServers;
 import labkit.script.Action.Recover;
@@ -40,7 +45,13 @@ import org.junit.jupiter.api.Test;
  * or your own with {@code make SCRIPT=FILE shardkv}.
  */
 @LabTest
-@RunsScripts({OfClients.class, OfGroups.class, MaxRaftState.class})
+@RunsScripts({
+  OfClients.class,
+  OfGroups.class,
+  MaxRaftState.class,
+  OfExploration.class,
+  ExpectFinished.class
+})
 class ScriptTest extends AbstractShardTest {
 
   private static final Optional<String> DONE = Optional.empty();
@@ -70,13 +81,23 @@ class ScriptTest extends AbstractShardTest {
         new ServerActions(groups.stream().map(cluster::replicas).toList(), network);
     play.run(
         network,
-        action ->
-            switch (action) {
-              case OfClients ofClients -> clients.perform(ofClients);
-              case OfGroups ofGroups -> perform(cluster, clients, servers, ofGroups);
-              case MaxRaftState _ -> DONE;
-              default -> throw new IllegalArgumentException(action.toString());
-            });
+        new ExplorationActions(
+                play.script(),
+                network,
+                servers,
+                Set.of("shardkv"),
+                action ->
+                    switch (action) {
+                      case ExpectRecovery() -> {
+                        controllers.forEach(it -> it.connections().connect());
+                        yield DONE;
+                      }
+                      case OfClients ofClients -> clients.perform(ofClients);
+                      case OfGroups ofGroups -> perform(cluster, clients, servers, ofGroups);
+                      case MaxRaftState _ -> DONE;
+                      default -> throw new IllegalArgumentException(action.toString());
+                    })
+            .withClients(clients, PATIENCE));
     cluster.checkHistory();
     cluster.cluster().end();
   }
@@ -102,6 +123,28 @@ class ScriptTest extends AbstractShardTest {
   @Test
   @PlaysScript("stopped-controller")
   void TestScriptStoppedController5B() throws InterruptedException {
+    TestScript();
+  }
+
+  // make explore runs these. Each plays its scenarios from choices.txt; see docs/explore.md.
+
+  @Test
+  void TestExploreMoves5A() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreOperations5A() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreMoves5B() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
+  void TestExploreMoves5C() throws InterruptedException {
     TestScript();
   }
 

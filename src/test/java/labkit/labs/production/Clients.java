@@ -79,6 +79,45 @@ public final class Clients {
     return fork(() -> end.call("Store.get", new GetArgs(key), GetReply.class));
   }
 
+  /** Sends one recorded Put, which creates the key. If it is rejected, its outcome is unknown. */
+  Future<?> tryPut(String key, int server) {
+    int number = nextNumber.getAndIncrement();
+    PutArgs args = new PutArgs(key, "from " + number, 0);
+    ClientEnd end = cluster.makeClerkEnds(number).ends().get(server);
+    return tryOnce(() ->
+        history.call(
+            number,
+            new KvInput.Put(key, args.value(), 0),
+            () ->
+                end.call("Store.put", args, PutReply.class)
+                    .filter(reply -> reply.err() != Err.ErrWrongLeader),
+            reply -> toOutput(new RetryingClerk.Answer<>(reply, /* wasRetried= */ false))));
+  }
+
+  /** Sends one recorded Get. */
+  Future<?> tryGet(String key, int server) {
+    int number = nextNumber.getAndIncrement();
+    ClientEnd end = cluster.makeClerkEnds(number).ends().get(server);
+    return tryOnce(() ->
+        history.call(
+            number,
+            new KvInput.Get(key),
+            () ->
+                end.call("Store.get", new GetArgs(key), GetReply.class)
+                    .filter(reply -> reply.err() != Err.ErrWrongLeader),
+            reply -> ClientHistory.found(reply.value(), reply.version())));
+  }
+
+  private Future<?> tryOnce(Runnable call) {
+    return fork(() -> {
+      try {
+        call.run();
+      } catch (ClientHistory.NoAnswerException _) {
+        // The operation stays pending in the history.
+      }
+    });
+  }
+
   /** Starts a client that reads and overwrites a key, at least once, until it is told to stop. */
   public Future<?> startLoop(String key, List<Integer> asked, BooleanSupplier shouldStop) {
     Client client = new Client(asked);

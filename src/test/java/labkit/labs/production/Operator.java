@@ -96,13 +96,16 @@ public final class Operator {
         RECOVERY, done::isDone, action.describe(server) + " did not return OK on any server");
   }
 
+  Membership membership(int at) {
+    return ends.get(at).call("Store.membership", new Nothing(), Membership.class).orElseThrow();
+  }
+
   /** Waits for a running server to report this membership, and returns what it last reported. */
   public Membership awaitMembership(int at, Membership wanted, Duration limit)
       throws InterruptedException {
     long deadline = System.nanoTime() + limit.toNanos();
     while (true) {
-      Membership found =
-          ends.get(at).call("Store.membership", new Nothing(), Membership.class).orElseThrow();
+      Membership found = membership(at);
       if (found.equals(wanted) || System.nanoTime() - deadline >= 0) {
         return found;
       }

@@ -11,6 +11,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import labkit.cluster.CheckFailedError;
@@ -49,6 +50,7 @@ public final class LedgerCluster implements AttackTarget {
   private static final Duration ELECTION = Duration.ofSeconds(10);
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MAX_LEADERS = 5;
+  private static final long ROLE_CHANGE_NANOS = 100_000_000;
 
   private record Member(RsmPeer rsm, RaftPeer raft, Ledger ledger) {}
 
@@ -64,6 +66,12 @@ public final class LedgerCluster implements AttackTarget {
   private final AtomicInteger numbers = new AtomicInteger();
   private final AtomicInteger lastAnswered = new AtomicInteger();
   private final Queue<Waiting> waiting = new ConcurrentLinkedQueue<>();
+
+  /** The replicas on which {@link #kill} has been called. */
+  private final Queue<Member> killed = new ConcurrentLinkedQueue<>();
+
+  /** Set before the first submit. */
+  private boolean checksRefusals;
 
   public LedgerCluster(RsmPeer.Factory factory, int maxRaftState, String title) {
     this(factory, SERVERS, maxRaftState, title);
@@ -174,7 +182,14 @@ public final class LedgerCluster implements AttackTarget {
                 "submit-" + number,
                 () ->
                     recorded
-                        .returned(servers().ask(server, () -> submitTo(server, number)))
+                        .returned(
+                            servers()
+                                .ask(
+                                    server,
+                                    () ->
+                                        checksRefusals
+                                            ? submitAndCheckRefusal(server, number)
+                                            : submitTo(server, number)))
                         .map(answer -> checked(answer, server, number, answeredBefore)));
     waiting.add(new Waiting(number, server, result));
     return number;
@@ -201,6 +216,69 @@ public final class LedgerCluster implements AttackTarget {
         "submit(%d) to server %d",
         number,
         server);
+  }
+
+  /** From now on, WrongLeader fails the test if none of the reasons in lab4.md can apply. */
+  public void checkRefusals() {
+    checksRefusals = true;
+  }
+
+  private SubmitResult submitAndCheckRefusal(int server, int number) {
+    Member member = members.get(server);
+    if (killed.contains(member)) {
+      return submitTo(server, number); // getState() is meaningless now
+    }
+    RaftState before = member.raft.getState();
+    SubmitResult answer = submitTo(server, number);
+    if (before.isLeader() && !(answer instanceof Done)) {
+      // An event loop may publish its new role just after it has released the waiting calls.
+      LockSupport.parkNanos(ROLE_CHANGE_NANOS);
+      if (!killed.contains(member)
+          && before.equals(member.raft.getState())
+          && !killed.contains(member)) {
+        throw CheckFailedError.fatal(
+            "submit(%d) to server %d returned WrongLeader, although that server was the leader of term %d throughout the call",
+            number, server, before.term());
+      }
+    }
+    return answer;
+  }
+
+  /** Disconnects a server and calls kill() in the background. No thread is interrupted. */
+  public void kill(int server) {
+    Member member = members.get(server);
+    killed.add(member);
+    servers().disconnect(server);
+    var _ =
+        cluster
+            .run()
+            .fork(
+                "kill",
+                () ->
+                    servers()
+                        .ask(
+                            server,
+                            () -> {
+                              member.rsm.kill();
+                              return member;
+                            }));
+  }
+
+  public void restartKilled() {
+    for (int server : servers().all()) {
+      if (killed.contains(members.get(server))) {
+        servers().crash(server);
+        servers().start(server);
+      }
+    }
+  }
+
+  /** Names a submit() call on this server that has not returned, if there is one. */
+  public Optional<String> describePendingCall(int server) {
+    return waiting.stream()
+        .filter(submit -> submit.server == server && !submit.result.isDone())
+        .findFirst()
+        .map(submit -> "submit(%d) to server %d has not returned".formatted(submit.number, server));
   }
 
   /** Explains why a server may have mistaken this operation for the one it was waiting for. */

@@ -48,6 +48,9 @@ public record Lab(
   /** The method that runs a user's script, and the prefix of those that run the kit's scripts. */
   public static final String SCRIPT_METHOD = "TestScript";
 
+  /** The prefix of the tests that {@code make explore} runs. They are in the script test class. */
+  public static final String EXPLORATION_PREFIX = "TestExplore";
+
   /** The suffix of a test class that runs a solution on the user's files (make FOLDER=...). */
   private static final String FOLDER_TEST = ".FolderTest";
 
@@ -146,13 +149,44 @@ public record Lab(
     return test.startsWith(SCRIPT_METHOD);
   }
 
+  public static boolean isExplorationTest(String test) {
+    return test.matches(EXPLORATION_PREFIX + "[A-Z][a-z]+\\d[A-Z]");
+  }
+
+  /** The labs for which {@code make explore} has scenarios: at most one for each package. */
+  public static List<Lab> explorable(List<Lab> labs) {
+    Set<String> packages = new LinkedHashSet<>();
+    return labs.stream()
+        .filter(lab -> lab.isExplorable() && packages.add(lab.testPackage()))
+        .toList();
+  }
+
+  private boolean isExplorable() {
+    return !isTorture()
+        && withScriptTestClass().isPresent()
+        && Lab.class.getResource(choicesResource(testPackage())) != null;
+  }
+
+  /** The class whose worker runs a test. A scenario must be explored just as it is replayed. */
+  public String testClassOf(String test) {
+    return isExplorationTest(test) && isExplorable() ? testPackage() + SCRIPT_TEST : testClass;
+  }
+
+  /** Where the kit's jar has a lab's tables of choices. */
+  public static String choicesResource(String labPackage) {
+    return "/scripts/" + labPackage + "/choices.txt";
+  }
+
   public static boolean isContractTest(String test) {
     return test.startsWith("TestContract");
   }
 
   /** Whether a test sets up one particular situation, which a correct solution may never reach. */
   public static boolean isScenarioTest(String test) {
-    return isScriptTest(test) || isContractTest(test) || test.startsWith("TestTorture");
+    return isScriptTest(test)
+        || isContractTest(test)
+        || isExplorationTest(test)
+        || test.startsWith("TestTorture");
   }
 
   /** Whether this lab extends one of these: it tests the same package but needs more packages. */

@@ -32,7 +32,11 @@ class StableApiTest {
     assertThat(
             ApiStatus.usesBeyond(
                 Set.of(STABLE),
-                importer -> importer.importPackages("production", "labkit.labs.production")))
+                // Scripts are not part of the stable API.
+                importer ->
+                    importer
+                        .withImportOption(file -> !file.contains("ScriptTest"))
+                        .importPackages("production", "labkit.labs.production")))
         .isEmpty();
   }
 

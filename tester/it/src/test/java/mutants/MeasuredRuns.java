@@ -31,7 +31,7 @@ final class MeasuredRuns implements AutoCloseable {
   private final GradingIdentity identity;
   private final RunJournal journal;
   private final Path folder;
-  private final Map<Lab, SimulationWorker> processes = new HashMap<>();
+  private final Map<String, SimulationWorker> processes = new HashMap<>();
   private Optional<Path> classes = Optional.empty();
   private Optional<JournalWriter> writer = Optional.empty();
 
@@ -62,7 +62,8 @@ final class MeasuredRuns implements AutoCloseable {
       classes = Optional.of(solution.compile());
     }
     SimulationWorker process =
-        processes.computeIfAbsent(lab, _ -> new SimulationWorker(classes, lab.testClass()));
+        processes.computeIfAbsent(
+            lab.testClassOf(test), testClass -> new SimulationWorker(classes, testClass));
     Duration start = process.cpu();
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);

@@ -151,7 +151,7 @@ final class MechanicalRuns implements AutoCloseable {
     }
     mutantSwitch.select(id);
     SimulationWorker worker =
-        workers.computeIfAbsent(testList.lab(key.test).testClass(), this::startWorker);
+        workers.computeIfAbsent(testList.lab(key.test).testClassOf(key.test), this::startWorker);
     Duration start = worker.cpu();
     Optional<TaskResult> result = worker.tryRun(key.test, key.seed, cpuLimit);
     Run run =

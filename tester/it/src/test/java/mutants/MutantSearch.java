@@ -69,7 +69,7 @@ record MutantSearch(
 
   static MutantSearch run(PatchedSolution mutant, Plan plan) {
     Detector detector = mutant.detector();
-    String testClass = detector.lab().testClass();
+    String testClass = detector.lab().testClassOf(detector.test());
     try (SimulationWorker process =
         new SimulationWorker(
             Optional.of(mutant.compile()),

@@ -61,7 +61,7 @@ record ReproScriptCheck(
   private static Failure runFailingTest(PatchedSolution mutant, Path classes, Path timeline)
       throws Worker.NotStartedException {
     Detector detector = mutant.detector();
-    String testClass = detector.lab().testClass();
+    String testClass = detector.lab().testClassOf(detector.test());
     WorkerSetup setup =
         new WorkerSetup(
             testClass,

@@ -96,7 +96,9 @@ class ScriptsTest {
   void everyScriptTargetsAMutantOrIsALecture() throws IOException {
     try (Stream<Path> files = Files.walk(SCRIPTS)) {
       assertThat(
-              files.filter(Files::isRegularFile).map(file -> SCRIPTS.relativize(file).toString()))
+              files
+                  .filter(ScriptFile::isNamedLikeScript)
+                  .map(file -> SCRIPTS.relativize(file).toString()))
           .containsExactlyInAnyOrderElementsOf(
               Stream.concat(targets().map(ScriptTarget::script), LECTURES.stream())
                   .map(script -> script + ".play")
@@ -119,7 +121,8 @@ class ScriptsTest {
     return Lab.all(CURRENT).stream()
         .map(Lab::testPackage)
         .distinct()
-        .filter(folder -> Files.isDirectory(SCRIPTS.resolve(folder)))
+        .filter(
+            folder -> TARGETS.stream().anyMatch(target -> target.script.startsWith(folder + "/")))
         .toList();
   }
 

@@ -44,7 +44,11 @@ record GradedFiles(String version, List<String> fingerprints) {
     }
     Set<String> played = playedScripts(root);
     fingerprints.add(
-        fingerprint(root, "scripts", file -> played.contains(file.getFileName().toString())));
+        fingerprint(
+            root,
+            "scripts",
+            file ->
+                played.contains(file.getFileName().toString()) || file.endsWith("choices.txt")));
     return new GradedFiles(version, fingerprints);
   }
 

@@ -208,4 +208,74 @@ public sealed interface Action {
 
   /** Cuts a client off from all servers. */
   record Disconnect(int client) implements OfGroups {}
+
+  // ---- Generated scenarios
+
+  /** Actions that {@code make explore} needs in every lab, and that work with any design. */
+  sealed interface OfExploration extends Action {}
+
+  /** Selects one of the points that {@link AllowStall} finds, counting from 1. */
+  record StallPoint(int number) implements Setting, OfExploration {}
+
+  /** From now on, the places that this server's threads reach are candidates for a stall. */
+  record AllowStall(int server) implements OfExploration {}
+
+  record EndStall() implements OfExploration {}
+
+  /** Holds every request and reply that travels in this direction, until {@link DeliverHeld}. */
+  record HoldAll(int from, int to) implements OfExploration {}
+
+  /** Like {@link HoldAll}, for one kind of request. The sender keeps waiting for its reply. */
+  record HoldRequests(String method, int from, int to) implements OfExploration {}
+
+  /** Lets later messages pass. The ones that are already held stay held. */
+  record StopHolding() implements OfExploration {}
+
+  /** Makes a server's clock almost stand still, or run normally again. */
+  record SetClock(int server, boolean isSlow) implements OfExploration {}
+
+  /** No term has had two leaders, either now or at earlier lines of this kind. */
+  record ExpectOneLeaderPerTerm() implements OfExploration {}
+
+  /** Ends all faults. Every call must then return a truthful result, and the servers must agree. */
+  record ExpectRecovery() implements OfExploration {}
+
+  /** All of the client's operations have returned. */
+  record ExpectFinished(int client) implements Action {}
+
+  /** The server has applied the command at some index. */
+  record ExpectAppliedAnywhere(int server, String command) implements Action {}
+
+  /** Like {@link Submit} in Lab 3, but in the background, and the server may reject the command. */
+  record Offer(int server, String command) implements Action {}
+
+  /** Disconnects a server and calls its kill(), without interrupting any thread. */
+  record Kill(int server) implements Action {}
+
+  /** Every call that the script has made directly on this server has returned. */
+  record ExpectReturned(int server) implements Action {}
+
+  // ---- Raft in production
+
+  /** Actions on Lab 6's servers. Each call is made once, in the background. */
+  sealed interface OfProduction extends Action {}
+
+  /** How many servers, counting from S0, are voters at first. */
+  record Voters(int count) implements Setting, OfProduction {}
+
+  record Read(int server, String key) implements OfProduction {}
+
+  record Transfer(int server, int target) implements OfProduction {}
+
+  record AddLearner(int target, int server) implements OfProduction {}
+
+  record Promote(int target, int server) implements OfProduction {}
+
+  record Remove(int target, int server) implements OfProduction {}
+
+  /** Every membership change so far has returned OK. */
+  record ExpectChangesCommitted() implements OfProduction {}
+
+  /** The cluster completes a Put, even though the faults have not ended. */
+  record ExpectProgress() implements OfProduction {}
 }

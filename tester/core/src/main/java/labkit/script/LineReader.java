@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import labkit.script.Action.ExpectAgreement;
+import labkit.script.Action.ExpectRecovery;
 import labkit.script.Script.Line;
 import labkit.script.Script.Role;
 
@@ -71,9 +72,10 @@ record LineReader(Grammar grammar, int servers, int groups) {
     // Every expect form also works with await as its verb.
     Grammar forms = role == Role.AWAIT ? grammar.linesWithVerbRenamed(EXPECT, AWAIT) : grammar;
     Action action = forms.parse(words, servers, groups);
-    if (action instanceof ExpectAgreement && !timeout.isZero()) {
+    if ((action instanceof ExpectAgreement || action instanceof ExpectRecovery)
+        && !timeout.isZero()) {
       throw new ScriptException(
-          "agreement has its own time limit, so write just 'expect agreement'");
+          "%1$s has its own time limit, so write just 'expect %1$s'".formatted(words.getLast()));
     }
     return new Line(lineNumber, text, action, mayFail, role, timeout);
   }

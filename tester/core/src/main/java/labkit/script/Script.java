@@ -63,6 +63,11 @@ public record Script(String name, int servers, List<Line> lines) {
     return lines.stream().map(Line::action).filter(type::isInstance).map(type::cast).findFirst();
   }
 
+  /** Whether any line has an action of this type. */
+  public boolean has(Class<? extends Action> type) {
+    return lines.stream().map(Line::action).anyMatch(type::isInstance);
+  }
+
   public static Script parse(ScriptFile file) throws ScriptException {
     return parse(file, Grammar.ALL_LABS);
   }

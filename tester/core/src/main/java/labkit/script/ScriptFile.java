@@ -38,8 +38,8 @@ public record ScriptFile(String name, String text) {
 
   /**
    * Reads a script file, or all scripts in a folder. A name without a folder may also refer to one
-   * of the lab's scripts. Other paths are not looked up there, so a typo cannot run the wrong
-   * script.
+   * of the lab's scripts or {@link Scenario}s. Other paths are not looked up there, so a typo
+   * cannot run the wrong script.
    */
   public static List<ScriptFile> find(ProjectLayout project, Path argument, String labPackage)
       throws ScriptException {
@@ -56,6 +56,10 @@ public record ScriptFile(String name, String text) {
     Optional<Path> file = inLab.or(() -> findAddingExtension(argument));
     if (file.isPresent()) {
       return List.of(of(file.get()));
+    }
+    Optional<ScriptFile> generated = Scenario.findScript(labPackage, argument.toString());
+    if (generated.isPresent()) {
+      return List.of(generated.get());
     }
     String names =
         filesIn(labFolder, SCRIPT_NAME).stream()

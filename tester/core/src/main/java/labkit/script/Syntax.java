@@ -3,6 +3,8 @@ package labkit.script;
 import java.util.List;
 import java.util.stream.IntStream;
 import labkit.script.Action.Acquire;
+import labkit.script.Action.AddLearner;
+import labkit.script.Action.AllowStall;
 import labkit.script.Action.Campaign;
 import labkit.script.Action.Connect;
 import labkit.script.Action.Crash;
@@ -11,43 +13,63 @@ import labkit.script.Action.DelayRequest;
 import labkit.script.Action.DeliverHeld;
 import labkit.script.Action.Disconnect;
 import labkit.script.Action.Elect;
+import labkit.script.Action.EndStall;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAnswer;
 import labkit.script.Action.ExpectApplied;
+import labkit.script.Action.ExpectAppliedAnywhere;
 import labkit.script.Action.ExpectCalled;
+import labkit.script.Action.ExpectChangesCommitted;
 import labkit.script.Action.ExpectEitherAnswer;
+import labkit.script.Action.ExpectFinished;
 import labkit.script.Action.ExpectHeld;
 import labkit.script.Action.ExpectLeader;
 import labkit.script.Action.ExpectNotApplied;
+import labkit.script.Action.ExpectOneLeaderPerTerm;
 import labkit.script.Action.ExpectPersisted;
+import labkit.script.Action.ExpectProgress;
+import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.ExpectReturned;
 import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.ExpectWaiting;
 import labkit.script.Action.Get;
 import labkit.script.Action.Groups;
 import labkit.script.Action.Heal;
+import labkit.script.Action.HoldAll;
 import labkit.script.Action.HoldCopy;
 import labkit.script.Action.HoldReply;
+import labkit.script.Action.HoldRequests;
 import labkit.script.Action.InjectRpcFault;
 import labkit.script.Action.Join;
+import labkit.script.Action.Kill;
 import labkit.script.Action.Latency;
 import labkit.script.Action.Leave;
 import labkit.script.Action.LoseReply;
 import labkit.script.Action.LoseRequest;
 import labkit.script.Action.MaxRaftState;
+import labkit.script.Action.Offer;
 import labkit.script.Action.Partition;
 import labkit.script.Action.Pause;
+import labkit.script.Action.Promote;
 import labkit.script.Action.Put;
+import labkit.script.Action.Read;
 import labkit.script.Action.Recover;
 import labkit.script.Action.Release;
+import labkit.script.Action.Remove;
 import labkit.script.Action.Repeat;
 import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
 import labkit.script.Action.Servers;
+import labkit.script.Action.SetClock;
 import labkit.script.Action.SetNetwork;
 import labkit.script.Action.SkipIfScenarioNotReached;
+import labkit.script.Action.StallPoint;
+import labkit.script.Action.StopHolding;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Submitted;
 import labkit.script.Action.TakeSnapshot;
+import labkit.script.Action.Transfer;
+import labkit.script.Action.Voters;
 import labkit.script.Action.Wait;
 
 /**
@@ -214,7 +236,68 @@ public record Syntax(String form, String example, Parser parser) {
               "leave CLIENT GROUP", "leave C0 G1", args -> new Leave(args.client(), args.group())),
           // The client, a Lab 5 controller, finishes a join or leave that another one started.
           new Syntax("recover CLIENT", "recover C1", args -> new Recover(args.client())),
-          new Syntax("disconnect CLIENT", "disconnect C0", args -> new Disconnect(args.client())));
+          new Syntax("disconnect CLIENT", "disconnect C0", args -> new Disconnect(args.client())),
+          new Syntax(
+              "stall point NUMBER", "stall point 3", args -> new StallPoint(args.positiveInt())),
+          new Syntax(
+              "allow stall on SERVER", "allow stall on S0", args -> new AllowStall(args.server())),
+          new Syntax("end stall", "end stall", _ -> new EndStall()),
+          new Syntax(
+              "hold all messages from SERVER to SERVER",
+              "hold all messages from S1 to S0",
+              args -> new HoldAll(args.server(), args.server())),
+          new Syntax(
+              "hold every METHOD from SERVER to SERVER",
+              "hold every RequestVote from S1 to S0",
+              args -> new HoldRequests(args.word(), args.server(), args.server())),
+          new Syntax("stop holding", "stop holding", _ -> new StopHolding()),
+          new Syntax(
+              "clock SERVER slow", "clock S0 slow", args -> new SetClock(args.server(), true)),
+          new Syntax(
+              "clock SERVER normal", "clock S0 normal", args -> new SetClock(args.server(), false)),
+          new Syntax(
+              "expect one leader per term",
+              "expect one leader per term",
+              _ -> new ExpectOneLeaderPerTerm()),
+          new Syntax("expect recovery", "expect recovery", _ -> new ExpectRecovery()),
+          new Syntax(
+              "expect CLIENT has finished",
+              "expect C0 has finished",
+              args -> new ExpectFinished(args.client())),
+          new Syntax(
+              "expect SERVER has applied COMMAND",
+              "expect S1 has applied x",
+              args -> new ExpectAppliedAnywhere(args.server(), args.word())),
+          new Syntax(
+              "offer SERVER COMMAND", "offer S0 x", args -> new Offer(args.server(), args.word())),
+          new Syntax("kill SERVER", "kill S0", args -> new Kill(args.server())),
+          new Syntax(
+              "expect SERVER has no pending calls",
+              "expect S0 has no pending calls",
+              args -> new ExpectReturned(args.server())),
+          new Syntax("voters COUNT", "voters 2", args -> new Voters(args.positiveInt())),
+          new Syntax("read SERVER KEY", "read S0 k", args -> new Read(args.server(), args.word())),
+          new Syntax(
+              "transfer SERVER to SERVER",
+              "transfer S0 to S1",
+              args -> new Transfer(args.server(), args.server())),
+          new Syntax(
+              "add SERVER at SERVER",
+              "add S2 at S0",
+              args -> new AddLearner(args.server(), args.server())),
+          new Syntax(
+              "promote SERVER at SERVER",
+              "promote S2 at S0",
+              args -> new Promote(args.server(), args.server())),
+          new Syntax(
+              "remove SERVER at SERVER",
+              "remove S2 at S0",
+              args -> new Remove(args.server(), args.server())),
+          new Syntax(
+              "expect every change is committed",
+              "expect every change is committed",
+              _ -> new ExpectChangesCommitted()),
+          new Syntax("expect progress", "expect progress", _ -> new ExpectProgress()));
 
   /** For labs in which only clients send RPCs: rewrites the example to use a client's request. */
   Syntax withClientExample() {

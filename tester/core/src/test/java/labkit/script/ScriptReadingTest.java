@@ -195,7 +195,7 @@ class ScriptReadingTest {
   @Test
   void everyBundledScriptSkipsIfUnreachable() throws IOException, ScriptException {
     try (Stream<Path> files = Files.walk(Path.of("scripts"))) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
+      for (Path file : files.filter(ScriptFile::isNamedLikeScript).toList()) {
         assertThat(ScriptFile.of(file).skipsIfUnreachable()).as("%s", file).isTrue();
       }
     }

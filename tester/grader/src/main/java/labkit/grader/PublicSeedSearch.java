@@ -203,6 +203,8 @@ final class PublicSeedSearch {
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
         found.add(replay(test, failure, "")); // no seed reproduces it reliably
+      } else if (Lab.isExplorationTest(test.name())) { // it uses no secret seed
+        found.add(replay(test, failure, settings.testList().replayCommand("", test.name(), 1)));
       } else {
         unreproduced.put(failure.groupingKey(), failure);
       }

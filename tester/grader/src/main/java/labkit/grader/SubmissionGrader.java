@@ -184,7 +184,7 @@ final class SubmissionGrader implements WorkQueue.JobSource {
   }
 
   private String testClass(SeedBatch batch) {
-    return settings.lab(batch.test().name()).testClass();
+    return settings.lab(batch.test().name()).testClassOf(batch.test().name());
   }
 
   /** Joins a batch that another thread is running, if it has enough seeds left. */

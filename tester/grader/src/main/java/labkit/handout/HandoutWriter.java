@@ -46,7 +46,7 @@ final class HandoutWriter {
       build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
       docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md docs/common-bugs.md
       docs/models.md docs/rpc.md docs/scripts.md docs/serve.md docs/simulated-test.md docs/simulation.md docs/threads.md
-      docs/script-reference.md docs/timeline.md docs/fields.md
+      docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
       """;
 
   /** The kit's repository. Its paths are relative, so they also locate files in the handout. */

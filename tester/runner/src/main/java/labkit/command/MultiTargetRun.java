@@ -36,7 +36,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
     for (String target : targets) {
       int status =
           switch (target) {
-            case "all" -> runAll(labs, /* stopsAtFailure= */ true, List.of());
+            case "all" -> runAll(studentLabs(labs), /* stopsAtFailure= */ true, List.of());
             case "test" -> simulateAll(labs);
             default -> runChild(target, List.of(), Map.of());
           };
@@ -58,7 +58,29 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
         .forEach(System.err::println);
     // The empty assignments clear the user's variables.
     List<String> overrides = List.of("SEEDS=" + seeds, "SOME_SEEDS=", "SEED=", "RUN=");
-    return runAll(labs, /* stopsAtFailure= */ false, overrides);
+    List<Lab> chosen = studentLabs(labs);
+    int status = runAll(chosen, /* stopsAtFailure= */ false, overrides);
+    // After a failure, a search would mostly find the same bug again. Flags are meant for the
+    // tests.
+    if (status != 0
+        || !args.flags().isEmpty()
+        || labs.stream().anyMatch(lab -> lab.name().equals(LabCommand.EXPLORE))) {
+      return status;
+    }
+    return explore(
+        Lab.explorable(chosen).stream().map(Lab::name).toList(),
+        List.of("SEEDS=", "SOME_SEEDS=", "SEED=", "RUN=", "FAULTS=", "ONLY="));
+  }
+
+  /** Explores each lab, even after one has failed. */
+  int explore(List<String> labs, List<String> overrides) throws IOException, InterruptedException {
+    List<String> arguments =
+        Stream.concat(overrides.stream(), Stream.of(LabCommand.EXPLORE)).toList();
+    int status = 0;
+    for (String lab : labs) {
+      status = worseStatus(status, runChild(lab, arguments, Map.of()));
+    }
+    return status;
   }
 
   /**
@@ -69,7 +91,7 @@ record MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables var
       throws IOException, InterruptedException {
     LabList.notes(project).forEach(System.err::println);
     List<Integer> statuses = new ArrayList<>();
-    for (Lab lab : studentLabs(labs)) {
+    for (Lab lab : labs) {
       int status = runChild(lab.name(), overrides, Map.of(MAY_SKIP_VARIABLE, "1"));
       if (status == Main.EXIT_SKIPPED) {
         noteSkipped(lab, "none of its tests is selected");

@@ -78,8 +78,7 @@ public final class Main {
             new FileOutputStream(FileDescriptor.out),
             flags.packageName(),
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
-    Reporter reporter =
-        flags.isSweep() ? new SweepReport(flags, console) : new PerRunReport(flags, console);
+    Reporter reporter = Reporter.of(flags, console);
     TestPool pool =
         reporter instanceof PerRunReport perRun && flags.isParallel()
             ? new ParallelPool(flags, perRun)

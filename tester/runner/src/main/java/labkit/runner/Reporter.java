@@ -10,7 +10,8 @@ import labkit.runner.workers.Worker;
  * Prints a command's results. A <i>run</i> is one test with one seed. {@link PerRunReport} reports
  * every run, and {@link SweepReport} summarizes each test's seeds. Thread-safe.
  */
-abstract sealed class Reporter implements Worker.Listener permits PerRunReport, SweepReport {
+abstract sealed class Reporter implements Worker.Listener
+    permits PerRunReport, SweepReport, ExplorationReport {
 
   final Flags flags;
   final Console console;
@@ -30,6 +31,13 @@ abstract sealed class Reporter implements Worker.Listener permits PerRunReport, 
     this.console = console;
     this.commands = new SuggestedCommands(flags);
     this.progressLine = ProgressLine.onStderr(flags.launch.isTerminal());
+  }
+
+  static Reporter of(Flags flags, Console console) {
+    if (flags.explore) {
+      return new ExplorationReport(flags, console);
+    }
+    return flags.isSweep() ? new SweepReport(flags, console) : new PerRunReport(flags, console);
   }
 
   /** Called before the first test. An empty selection fails the command. */

@@ -77,6 +77,11 @@ final class SimulationFlags {
         "STOP needs the FIELD that listed that change; for an RPC, use a form such as STOP=rpc77");
   }
 
+  /** Whether these flags add or remove faults and delays. */
+  boolean changesRuns() {
+    return stale || !faults.isEmpty() || !allowedInjections.isEmpty();
+  }
+
   /** The make variables of a replay command. A script's command needs no SIM=1. */
   List<String> replayVariables(boolean includesSim) {
     List<String> variables = new ArrayList<>();

@@ -64,6 +64,8 @@ final class SuggestedCommands {
       return Lab.all(flags.launch.project()).stream()
           .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
           .filter(lab -> lab.withScriptTestClass().isPresent())
+          // A saved script would lack Lab 6's transfers and membership changes.
+          .filter(lab -> !lab.testPackage().equals("production"))
           .findFirst()
           .map(lab -> new ScriptCommand(flags.launch.program(), races + makeVariables, lab.name()))
           .orElse(null);

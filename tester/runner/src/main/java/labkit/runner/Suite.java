@@ -93,7 +93,8 @@ record Suite(
   }
 
   private static boolean isSelected(Flags flags, String name) {
-    return flags.runFilter.matches(name)
+    return (!Lab.isScriptClass(flags.testClass) || flags.explore == Lab.isExplorationTest(name))
+        && flags.runFilter.matches(name)
         && !flags.skipFilter.matchesAllSeeds(name)
         && (flags.seeds == null || !selectedSeeds(flags, flags.seeds, name).isEmpty());
   }
@@ -117,6 +118,9 @@ record Suite(
   String noTestsMessage(Flags flags) {
     if (all.stream().map(TestMethod::name).anyMatch(flags.runFilter::matches)) {
       return NO_TESTS; // -run matched, but -skip or the seeds excluded everything
+    }
+    if (!flags.explore && flags.runFilter.toString().contains("Explore")) {
+      return NO_TESTS + "; put the word explore before the lab's name";
     }
     // Reduces the pattern to a plain name, without its seed or regex syntax.
     String wanted = flags.runFilter.toString().replaceAll("/.*|\\W", "");

@@ -93,6 +93,9 @@ final class SimulatedThread extends RunQueue.Entry
       return; // the JDK resubmits the continuation after each stack trace
     }
     continuation = newContinuation;
+    if (scheduler.stall != null && scheduler.stall.isHolding(this)) {
+      return;
+    }
     long pause = pauseNanos;
     pauseNanos = NO_PAUSE_REQUESTED;
     if (pause > 0) {
@@ -200,9 +203,13 @@ final class SimulatedThread extends RunQueue.Entry
     }
   }
 
+  boolean isPreemptible() {
+    return !isUntimed && InitializerHooks.initializerDepth() == 0;
+  }
+
   /** Returns whether the schedule chose to preempt the thread here. If so, it tries to yield. */
   boolean tryPreempt() {
-    if (isUntimed || InitializerHooks.initializerDepth() > 0) {
+    if (!isPreemptible()) {
       return false;
     }
     long nanos = scheduler.queue.decidePreemption(this);

@@ -129,6 +129,9 @@ final class SimulationHookHandler extends HookHandler {
   public void maybeYieldBeforeSync() {
     SimulatedThread me = scheduler.running();
     me.polling.onSharedRead();
+    if (scheduler.stall != null) {
+      scheduler.stall.beforeSync(me);
+    }
     me.tryPreempt();
   }
 

@@ -56,7 +56,9 @@ public final class TestList {
       Entry home = home(entry, found);
       if (entry.equals(home)) {
         all.add(entry);
-      } else if (all.stream().noneMatch(entry::isCoveredBy) && !entry.isCoveredBy(home)) {
+      } else if (!Lab.isExplorationTest(entry.name)
+          && all.stream().noneMatch(entry::isCoveredBy)
+          && !entry.isCoveredBy(home)) {
         all.add(new Entry(entry.name + LAB_SEPARATOR + entry.lab.name(), entry.test, entry.lab));
       }
     }
@@ -189,9 +191,13 @@ public final class TestList {
     return test;
   }
 
-  /** A sort key: by lab, with script tests first because they are quick and catch many bugs. */
+  /**
+   * A sort key: by lab, with script tests first because they are quick and catch many bugs, and
+   * explorations last because they share a worker.
+   */
   public int sortIndex(String test) {
-    return 2 * labs.indexOf(lab(test)) + (Lab.isScriptTest(test) ? 0 : 1);
+    int rank = Lab.isScriptTest(test) ? 0 : Lab.isExplorationTest(test) ? 2 : 1;
+    return 3 * labs.indexOf(lab(test)) + rank;
   }
 
   static boolean isScriptOrContractTest(String test) {
@@ -218,6 +224,9 @@ public final class TestList {
 
   /** The command that replays a run. Each extra make variable ends with a space: "RAFT=dir ". */
   public String replayCommand(String variables, String test, long seed) {
+    if (Lab.isExplorationTest(test)) {
+      return "make %sRUN=\"-run %s\" explore %s".formatted(variables, test, lab(test).name());
+    }
     return "make %sSIM=1 SEED=%d RUN=\"-run '^%s$'\" %s"
         .formatted(variables, seed, methodName(test), lab(test).name());
   }

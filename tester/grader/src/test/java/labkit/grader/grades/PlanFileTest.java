@@ -106,7 +106,8 @@ class PlanFileTest {
     PlanFile.write(file, DefaultPlan.of(testList, List.of("4"), 60));
     Files.writeString(file, Files.readString(file).replace("\"seeds\": 60", "\"seeds\": 5"));
 
-    assertThat(PlanFile.read(file, testList).tests().map(PlannedTest::seeds)).containsOnly(5, 15);
+    assertThat(PlanFile.read(file, testList).tests().map(PlannedTest::seeds))
+        .containsOnly(5, 15, 1);
 
     PlanFile.write(file, read(PLAN));
     assertThat(file)

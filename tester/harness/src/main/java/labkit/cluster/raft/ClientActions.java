@@ -48,6 +48,8 @@ public final class ClientActions<S extends RecordedStore> {
     private final S clerk;
     private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
+    private volatile @Nullable Request current;
+
     // Guarded by this.
     private int unfinishedRequests;
     private @Nullable Request lastRequest;
@@ -66,7 +68,10 @@ public final class ClientActions<S extends RecordedStore> {
     /** Runs until the test ends. It has a return type only so that it can be forked. */
     S runRequests() throws InterruptedException {
       while (true) {
-        String result = requests.take().call.get();
+        Request request = requests.take();
+        current = request;
+        String result = request.call.get();
+        current = null;
         synchronized (this) {
           unfinishedRequests--;
           lastAnswer = result;
@@ -105,6 +110,25 @@ public final class ClientActions<S extends RecordedStore> {
 
   public S clerk(int client) {
     return client(client).clerk;
+  }
+
+  /** The clerks of the clients that have been started, in order. */
+  public List<S> clerks() {
+    return clients.stream().map(client -> client.clerk).toList();
+  }
+
+  int unfinishedRequests(int number) {
+    Client<S> client = client(number);
+    synchronized (client) {
+      return client.unfinishedRequests;
+    }
+  }
+
+  /** Names the operation that the client is waiting for; empty if it has finished them all. */
+  Optional<String> expectFinished(int number) {
+    return Optional.ofNullable(client(number).current)
+        .map(request -> "C%d is still waiting for '%s'".formatted(number, request.what))
+        .or(() -> expect(!client(number).isWaiting(), number));
   }
 
   /** Queues a client's operation, described by {@code what}, after all of its earlier ones. */

@@ -5,6 +5,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.RaftGroup;
 import labkit.events.ServerId;
+import labkit.simulator.ThreadStall;
 import raft.RaftState;
 
 /**
@@ -36,6 +37,10 @@ final class Election {
 
   private static final int SLOW_STEP_EVERY = 25;
   private static final int MAX_STEPS = 1000;
+
+  /** More than the longest election timeout that Lab 3 allows. */
+  private static final int STEPS_PER_TIMEOUT = 200;
+
   private static final int CHECK_TERM_EVERY = 10;
 
   /** Longer than it takes to collect votes, but shorter than any election timeout. */
@@ -91,6 +96,9 @@ final class Election {
       if (newVoteRequests.get() > 0
           || (step % CHECK_TERM_EVERY == 0 && (term() > term || isLeader()))) {
         return NO_ERROR;
+      }
+      if (step == STEPS_PER_TIMEOUT && ThreadStall.isInProgress()) {
+        return NO_ERROR; // the stalled thread may be about to start the election
       }
     }
     return Optional.of(

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
@@ -48,6 +49,10 @@ public final class NetworkActions {
 
   private final Cluster cluster;
   private final HeldMessages held;
+  final HeldLinks heldLinks;
+
+  /** Sees every request before any fault is injected into it. */
+  volatile Consumer<Request> requestListener = _ -> {};
 
   /** Faults that have not matched a request yet. Guarded by this. */
   private final List<InjectRpcFault> pendingFaults = new ArrayList<>();
@@ -89,6 +94,7 @@ public final class NetworkActions {
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
     held = new HeldMessages(cluster);
+    heldLinks = new HeldLinks(held, messageKinds);
     cluster.watchRequests(this::onRequest);
   }
 
@@ -111,7 +117,7 @@ public final class NetworkActions {
             .map(NetworkActions::describeNotSent)
             .or(held::describeMissingReply);
       }
-      case DeliverHeld() -> held.deliver();
+      case DeliverHeld() -> deliverHeld();
       case ExpectCalled call -> {
         return observedRequests.contains(call)
             ? Optional.empty()
@@ -152,8 +158,13 @@ public final class NetworkActions {
     synchronized (this) {
       pendingFaults.clear();
     }
-    held.deliver();
+    deliverHeld();
     cluster.network().reliable(true);
+  }
+
+  private void deliverHeld() {
+    heldLinks.deliver();
+    held.deliver();
   }
 
   synchronized boolean isPending(Action action) {
@@ -178,6 +189,7 @@ public final class NetworkActions {
 
   private void onRequest(Request request) {
     messageKinds.observe(request);
+    requestListener.accept(request);
     observedRequests.add(new ExpectCalled(senderOf(request), request.to()));
     Candidate watched = candidate;
     if (watched != null
@@ -194,7 +206,8 @@ public final class NetworkActions {
       injectFault(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
       return;
     }
-    takeMatchingFault(request).ifPresent(fault -> applyFault(request, fault));
+    takeMatchingFault(request)
+        .ifPresentOrElse(fault -> applyFault(request, fault), () -> heldLinks.onRequest(request));
   }
 
   private static boolean isFrom(Request request, int server) {

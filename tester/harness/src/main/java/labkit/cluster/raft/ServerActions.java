@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -102,7 +103,7 @@ public final class ServerActions {
     return new Election(groupOf(id), network, id);
   }
 
-  private Optional<String> ifRunning(int id, ObjIntConsumer<ServerGroup> action) {
+  Optional<String> ifRunning(int id, ObjIntConsumer<ServerGroup> action) {
     ServerGroup servers = groupOf(id).servers();
     if (!servers.isRunning(ServerId.numberOf(id))) {
       return Optional.of("S%d is not running".formatted(id));
@@ -158,6 +159,18 @@ public final class ServerActions {
 
   /** Resumes, restarts and reconnects all servers, then has each group agree on a new command. */
   private Optional<String> agree() throws InterruptedException {
+    endFaults();
+    for (RaftGroup group : groups.values()) {
+      group.agree();
+    }
+    return NO_ERROR;
+  }
+
+  Collection<RaftGroup> groups() {
+    return groups.values();
+  }
+
+  void endFaults() {
     partitions.clear();
     for (RaftGroup group : groups.values()) {
       ServerGroup servers = group.servers();
@@ -165,10 +178,6 @@ public final class ServerActions {
       servers.all().stream().filter(server -> !servers.isRunning(server)).forEach(servers::start);
       servers.connectAll();
     }
-    for (RaftGroup group : groups.values()) {
-      group.agree();
-    }
-    return NO_ERROR;
   }
 
   /** Such as {@code S0 is the leader of term 3}. */

@@ -86,6 +86,8 @@ class MixedClassTest {
         folder.resolve("class").toString(),
         "--plan",
         folder.resolve("plan.json").toString(),
+        "--public-seeds", // that search changes no grade, and hostile code makes it slow
+        "0",
         "--out",
         folder.resolve(out).toString());
   }

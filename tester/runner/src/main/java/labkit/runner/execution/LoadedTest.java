@@ -4,6 +4,7 @@ import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Method;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.cluster.raft.PlaysScript;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.Disabled;
@@ -32,6 +33,11 @@ record LoadedTest(Class<?> owner, Method method) {
         .map(it -> ScriptFile.bundled(method.getDeclaringClass().getPackageName(), it.value()));
   }
 
+  /** Whether only {@code make explore} and the grader run the test. */
+  boolean isExploration() {
+    return Lab.isExplorationTest(name()) && Lab.isScriptClass(method.getDeclaringClass().getName());
+  }
+
   boolean isQuick() {
     return method.isAnnotationPresent(PlaysScript.class) || hasTag(method, "quick");
   }
@@ -39,6 +45,7 @@ record LoadedTest(Class<?> owner, Method method) {
   /** False for scripts, which need the simulator, and for test methods that JUnit ignores. */
   boolean runsInRealTime() {
     return !method.isAnnotationPresent(PlaysScript.class)
+        && !isExploration()
         && ClassOutline.isInheritable(method.getModifiers()) // neither private nor static
         && (method.getReturnType() == void.class || !method.isAnnotationPresent(Test.class));
   }

@@ -13,6 +13,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.Lab;
 import org.apache.commons.lang3.StringUtils;
 
 /**
@@ -85,7 +86,7 @@ public final class TestFinder {
     return LOADED.computeIfAbsent(testClass, TestFinder::find);
   }
 
-  /** The tests of {@link #forSimulation}, with the classes that they come from. */
+  /** All of the class's tests, with the classes that they come from. */
   public static List<Found> withOrigins(Class<?> testClass) {
     return load(testClass).stream()
         .map(test ->
@@ -105,9 +106,15 @@ public final class TestFinder {
     return TestFinder.<Class<?>>reachable(testClass, it -> ClassOutline.of(it).included().stream());
   }
 
-  /** All of the class's tests. To check that it can be simulated, see {@link #whyNotSimulated}. */
+  /**
+   * The class's tests. Only a script test class lists explorations. To check that it can be
+   * simulated, see {@link #whyNotSimulated}.
+   */
   public static List<TestMethod> forSimulation(Class<?> testClass) {
-    return load(testClass).stream().map(LoadedTest::describe).toList();
+    return load(testClass).stream()
+        .filter(test -> !test.isExploration() || Lab.isScriptClass(testClass.getName()))
+        .map(LoadedTest::describe)
+        .toList();
   }
 
   public static List<TestMethod> forRealTime(Class<?> testClass) {

@@ -41,6 +41,13 @@ public record ReplayLine(
             : List.of("SEED=" + seed, "ONLY=" + onlyFaults));
   }
 
+  /** The command that runs a script instead of the test. */
+  String forScript(String script, long seed) {
+    List<String> kept = variables.stream().filter(variable -> !variable.equals("SIM=1")).toList();
+    return new ReplayLine(program, target, null, testClass, kept, "")
+        .withVariables(List.of("SCRIPT=" + script, "SEED=" + seed));
+  }
+
   /** The command with these extra variables instead of a seed. */
   public String withVariables(List<String> extraVariables) {
     List<String> all = new ArrayList<>(variables);

@@ -59,6 +59,11 @@ public record TaskResult(
 
     static final Details NONE = ofFiles(List.of());
 
+    /** For an {@link Exploration}, whose note says what it covered. */
+    static Details ofNotes(List<String> notes) {
+      return new Details(notes, null, List.of(), List.of(), false);
+    }
+
     static Details ofFiles(List<String> fileLines) {
       return new Details(List.of(), null, List.of(), fileLines, false);
     }

@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import labkit.Lab;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
@@ -22,8 +23,11 @@ import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.Minimization;
 import labkit.runner.workers.WorkerSetup.MonitorMode;
+import labkit.script.Scenario;
 import labkit.simulator.Simulation;
+import labkit.simulator.ThreadStall;
 import labkit.simulator.rewriting.StaticState;
+import org.apache.commons.lang3.ClassUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,9 +53,12 @@ final class TaskRunner {
   // The first uncaught exception of the running test's threads.
   private final AtomicReference<@Nullable Throwable> uncaught = new AtomicReference<>();
   private volatile @Nullable TaskReport running;
+  private volatile @Nullable Exploration exploration;
 
   /** True while retrying with other seeds. Only the first attempt's output is printed. */
   private volatile boolean isRetrying;
+
+  private volatile boolean wasAttacked;
 
   TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> toParent) {
     this.setup = setup;
@@ -97,6 +104,40 @@ final class TaskRunner {
   }
 
   TaskResult run(Task task) {
+    List<Scenario> scenarios = scenariosOf(task);
+    if (scenarios.isEmpty()) {
+      return runOnce(task);
+    }
+    Exploration search =
+        new Exploration(
+            task,
+            scenarios,
+            next -> trialOf(runOnce(next)),
+            line -> toParent.accept(WorkerMessage.activity(line)));
+    exploration = search;
+    TaskResult result = search.run();
+    exploration = null;
+    return result;
+  }
+
+  private List<Scenario> scenariosOf(Task task) {
+    return Lab.isExplorationTest(task.test())
+            && Lab.isScriptClass(setup.testClass())
+            && setup.scripts().isEmpty()
+        ? Scenario.ofTest(ClassUtils.getPackageName(setup.testClass()), task.test())
+        : List.of();
+  }
+
+  private Exploration.Trial trialOf(TaskResult result) {
+    return new Exploration.Trial(
+        result,
+        ThreadStall.takeSummary(),
+        LatestRun.log().map(EventLog::scriptLine).orElse(0),
+        wasAttacked);
+  }
+
+  private TaskResult runOnce(Task task) {
+    wasAttacked = false;
     uncaught.set(null);
     RecordedRun.forget(); // or LatestRun might return the previous test's events
     captureOutput(); // again: an earlier test may have replaced the streams
@@ -157,7 +198,10 @@ final class TaskRunner {
         outcome.skippedIf(
             LatestRun.log()
                 .flatMap(EventLog::skipReason)
-                .map(reason -> VacuousRuns.describeSkip(task.test(), reason)));
+                .map(reason ->
+                    settings.script().isPresent()
+                        ? reason
+                        : VacuousRuns.describeSkip(task.test(), reason)));
     // Undo what the test may have left: an interrupt is not meant for the next test, and a locale
     // with other digits would change the lines that are still to be written.
     Thread.interrupted();
@@ -234,10 +278,11 @@ final class TaskRunner {
     if (strict != null) {
       fail(report, FailureText.of(strict).explainedBy(violations), reruns);
     } else if (setup.monitorMode() == MonitorMode.ATTACK && reruns.isPresent()) {
-      boolean isScript = setup.script(task.test()).isPresent();
+      boolean isScript = setup.script(task.test()).isPresent() || exploration != null;
       List<Violation> attackable =
           SimulatedReruns.attackableViolations(task.test(), isScript, violations);
-      if (!attackable.isEmpty()) {
+      wasAttacked = !attackable.isEmpty();
+      if (wasAttacked) {
         print(reruns.get().attack(attackable, report));
       }
     }
@@ -289,7 +334,9 @@ final class TaskRunner {
     if (setup.traces() == TraceLevel.FULL) {
       report.immediateLines(stop.reason()).forEach(immediateOutput);
     }
-    return report.abort(stop);
+    TaskResult result = report.abort(stop);
+    Exploration search = exploration;
+    return search == null ? result : search.abort(trialOf(result));
   }
 
   /** A phrase such as " during TestBasic4A (1.20s)"; empty unless runs are fully traced. */

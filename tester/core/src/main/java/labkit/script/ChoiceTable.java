@@ -1,0 +1,113 @@
+package labkit.script;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.SourceText;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Validate;
+
+/**
+ * A script with alternatives, from which {@code make explore} builds one {@link Scenario} for each
+ * combination. docs/explore.md describes the format.
+ *
+ * @param name a lowercase word, such as {@code submits}
+ * @param part the earliest part of the lab that its scenarios need, such as 4A
+ * @param steps each step's alternatives; a step that all scenarios share has only one
+ */
+public record ChoiceTable(String name, String part, List<List<Option>> steps) {
+
+  private static final Pattern HEADER = Pattern.compile("table ([a-z]+) (\\d[A-Z])");
+  private static final Pattern OPTION =
+      Pattern.compile(
+          "(?:(?<mark>[-*]) )?(?:\\[(?<part>\\d[A-Z])] )?(?:(?<sentence>.*?) ?=>)?(?<lines>.*)");
+
+  /**
+   * One alternative.
+   *
+   * @param sentence says what the lines do; may be empty
+   * @param part the part of the lab that it needs
+   * @param allowsStalls whether it is also combined with thread stalls
+   */
+  record Option(String sentence, String part, boolean allowsStalls, List<String> lines) {}
+
+  /** The kit's tables for a lab; none if the lab cannot be explored. */
+  public static List<ChoiceTable> bundled(String labPackage) {
+    try (InputStream file =
+        ChoiceTable.class.getResourceAsStream(Lab.choicesResource(labPackage))) {
+      return file == null ? List.of() : parse(SourceText.of(file.readAllBytes()).text());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Throws an IllegalArgumentException for a row that belongs to no table or choice. */
+  public static List<ChoiceTable> parse(String text) {
+    List<ChoiceTable> tables = new ArrayList<>();
+    boolean isInChoice = false;
+    // A row that ends in a semicolon continues on the next line.
+    for (String line : text.replaceAll(";\\h*\\R", ";").lines().toList()) {
+      String row = StringUtils.normalizeSpace(line);
+      Matcher header = HEADER.matcher(row);
+      if (header.matches()) {
+        tables.add(new ChoiceTable(header.group(1), header.group(2), new ArrayList<>()));
+        isInChoice = false;
+      } else if (!row.isEmpty() && !row.startsWith("#")) {
+        Validate.isTrue(!tables.isEmpty(), "'%s' is not in a table", row);
+        ChoiceTable table = tables.getLast();
+        if (row.startsWith("- ") || row.startsWith("* ")) {
+          Validate.isTrue(isInChoice, "'%s' does not follow a question", row);
+          table.steps.getLast().add(table.option(row));
+        } else {
+          isInChoice = row.endsWith("?");
+          table.steps.add(isInChoice ? new ArrayList<>() : List.of(table.option(row)));
+        }
+      }
+    }
+    return tables;
+  }
+
+  private Option option(String row) {
+    MatchResult match = OPTION.matcher(row).results().findFirst().orElseThrow();
+    return new Option(
+        Objects.toString(match.group("sentence"), ""),
+        Objects.toString(match.group("part"), part),
+        !"-".equals(match.group("mark")),
+        Stream.of(match.group("lines").split(";")).map(String::strip).toList());
+  }
+
+  /** Every meaningful combination, starting with those that depart least from the first options. */
+  public List<Scenario> scenarios() {
+    List<List<Option>> combinations = List.of(List.of());
+    for (List<Option> step : steps) {
+      combinations =
+          combinations.stream()
+              .flatMap(start ->
+                  step.stream()
+                      .map(next -> Stream.concat(start.stream(), Stream.of(next)).toList()))
+              .toList();
+    }
+    List<Scenario> scenarios = new ArrayList<>();
+    for (List<Option> chosen :
+        combinations.stream().sorted(Comparator.comparingLong(this::departures)).toList()) {
+      Scenario.of(name, scenarios.size() + 1, chosen).ifPresent(scenarios::add);
+    }
+    return scenarios;
+  }
+
+  private long departures(List<Option> chosen) {
+    return IntStream.range(0, steps.size())
+        .filter(i -> !steps.get(i).getFirst().equals(chosen.get(i)))
+        .count();
+  }
+}

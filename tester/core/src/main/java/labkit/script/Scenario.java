@@ -1,0 +1,157 @@
+package labkit.script;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.MatchResult;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.script.ChoiceTable.Option;
+import org.apache.commons.lang3.StringUtils;
+import org.apache.commons.lang3.Validate;
+import org.apache.commons.lang3.math.NumberUtils;
+
+/**
+ * One combination of a {@link ChoiceTable}'s options.
+ *
+ * @param number its position in the table, from 1, and also the seed with which it is explored
+ * @param part the latest part of the lab that any of its options needs
+ * @param allowsStalls whether it is rerun once for each point at which a thread can stall
+ * @param lines its script, in which the options' sentences are comments
+ */
+public record Scenario(
+    String table, int number, String part, boolean allowsStalls, List<String> lines) {
+
+  public static final int NO_STALL = 0;
+
+  private static final String COMMENT = "# ";
+  private static final String SET = "set ";
+  private static final Pattern NAME =
+      Pattern.compile("([a-z]+)-([1-9]\\d{0,5})(?:-stall-([1-9]\\d{0,5}))?");
+  private static final Pattern VARIABLE = Pattern.compile("\\$([a-z]+)");
+  private static final Pattern BRACES = Pattern.compile("\\{(?:(\\d+)\\.\\.(\\d+)|([^}]*))}");
+
+  /** Empty if an option uses a variable that no option sets, such as a sole voter's follower. */
+  static Optional<Scenario> of(String table, int number, List<Option> chosen) {
+    Map<String, String> variables = new HashMap<>();
+    List<String> templates = new ArrayList<>();
+    for (Option option : chosen) {
+      if (!option.sentence().isEmpty()) {
+        templates.add(COMMENT + option.sentence());
+      }
+      for (String line : option.lines()) {
+        if (line.startsWith(SET)) {
+          String[] words = (line + " ").split(" ", 3);
+          variables.put(words[1], words[2].strip());
+        } else {
+          templates.add(line);
+        }
+      }
+    }
+    String text = String.join("\n", templates);
+    // A value may refer to other variables, but not to itself.
+    for (int depth = 0; VARIABLE.matcher(text).find(); depth++) {
+      Validate.isTrue(depth <= variables.size(), "table %s has a circular variable", table);
+      if (VARIABLE.matcher(text).results().anyMatch(use -> !variables.containsKey(use.group(1)))) {
+        return Optional.empty();
+      }
+      text =
+          VARIABLE
+              .matcher(text)
+              .replaceAll(
+                  use -> Matcher.quoteReplacement(variables.getOrDefault(use.group(1), "")));
+    }
+    boolean allowsStalls = chosen.stream().allMatch(Option::allowsStalls);
+    List<String> lines =
+        text.lines()
+            .flatMap(Scenario::expandBraces)
+            .flatMap(line -> Stream.of(StringUtils.split(line, '&')))
+            .map(String::strip)
+            .filter(line -> !line.isEmpty())
+            .filter(line ->
+                allowsStalls || !(line.startsWith("allow stall ") || line.equals("end stall")))
+            .toList();
+    String part = Collections.max(chosen.stream().map(Option::part).toList());
+    return Optional.of(new Scenario(table, number, part, allowsStalls, lines));
+  }
+
+  /** Repeats a line for each item in its braces. Several pairs of braces advance together. */
+  private static Stream<String> expandBraces(String line) {
+    Matcher braces = BRACES.matcher(line);
+    return braces.find()
+        ? IntStream.range(0, items(braces).size())
+            .mapToObj(i -> braces.replaceAll(pair -> items(pair).get(i)))
+        : Stream.of(line);
+  }
+
+  private static List<String> items(MatchResult braces) {
+    return braces.group(3) != null
+        ? List.of(StringUtils.split(braces.group(3)))
+        : IntStream.rangeClosed(
+                Integer.parseInt(braces.group(1)), Integer.parseInt(braces.group(2)))
+            .mapToObj(Integer::toString)
+            .toList();
+  }
+
+  /** The scenarios that one of a lab's exploration tests runs, simplest first. */
+  public static List<Scenario> ofTest(String labPackage, String test) {
+    return ChoiceTable.bundled(labPackage).stream()
+        .filter(table -> test.startsWith(testName(table.name(), "")))
+        .flatMap(table -> table.scenarios().stream())
+        .filter(scenario -> scenario.test().equals(test))
+        .toList();
+  }
+
+  /** The script with a name such as {@code submits-17} or {@code submits-17-stall-5}. */
+  static Optional<ScriptFile> findScript(String labPackage, String name) {
+    Matcher match = NAME.matcher(name);
+    if (!match.matches()) {
+      return Optional.empty();
+    }
+    return ChoiceTable.bundled(labPackage).stream()
+        .filter(table -> table.name().equals(match.group(1)))
+        .flatMap(table -> table.scenarios().stream())
+        .filter(scenario -> scenario.number == Integer.parseInt(match.group(2)))
+        .filter(scenario -> scenario.allowsStalls || match.group(3) == null)
+        .findFirst()
+        .map(scenario -> scenario.script(NumberUtils.toInt(match.group(3), NO_STALL)));
+  }
+
+  /** The test that runs this scenario, such as TestExploreSubmits4A. */
+  public String test() {
+    return testName(table, part);
+  }
+
+  private static String testName(String table, String part) {
+    return Lab.EXPLORATION_PREFIX + StringUtils.capitalize(table) + part;
+  }
+
+  /** The script that stalls a thread at this point, or at none for {@link #NO_STALL}. */
+  public ScriptFile script(int stallPoint) {
+    List<String> all = new ArrayList<>(List.of("skip if unreachable"));
+    String name = table + "-" + number;
+    if (stallPoint != NO_STALL) {
+      all.add("stall point " + stallPoint);
+      name += "-stall-" + stallPoint;
+    }
+    all.addAll(lines);
+    return new ScriptFile(name, String.join("\n", all) + "\n");
+  }
+
+  /** The sentences that describe a scenario's script up to a line. */
+  public static List<String> sentences(ScriptFile script, int lastLine) {
+    return script
+        .text()
+        .lines()
+        .limit(lastLine)
+        .filter(line -> line.startsWith(COMMENT))
+        .map(line -> line.substring(COMMENT.length()))
+        .toList();
+  }
+}

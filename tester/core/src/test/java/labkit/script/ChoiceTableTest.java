@@ -1,0 +1,73 @@
+package labkit.script;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ChoiceTableTest {
+
+  private static List<Scenario> scenarios(String rows) {
+    return ChoiceTable.parse("table sample 4A\n" + rows).getFirst().scenarios();
+  }
+
+  @Test
+  void listsEveryCombinationWithTheSimplestFirst() {
+    assertThat(scenarios("One?\n- => a\n- => b\nshared\nTwo?\n- => x\n- => y\n- => z"))
+        .extracting(scenario -> String.join(" ", scenario.lines()))
+        .containsExactly(
+            "a shared x", "a shared y", "a shared z", "b shared x", "b shared y", "b shared z");
+  }
+
+  @Test
+  void aScenarioBelongsToTheLatestPartThatItNeeds() {
+    assertThat(scenarios("One?\n- =>\n- [4C] => b"))
+        .extracting(Scenario::test)
+        .containsExactly("TestExploreSample4A", "TestExploreSample4C");
+  }
+
+  @Test
+  void stallsOnlyScenariosWhoseOptionsAreAllStarred() {
+    assertThat(scenarios("allow stall on S0\nOne?\n* => a\n- => b\nend stall"))
+        .extracting(Scenario::lines)
+        .containsExactly(List.of("allow stall on S0", "a", "end stall"), List.of("b"));
+  }
+
+  @Test
+  void omitsACombinationThatUsesAnUnsetVariable() {
+    assertThat(
+            scenarios(
+                "$who crashes. => crash $who\nWho?\n- =>\n- => set who $first;\r\n set first S1"))
+        .extracting(Scenario::lines)
+        .containsExactly(List.of("# S1 crashes.", "crash S1"));
+  }
+
+  @Test
+  void bracesAdvanceTogether() {
+    assertThat(scenarios("put C{1..2} {a b} & wait").getFirst().lines())
+        .containsExactly("put C1 a", "wait", "put C2 b", "wait");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"- => an option without a question", "set a $b; set b $a; $a"})
+  void rejectsAMalformedTable(String rows) {
+    assertThatIllegalArgumentException().isThrownBy(() -> scenarios(rows));
+  }
+
+  @Test
+  void describesOnlyTheLinesThatWereReached() {
+    ScriptFile script = scenarios("First. => a\nSecond. => b").getFirst().script(Scenario.NO_STALL);
+    assertThat(Scenario.sentences(script, 3)).containsExactly("First.");
+  }
+
+  @Test
+  void findsAScenarioByTheNameInItsReplayCommand() {
+    ScriptFile script = Scenario.ofTest("rsm", "TestExploreSubmits4A").getFirst().script(5);
+    assertThat(Scenario.findScript("rsm", script.name())).contains(script);
+    assertThat(Scenario.findScript("rsm", "submits-99999")).isEmpty();
+    assertThat(Scenario.findScript("kvsrv", script.name())).isEmpty();
+  }
+}

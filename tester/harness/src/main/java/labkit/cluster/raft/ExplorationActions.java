@@ -1,0 +1,230 @@
+package labkit.cluster.raft;
+
+import static org.apiguardian.api.API.Status.MAINTAINED;
+
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import kvraft.rpc.Err;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.RaftGroup;
+import labkit.cluster.TestRun;
+import labkit.cluster.clients.Await;
+import labkit.cluster.clients.RecordedStore;
+import labkit.events.Caller;
+import labkit.script.Action;
+import labkit.script.Action.AllowStall;
+import labkit.script.Action.EndStall;
+import labkit.script.Action.ExpectAgreement;
+import labkit.script.Action.ExpectAppliedAnywhere;
+import labkit.script.Action.ExpectFinished;
+import labkit.script.Action.ExpectNotApplied;
+import labkit.script.Action.ExpectOneLeaderPerTerm;
+import labkit.script.Action.ExpectRecovery;
+import labkit.script.Action.HoldAll;
+import labkit.script.Action.HoldRequests;
+import labkit.script.Action.Put;
+import labkit.script.Action.SetClock;
+import labkit.script.Action.StallPoint;
+import labkit.script.Action.StopHolding;
+import labkit.script.Scenario;
+import labkit.script.Script;
+import labkit.simulator.ThreadStall;
+import org.apache.commons.lang3.ThreadUtils;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+import raft.RaftState;
+
+/**
+ * Executes the actions that {@code make explore} uses in every lab, and checks the general rules by
+ * which it judges a scenario. All other actions go to the lab's own performer.
+ */
+@API(status = MAINTAINED)
+public final class ExplorationActions implements ScriptPlay.Performer {
+
+  private static final Optional<String> NO_ERROR = Optional.empty();
+  private static final double SLOW_CLOCK_RATE = 0.01;
+
+  /** A clerk with several requests in flight may return before it has sent the last one. */
+  private static final Duration LATE_REQUEST_WAIT = Duration.ofMillis(100);
+
+  private record Term(int group, int number) {}
+
+  private final TestRun run = TestRun.current();
+  private final Script script;
+  private final NetworkActions network;
+  private final ServerActions servers;
+  private final ScriptPlay.Performer lab;
+  private final @Nullable ThreadStall stall;
+  private final Map<Term, Integer> leaders = new HashMap<>();
+  private final Set<Integer> slowServers = new TreeSet<>();
+  private final Map<Integer, Integer> requestsByClient = new ConcurrentHashMap<>();
+  private @Nullable ClientActions<?> clients;
+  private Duration operationLimit = Duration.ZERO;
+
+  /**
+   * Wraps a lab's performer.
+   *
+   * @param packages the packages in whose code a thread may stall
+   * @param lab also gets {@link ExpectRecovery} once the servers' faults have ended, so that it can
+   *     end any others, and check the calls that it has made
+   */
+  public ExplorationActions(
+      Script script,
+      NetworkActions network,
+      ServerActions servers,
+      Set<String> packages,
+      ScriptPlay.Performer lab) {
+    this.script = script;
+    this.network = network;
+    this.servers = servers;
+    this.lab = lab;
+    int point = script.setting(StallPoint.class).map(StallPoint::number).orElse(Scenario.NO_STALL);
+    stall = script.has(AllowStall.class) ? ThreadStall.install(packages, point, run::step) : null;
+  }
+
+  /**
+   * Includes clients in the checks. Once the faults end, each operation has this long to return.
+   */
+  public ExplorationActions withClients(ClientActions<?> actions, Duration limit) {
+    clients = actions;
+    operationLimit = limit;
+    if (script.has(ExpectRecovery.class)) {
+      network.requestListener =
+          request -> {
+            if (request.from().kind() != Caller.Kind.SERVER) {
+              requestsByClient.merge(request.from().number(), 1, Integer::sum);
+            }
+          };
+    }
+    return this;
+  }
+
+  private ClientActions<?> clients() {
+    return Objects.requireNonNull(clients, "this lab has no clients");
+  }
+
+  @Override
+  public Optional<String> perform(Action action) throws InterruptedException {
+    switch (action) {
+      case AllowStall(int server) -> Objects.requireNonNull(stall).watch(server);
+      case EndStall() -> endStall();
+      case HoldAll link -> network.heldLinks.add(link);
+      case HoldRequests kind -> network.heldLinks.add(kind);
+      case StopHolding() -> network.heldLinks.stopHolding();
+      case Put put when script.has(ExpectRecovery.class) -> startCheckedPut(put);
+      case ExpectOneLeaderPerTerm() -> checkLeaders();
+      case SetClock(int server, boolean isSlow) -> {
+        return setClockRate(server, isSlow ? SLOW_CLOCK_RATE : 1);
+      }
+      case ExpectFinished(int client) -> {
+        return clients().expectFinished(client);
+      }
+      case ExpectAppliedAnywhere(int server, String command) -> {
+        return lab.perform(new ExpectNotApplied(server, command)).isPresent()
+            ? NO_ERROR
+            : Optional.of("S%d has not applied it".formatted(server));
+      }
+      case ExpectRecovery() -> {
+        return recover();
+      }
+      default -> {
+        return lab.perform(action);
+      }
+    }
+    return NO_ERROR;
+  }
+
+  private void endStall() {
+    if (stall != null) {
+      stall.end();
+    }
+  }
+
+  private Optional<String> setClockRate(int id, double rate) {
+    boolean _ = rate < 1 ? slowServers.add(id) : slowServers.remove(id);
+    return servers.ifRunning(id, (group, server) -> group.clockRate(server, rate));
+  }
+
+  private void startCheckedPut(Put put) {
+    RecordedStore clerk = clients().clerk(put.client());
+    String what = "put %s %s %d".formatted(put.key(), put.value(), put.version());
+    clients()
+        .ask(
+            put.client(),
+            what,
+            () -> {
+              int before = requestsByClient.getOrDefault(clerk.client(), 0);
+              BooleanSupplier hasRetried =
+                  () -> requestsByClient.getOrDefault(clerk.client(), 0) > before + 1;
+              Err result = clerk.put(put.key(), put.value(), put.version());
+              if (result == Err.ErrMaybe && !hasRetried.getAsBoolean()) {
+                ThreadUtils.sleepQuietly(LATE_REQUEST_WAIT);
+                if (!hasRetried.getAsBoolean()) {
+                  throw CheckFailedError.fatal(
+                      "C%d got ErrMaybe for '%s', although its clerk did not retry",
+                      put.client(), what);
+                }
+              }
+              return result.name();
+            });
+  }
+
+  private void checkLeaders() {
+    for (RaftGroup group : servers.groups()) {
+      for (int server : group.servers().all()) {
+        int id = group.servers().id(server);
+        group
+            .state(server)
+            .filter(RaftState::isLeader)
+            .ifPresent(state -> {
+              int first =
+                  leaders.computeIfAbsent(
+                      new Term(group.servers().number(), state.term()), _ -> id);
+              if (first != id) {
+                throw CheckFailedError.unsafe(
+                    "term %d has two leaders: S%d and S%d", state.term(), first, id);
+              }
+            });
+      }
+    }
+  }
+
+  /** Calls must return before the final agreement, whose new operation could hide a stuck one. */
+  private Optional<String> recover() throws InterruptedException {
+    endStall();
+    for (int id : List.copyOf(slowServers)) {
+      Optional<String> _ = setClockRate(id, 1); // a crashed server restarts with a normal clock
+    }
+    servers.endFaults();
+    network.removeFaults();
+    Optional<String> problem = lab.perform(new ExpectRecovery());
+    for (int client = 0;
+        problem.isEmpty() && clients != null && client < clients.clerks().size();
+        client++) {
+      problem = awaitClient(client);
+    }
+    checkLeaders();
+    return problem.isPresent() ? problem : lab.perform(new ExpectAgreement());
+  }
+
+  private Optional<String> awaitClient(int client) throws InterruptedException {
+    while (clients().unfinishedRequests(client) > 0) {
+      int unfinished = clients().unfinishedRequests(client);
+      if (!Await.until(operationLimit, () -> clients().unfinishedRequests(client) < unfinished)) {
+        return clients()
+            .expectFinished(client)
+            .map(found ->
+                "%s after %d s without faults".formatted(found, operationLimit.toSeconds()));
+      }
+    }
+    return NO_ERROR;
+  }
+}

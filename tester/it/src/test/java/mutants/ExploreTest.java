@@ -1,0 +1,103 @@
+package mutants;
+
+import static labkit.ProjectLayout.CURRENT;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import labkit.Lab;
+import labkit.Sampled;
+import labkit.grader.grades.DefaultPlan;
+import labkit.grader.grades.Plan;
+import labkit.grader.grades.TestList;
+import labkit.runner.ShellCommand;
+import labkit.script.Action;
+import labkit.script.ChoiceTable;
+import labkit.script.Scenario;
+import labkit.script.Script;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** {@code make explore}, from its tables to the commands that it prints. */
+class ExploreTest {
+
+  static List<String> labs() throws IOException {
+    return Lab.explorable(Lab.all(CURRENT)).stream().map(Lab::name).toList();
+  }
+
+  @Test
+  void everyScenarioIsAValidScriptThatTheDefaultPlanRunsOnce() throws Exception {
+    Set<String> tests = new TreeSet<>();
+    for (Lab lab : Lab.explorable(Lab.all(CURRENT))) {
+      for (ChoiceTable table : ChoiceTable.bundled(lab.testPackage())) {
+        for (Scenario scenario : table.scenarios()) {
+          assertThat(
+                  Script.parse(scenario.script(Scenario.NO_STALL)).has(Action.ExpectRecovery.class))
+              .isTrue();
+          tests.add(scenario.test());
+        }
+      }
+    }
+    List<String> numbers = List.of("3", "4", "5", "6");
+    TestList testList = TestList.read(CURRENT);
+    for (Plan plan :
+        List.of(DefaultPlan.of(testList, numbers), DefaultPlan.of(testList, numbers, 40))) {
+      assertThat(plan.tests().filter(test -> Lab.isExplorationTest(test.name())))
+          .isNotEmpty()
+          .allMatch(test -> test.seeds() == 1 && test.points() > 0)
+          .extracting(Plan.PlannedTest::name)
+          .containsExactlyInAnyOrderElementsOf(tests);
+    }
+  }
+
+  @Test
+  @Tag("long")
+  void findsABugThatNeedsAStallAndReplaysIt(@TempDir Path solution) throws Exception {
+    ShellCommand.run("cp -R src/main/java/raft src/main/java/rsm " + solution);
+    Path rsm = solution.resolve("rsm/Rsm.java");
+    String registration = "Waiter displaced =";
+    Files.writeString(
+        rsm,
+        Files.readString(rsm).replace(registration, "lock.unlock(); lock.lock(); " + registration));
+    long line =
+        Files.readAllLines(rsm).stream().takeWhile(it -> !it.contains(registration)).count() + 1;
+
+    String found =
+        ShellCommand.run("make J=1 SOLUTION=%s RUN='-run Calls4A' explore rsm1".formatted(solution))
+            .text();
+
+    assertThat(found).contains("is held at Rsm.java:" + line, "FAIL\trsm");
+    String replayed =
+        ShellCommand.run(StringUtils.substringBetween(found, "replay: ", "\n")).text();
+    assertThat(replayed).contains(StringUtils.substringBetween(found, "Fatal: ", ";"), ".html");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"make explore", "make explore mr", "make SEEDS=1-5 explore rsm1"})
+  @Sampled("explore mr")
+  void refusesWhatItCannotExplore(String command) throws Exception {
+    ShellCommand.Result result = ShellCommand.run(command);
+    assertThat(result.status()).isEqualTo(2);
+    assertThat(result.text()).containsPattern("(?m)^explore (must|chooses)");
+  }
+
+  @ParameterizedTest
+  @MethodSource("labs")
+  @Tag("long")
+  @Tag("soak")
+  void correctSolutionsPass(String lab) throws Exception {
+    for (String solution : List.of("", "SOLUTION=src/test/fixtures/drawn")) {
+      assertThat(ShellCommand.run("make %s explore %s".formatted(solution, lab)).text())
+          .contains("\nPASS\n");
+    }
+  }
+}

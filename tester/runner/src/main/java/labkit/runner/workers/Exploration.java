@@ -1,0 +1,189 @@
+package labkit.runner.workers;
+
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Objects;
+import java.util.SequencedMap;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import labkit.events.Plurals;
+import labkit.events.WorkDone;
+import labkit.runner.execution.Failure;
+import labkit.script.Scenario;
+import labkit.script.ScriptFile;
+import labkit.simulator.ThreadStall;
+import org.apache.commons.text.WordUtils;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One test of {@code make explore}: runs its scenarios, simplest first, and then reruns some of
+ * them with a thread stalled at each point in turn. Every scenario has a fixed seed, so the task's
+ * own seed does not matter, and the same code always gets the same result.
+ */
+final class Exploration {
+
+  /** A solution that fails this often has enough to fix, and failing runs are the slow ones. */
+  private static final int MAX_FAILED_RUNS = 10;
+
+  private static final int MAX_FAILURES_SHOWN = 3;
+  private static final int LINE_WIDTH = 104;
+  private static final String INDENT = "    ";
+
+  /**
+   * What one script did.
+   *
+   * @param lastLine the last line that it reached
+   * @param wasAttacked whether it passed at first, and was rerun with targeted fault injection
+   */
+  record Trial(TaskResult result, ThreadStall.Summary stalls, int lastLine, boolean wasAttacked) {}
+
+  private final Task task;
+  private final List<Scenario> scenarios;
+  private final Function<Task, Trial> runner;
+  private final Consumer<String> progress;
+
+  private final SequencedMap<String, Failure> distinctFailures = new LinkedHashMap<>();
+  private final Set<String> symptoms = new HashSet<>();
+  private final Set<String> stalledPlaces = new HashSet<>();
+  private int planned;
+  private int passed;
+  private int unreachable;
+  private int failed;
+  private long nanos;
+  private long hash;
+  private WorkDone work = WorkDone.NONE;
+  private volatile @Nullable Task running;
+
+  Exploration(
+      Task task,
+      List<Scenario> scenarios,
+      Function<Task, Trial> runner,
+      Consumer<String> progress) {
+    this.task = task;
+    this.scenarios = scenarios;
+    this.runner = runner;
+    this.progress = progress;
+    planned = scenarios.size();
+  }
+
+  TaskResult run() {
+    Deque<Runnable> queue = new ArrayDeque<>();
+    for (Scenario scenario : scenarios) {
+      queue.add(() -> {
+        Trial trial = run(scenario, Scenario.NO_STALL);
+        List<String> places = trial.result.isFailure() ? List.of() : trial.stalls.places();
+        planned += places.size();
+        IntStream.rangeClosed(1, places.size())
+            .forEach(point -> queue.add(() -> run(scenario, point)));
+      });
+    }
+    while (!queue.isEmpty() && failed < MAX_FAILED_RUNS) {
+      queue.remove().run();
+    }
+    return result();
+  }
+
+  private Trial run(Scenario scenario, int stallPoint) {
+    ScriptFile script = scenario.script(stallPoint);
+    Task next =
+        new Task(task.number(), script.testName(), scenario.number(), task.replay(), script);
+    running = next;
+    Trial trial = runner.apply(next);
+    TaskResult result = trial.result;
+    boolean hasStalled = trial.stalls.stall().isPresent();
+    if (hasStalled) {
+      stalledPlaces.add(trial.stalls.places().getLast());
+    }
+    if (result.isFailure()) {
+      failed++;
+      Failure failure = describe(next, trial);
+      if (symptoms.add(Failure.groupingKey(failure.reason()))) {
+        distinctFailures.putIfAbsent(failure.groupingKey(), failure);
+      }
+    } else if (result.kind() == TaskResult.Kind.PASSED
+        && (hasStalled || stallPoint == Scenario.NO_STALL)) {
+      passed++;
+    } else {
+      unreachable++;
+    }
+    nanos += result.nanos();
+    hash = 31 * hash + Objects.hashCode(result.hash());
+    work =
+        new WorkDone(
+            work.rpcs() + result.work().rpcs(), work.operations() + result.work().operations());
+    progress.accept("%s %d/%d".formatted(task.test(), passed + unreachable + failed, planned));
+    return trial;
+  }
+
+  /** Adds the running scenario to the result of a worker that has to exit. */
+  TaskResult abort(Trial trial) {
+    Task current = running;
+    return current == null
+        ? trial.result
+        : TaskResult.workerExited(task.number(), describe(current, trial));
+  }
+
+  private static Failure describe(Task run, Trial trial) {
+    Failure failure = trial.result.requireFailure();
+    ScriptFile script = Objects.requireNonNull(run.script());
+    List<String> lines = new ArrayList<>(List.of(failure.lines().getFirst().strip()));
+    if (!failure.firstViolation().isEmpty()) {
+      lines.add(INDENT + failure.firstViolation());
+    }
+    String sentences =
+        String.join(" ", Scenario.sentences(script, trial.lastLine))
+            + (trial.wasAttacked ? " Targeted fault injection takes over at a violation." : "");
+    if (!sentences.isEmpty()) {
+      (INDENT + "scenario: " + WordUtils.wrap(sentences, LINE_WIDTH, "\n" + INDENT + "  ", false))
+          .lines()
+          .forEach(lines::add);
+    }
+    trial.stalls.stall().ifPresent(stall -> lines.add(INDENT + "stall: " + stall));
+    lines.add(INDENT + "replay: " + run.replay().forScript(script.name(), run.seed()));
+    return failure.withLines(lines);
+  }
+
+  private TaskResult result() {
+    TaskResult.Kind kind =
+        failed > 0
+            ? TaskResult.Kind.FAILED
+            : passed > 0 ? TaskResult.Kind.PASSED : TaskResult.Kind.SKIPPED;
+    List<String> lines =
+        distinctFailures.values().stream()
+            .limit(MAX_FAILURES_SHOWN)
+            .flatMap(it -> it.lines().stream())
+            .toList();
+    return new TaskResult(
+        task.number(),
+        kind,
+        kind == TaskResult.Kind.SKIPPED ? "none of its scenarios could be set up" : null,
+        failed > 0 ? distinctFailures.firstEntry().getValue().withLines(lines) : null,
+        nanos,
+        Long.toHexString(hash),
+        List.of(),
+        work,
+        TaskResult.Details.ofNotes(List.of(coverage())));
+  }
+
+  private String coverage() {
+    int notRun = planned - passed - unreachable - failed;
+    int stalls = planned - scenarios.size();
+    return Plurals.of(scenarios.size(), "scenario", "scenarios")
+        + (stalls > 0 ? ", " + Plurals.of(stalls, "stall", "stalls") : "")
+        + (stalls > 0 && notRun == 0
+            ? " at " + Plurals.of(stalledPlaces.size(), "place", "places")
+            : "")
+        + ": "
+        + passed
+        + " passed"
+        + (unreachable > 0 ? ", " + unreachable + " unreachable" : "")
+        + (failed > 0 ? ", " + failed + " FAILED" : "")
+        + (notRun > 0 ? ", " + notRun + " not run" : "");
+  }
+}

@@ -1,0 +1,181 @@
+package labkit.simulator;
+
+import java.lang.StackWalker.StackFrame;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.Consumer;
+import labkit.Lab;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds up one thread just before it synchronizes, while everything else goes on. That exposes code
+ * which checks something in one critical section and acts on it in the next.
+ *
+ * <p>A <em>point</em> is a thread's first arrival at a place in the solution's code. Points are
+ * numbered in the order in which they are reached. Counting them does not affect a run, so one run
+ * without a stall finds the points, and a rerun can stall at any of them.
+ *
+ * <p>Threading: used by the scheduler and the running simulated thread, which never run at once.
+ */
+public final class ThreadStall {
+
+  /** Long enough for a few elections. A scenario that waits for the stalled thread then goes on. */
+  private static final Duration MAX_STALL = Duration.ofSeconds(3);
+
+  /** Two concurrent calls can fare differently, but further ones rarely add anything. */
+  private static final int THREADS_PER_PLACE = 2;
+
+  /** A synchronized getter is a different place for each of its callers. */
+  private static final int FRAMES_PER_PLACE = 2;
+
+  private static final StackWalker WALKER = StackWalker.getInstance();
+
+  private static @Nullable ThreadStall latest;
+
+  /**
+   * What a run found.
+   *
+   * @param places the place of each point, in order
+   * @param stall which thread was held, where and when; empty if none was
+   */
+  public record Summary(List<String> places, Optional<String> stall) {}
+
+  private final Set<String> packages;
+  private final int selectedPoint;
+  private final Consumer<String> announcer;
+  private final List<String> places = new ArrayList<>();
+  private final Map<String, Set<Integer>> visitorsByPlace = new HashMap<>();
+  private OptionalInt watchedServer = OptionalInt.empty();
+  private @Nullable SimulatedThread held;
+  private @Nullable String description;
+
+  private ThreadStall(Set<String> packages, int selectedPoint, Consumer<String> announcer) {
+    this.packages = packages;
+    this.selectedPoint = selectedPoint;
+    this.announcer = announcer;
+  }
+
+  /**
+   * Prepares the current run for a stall.
+   *
+   * @param packages the packages in whose code a thread may stall
+   * @param point where to stall, counting from 1; 0 to only count the points
+   * @param announcer is told when the stall begins and ends
+   */
+  public static ThreadStall install(Set<String> packages, int point, Consumer<String> announcer) {
+    ThreadStall stall = new ThreadStall(packages, point, announcer);
+    Simulation.scheduler().stall = stall;
+    latest = stall;
+    return stall;
+  }
+
+  /** Returns and forgets the summary of the last run that was prepared for a stall. */
+  public static Summary takeSummary() {
+    ThreadStall stall = latest;
+    latest = null;
+    return stall == null
+        ? new Summary(List.of(), Optional.empty())
+        : new Summary(List.copyOf(stall.places), Optional.ofNullable(stall.description));
+  }
+
+  /** Whether the current run is holding a thread. */
+  public static boolean isInProgress() {
+    ThreadStall stall = Simulation.scheduler().stall;
+    return stall != null && stall.held != null;
+  }
+
+  /** Looks for points on this server. Places that were reached before count again. */
+  public void watch(int server) {
+    if (description == null) {
+      watchedServer = OptionalInt.of(server);
+      visitorsByPlace.clear();
+    }
+  }
+
+  /** Stops looking for points, and releases the held thread, if any. */
+  public void end() {
+    watchedServer = OptionalInt.empty();
+    SimulatedThread thread = held;
+    held = null;
+    if (thread != null) {
+      description += thread.isAlive() ? " to " + now() : " until its server crashed";
+      Simulation.scheduler().queue.add(thread);
+    }
+  }
+
+  /** Whether the scheduler must leave this runnable thread alone. */
+  boolean isHolding(SimulatedThread thread) {
+    return held == thread;
+  }
+
+  void beforeSync(SimulatedThread thread) {
+    if (watchedServer.isEmpty()
+        || !watchedServer.equals(thread.server())
+        || !thread.isPreemptible()) {
+      return;
+    }
+    String place = placeOf(thread);
+    Set<Integer> visitors = visitorsByPlace.computeIfAbsent(place, _ -> new HashSet<>());
+    if (!place.isEmpty() && visitors.size() < THREADS_PER_PLACE && visitors.add(thread.number())) {
+      places.add(place);
+      if (places.size() == selectedPoint) {
+        hold(thread, place);
+      }
+    }
+  }
+
+  private void hold(SimulatedThread thread, String place) {
+    watchedServer = OptionalInt.empty();
+    String name = "a thread of S" + thread.server().orElseThrow();
+    description = "%s is held at %s from %s".formatted(name, place, now());
+    announcer.accept(name + " stalls at " + place);
+    held = thread;
+    Simulation.scheduler().timers.runAfter(MAX_STALL.toNanos(), this::end);
+    SimulatedThread.yieldNow();
+    held = null; // in case the thread was pinned, and could not yield
+    announcer.accept("the stalled thread resumes");
+  }
+
+  private static String now() {
+    return String.format(Locale.ROOT, "%.3f s", Simulation.nanosSinceStart() / 1e9);
+  }
+
+  /** Where the thread is in the solution's code; empty if it should not stall there. */
+  private String placeOf(SimulatedThread thread) {
+    List<StackFrame> frames = WALKER.walk(all -> all.dropWhile(ThreadStall::isSimulator).toList());
+    List<StackFrame> own = frames.stream().filter(this::isOwn).toList();
+    // The script itself calls getState(), and could not go on without the result.
+    if (own.isEmpty() || own.getLast().getMethodName().equals("getState")) {
+      return "";
+    }
+    // Inside a critical section nothing can change, except the state of a layer below.
+    if (thread.heldLocks.hasUserLock() && isOwn(frames.getFirst())) {
+      return "";
+    }
+    return own.stream()
+        .filter(
+            frame -> frame.getLineNumber() > 0) // a synchronized method locks before its first line
+        .limit(FRAMES_PER_PLACE)
+        .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
+        .reduce((inner, outer) -> inner + " (called from " + outer + ")")
+        .orElse("the start of " + own.getFirst().getMethodName() + "()");
+  }
+
+  private static boolean isSimulator(StackFrame frame) {
+    return frame.getClassName().startsWith("labkit.simulator.");
+  }
+
+  private boolean isOwn(StackFrame frame) {
+    String name = frame.getClassName();
+    return packages.contains(name.substring(0, Math.max(0, name.indexOf('.'))))
+        && !Lab.isScriptClass(name);
+  }
+}
