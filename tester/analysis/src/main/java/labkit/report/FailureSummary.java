@@ -106,7 +106,9 @@ public final class FailureSummary {
   /** The last calls between the blamed server's layers, up to the blamed event. */
   private List<String> contractCalls(Cause.Violated violated, int rows) {
     Violation violation = violated.violation();
-    if (violation.servers().isEmpty() || violation.kind().isAboutSharding()) {
+    if (rows < MIN_SECTION_LINES
+        || violation.servers().isEmpty()
+        || violation.kind().isAboutSharding()) {
       return List.of();
     }
     int server = violation.servers().getFirst();
@@ -116,7 +118,7 @@ public final class FailureSummary {
         timeline.entries().reversed().stream()
             .filter(it -> it.number() <= lastNumber && it.nanos() <= violation.nanos())
             .filter(it -> it.event() instanceof ContractEvent call && call.server() == server)
-            .limit(Math.clamp(rows - 1L, 0, MAX_CALLS))
+            .limit(Math.min(rows - 1, MAX_CALLS))
             .map(it -> LogLine.time(it.nanos()) + " " + formatter.describe(it.event()))
             .map(line -> OneLine.of(line, Screen.COLUMNS - INDENT.length()))
             .toList();

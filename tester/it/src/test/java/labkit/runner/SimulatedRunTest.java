@@ -64,7 +64,6 @@ class SimulatedRunTest {
             "Seeded.java:22\n",
             "why: ",
             "replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none" + commandSuffix,
-            ": make SIM=1 FAULTS=pause,one-way SEED=7" + commandSuffix,
             "--- FAIL: TestFailsInSomeSeeds (0.00s)\n")
         .contains("    seed 7: Seeded.java:31: expected 0 instead of 1\n")
         .contains("--- PASS: TestHangsInSomeSeeds (0.00s)\n")

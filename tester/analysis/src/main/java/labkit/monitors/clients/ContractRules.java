@@ -31,6 +31,7 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
     final Map<Integer, StartReturned> startsByCall = new HashMap<>();
     final Map<Integer, Long> executionNanosByIndex = new HashMap<>();
     int lastCall;
+    int loadedIndex; // of the last snapshot from its disk or its leader
     int unrestoredIndex; // of a snapshot that Raft has delivered
     @Nullable Refusal refusal;
     @Nullable RecordedEvent lastSnapshot;
@@ -38,7 +39,7 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
 
   private final Map<Integer, Calls> callsByServer = new HashMap<>();
 
-  /** By the index that Raft was given. Such a snapshot does no harm until a server loads it. */
+  /** By the index that Raft was given. They do no harm until a server resumes from one. */
   private final Map<Integer, Evidence> wrongSnapshots = new HashMap<>();
 
   @Override
@@ -46,12 +47,21 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
     switch (event) {
       case Event.Started(int server) -> callsByServer.remove(server);
       case Event.StateRestored(int server, _, _) when server >= 0 ->
-          onSnapshotLoaded(server, facts.server(server).savedSnapshotIndex());
+          callsOf(server).loadedIndex = facts.server(server).savedSnapshotIndex();
       case Event.SnapshotApplied(int server, int index) when server >= 0 -> {
-        onSnapshotLoaded(server, index);
+        callsOf(server).loadedIndex = index;
         if (facts.server(server).hasReceivedSnapshotSinceStart()
             && index > facts.server(server).lastApplied()) {
           callsOf(server).unrestoredIndex = index;
+        }
+      }
+      case Event.Applied(int server, int index, _) -> {
+        if (callsOf(server).loadedIndex == index - 1
+            && index > 1
+            && wrongSnapshots.remove(index - 1) instanceof Evidence evidence) {
+          reportViolation(evidence)
+              .because("S%d later resumes from that index", server)
+              .lastsWhile(() -> true);
         }
       }
       case ContractEvent call -> check(call, callsOf(call.server()));
@@ -61,14 +71,6 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
 
   private Calls callsOf(int server) {
     return callsByServer.computeIfAbsent(server, _ -> new Calls());
-  }
-
-  private void onSnapshotLoaded(int server, int index) {
-    if (wrongSnapshots.remove(index) instanceof Evidence evidence) {
-      reportViolation(evidence)
-          .because("S%d later resumes from that index", server)
-          .lastsWhile(() -> true);
-    }
   }
 
   private void check(ContractEvent event, Calls calls) {

@@ -7,6 +7,8 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.stream.Stream;
+import labkit.CodeOrigin;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.cluster.TestRun.Body;
@@ -79,7 +81,10 @@ public final class TestThreads {
         && Ownership.currentOwner() instanceof ServerInstance
         && !contains(Thread.currentThread())
         && threads.peek() instanceof Thread body) {
-      failure.setStackTrace(ArrayUtils.addAll(failure.getStackTrace(), body.getStackTrace()));
+      Stream.of(body.getStackTrace())
+          .filter(frame -> CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER)
+          .reduce((_, outer) -> outer)
+          .ifPresent(test -> failure.setStackTrace(ArrayUtils.add(failure.getStackTrace(), test)));
     }
     for (Throwable origin = currentOrigin(); origin != null; origin = origin.getCause()) {
       failure.setStackTrace(ArrayUtils.addAll(failure.getStackTrace(), origin.getStackTrace()));

@@ -73,6 +73,7 @@ final class TaskReport {
   }
 
   /** Notes a line of the test's output, which shares the screen with the report. */
+  @SuppressWarnings("NonAtomicVolatileUpdate") // a lost update only costs a row
   void onPrinted(String line) {
     outputRows = Math.min(MAX_OUTPUT_ROWS, outputRows + Screen.rows(List.of(line)));
   }
