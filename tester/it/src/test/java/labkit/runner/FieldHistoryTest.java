@@ -131,6 +131,21 @@ class FieldHistoryTest {
 
   @Test
   @Tag("soak")
+  void theHooksLeaveEveryEventAsItWas() throws Exception {
+    String command = "RACE=1 VIS_ENABLE=always production -run TestTransfer6B";
+    run(command);
+    List<String> plain = events();
+    run(command + " FIELD=all");
+    assertThat(log()).contains(" change 1: ");
+    assertThat(events()).isNotEmpty().isEqualTo(plain);
+  }
+
+  private List<String> events() throws IOException {
+    return log().lines().filter(line -> !line.matches("#.*|.* change \\d+: .*")).toList();
+  }
+
+  @Test
+  @Tag("soak")
   void revealsNothingOfAPrecompiledRaft() throws Exception {
     Path classes = PatchedSolution.ofReference("provided", List.of()).compileIn(solution);
     String jar = output.resolve("raft.jar").toString();
