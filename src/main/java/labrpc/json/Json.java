@@ -3,7 +3,9 @@ package labrpc.json;
 import com.google.gson.TypeAdapter;
 import com.google.gson.stream.JsonReader;
 import com.google.gson.stream.JsonToken;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.Reader;
 import java.lang.reflect.Type;
 import java.nio.charset.StandardCharsets;
@@ -23,6 +25,7 @@ import java.util.Objects;
 public final class Json {
 
   private static final int EXCERPT_CHARACTERS = 120;
+  private static final int MAX_COPIED_BYTES = 1 << 20;
 
   private Json() {}
 
@@ -70,10 +73,17 @@ public final class Json {
   public static Object decodeAs(Type declared, byte[] bytes) {
     TypeAdapter<Object> adapter = TypeAnalyzer.adapterFor(declared);
     try {
-      return read(adapter, new JsonReader(Reader.of(new String(bytes, StandardCharsets.UTF_8))));
+      return read(adapter, new JsonReader(readerOf(bytes)));
     } catch (IOException | RuntimeException e) {
       throw undecodable(bytes, declared, e);
     }
+  }
+
+  /** A String is faster, but would be one more copy of a large snapshot. */
+  private static Reader readerOf(byte[] bytes) {
+    return bytes.length <= MAX_COPIED_BYTES
+        ? Reader.of(new String(bytes, StandardCharsets.UTF_8))
+        : new InputStreamReader(new ByteArrayInputStream(bytes), StandardCharsets.UTF_8);
   }
 
   private static Object read(TypeAdapter<Object> adapter, JsonReader in) throws IOException {

@@ -80,6 +80,8 @@ class QuickWriterTest {
     for (String text : sampleStrings()) {
       assertThat(Json.decode(Json.encode(text), String.class)).isEqualTo(text);
     }
+    String large = ALPHABET.repeat(30_000);
+    assertThat(Json.decode(Json.encode(large), String.class)).isEqualTo(large);
   }
 
   /** Such JSON may be written by hand or by another program. */

@@ -17,7 +17,7 @@ final class HeapTrimmer {
           // The replicas share one machine, so parallel collectors would only compete.
           "-XX:+UseSerialGC",
           "-Xmn40m",
-          "-Xms224m",
+          "-Xms192m",
           "-Xmx1g",
           "-XX:MinHeapFreeRatio=10",
           "-XX:MaxHeapFreeRatio=15",
