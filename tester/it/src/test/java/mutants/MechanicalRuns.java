@@ -95,7 +95,7 @@ final class MechanicalRuns implements AutoCloseable {
   MechanicalRuns(MutatedLab lab, TestList testList, String kitHash, Path home) throws IOException {
     this.lab = lab;
     this.testList = testList;
-    solutionHash = MutatedLab.REFERENCE.hash();
+    solutionHash = lab.reference().hash();
     codeHash = ShortHash.of(solutionHash + kitHash + lab.mutants());
     journalFile = home.resolve("lab" + lab.number() + ".jsonl");
     scratch = Files.createTempDirectory(Files.createDirectories(home), "solution");
