@@ -36,6 +36,7 @@ public final class PartialSolutions {
   private static final Map<String, String> REQUIRED_PART =
       Map.of(
           "election-at-the-start", "3C",
+          "snapshot-without-a-limit", "4C",
           "maybe-is-a-lost-race", "5C");
 
   private PartialSolutions() {}
