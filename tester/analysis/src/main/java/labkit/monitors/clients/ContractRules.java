@@ -56,9 +56,9 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
         }
       }
       case Event.Applied(int server, int index, _) -> {
-        if (callsOf(server).loadedIndex == index - 1
-            && index > 1
-            && wrongSnapshots.remove(index - 1) instanceof Evidence evidence) {
+        boolean resumesFromSnapshot = callsOf(server).loadedIndex == index - 1 && index > 1;
+        Evidence evidence = resumesFromSnapshot ? wrongSnapshots.remove(index - 1) : null;
+        if (evidence != null) {
           reportViolation(evidence)
               .because("S%d later resumes from that index", server)
               .lastsWhile(() -> true);
@@ -80,10 +80,9 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
       case StartReturned start when start.index() > 0 -> {
         calls.startsByCall.put(start.call(), start);
         // Only a later start() proves that the server had not stepped down or been killed.
-        if (calls.refusal instanceof Refusal it
-            && it.term == start.term()
-            && it.lastCall < start.call()) {
-          reportViolation(it.evidence).lastsWhile(() -> true);
+        Refusal refusal = calls.refusal;
+        if (refusal != null && refusal.term == start.term() && refusal.lastCall < start.call()) {
+          reportViolation(refusal.evidence).lastsWhile(() -> true);
           calls.refusal = null;
         }
       }
@@ -100,7 +99,8 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
       case ContractEvent.Restored _ -> calls.unrestoredIndex = 0;
       case Executed(_, int index, _, _) -> {
         calls.executionNanosByIndex.put(index, facts.nowNanos());
-        if (calls.lastSnapshot instanceof RecordedEvent last
+        RecordedEvent last = calls.lastSnapshot;
+        if (last != null
             && last.event() instanceof SnapshotCalled snapshot
             && snapshot.executedIndex() < index
             && index <= snapshot.index()) {
@@ -123,10 +123,11 @@ public final class ContractRules extends Monitor implements Listener.AnyEvent {
 
   private void onRefused(SubmitRefused refused, ServerFacts server, Calls calls) {
     StartReturned start = calls.startsByCall.remove(refused.call());
+    Long nanos = start == null ? null : calls.executionNanosByIndex.get(start.index());
     // A leader that is handing over its leadership may release its callers.
     if (start != null
         && facts.assumes(Assumption.REGULAR_TIMING)
-        && calls.executionNanosByIndex.get(start.index()) instanceof Long nanos
+        && nanos != null
         && (calls.refusal == null || calls.refusal.term < start.term())) {
       Evidence evidence =
           evidenceAbout(server, ViolationKind.SUBMIT_REFUSED_EXECUTED, start.term())

@@ -60,6 +60,10 @@ final class ContractRecorder {
   ContractRecorder(int server, EventLog events) {
     this.server = server;
     this.events = events;
+    installObserver(events);
+  }
+
+  private static void installObserver(EventLog events) {
     ContractHooks.observer = events.hasListener() ? new Dispatcher() : null;
   }
 
@@ -180,7 +184,8 @@ final class ContractRecorder {
 
   /** Returns the index of the entry that holds the request. An entry may hold a whole batch. */
   private int markExecuted(@Nullable Object request) {
-    if (lastExecuted instanceof Entry batch
+    Entry batch = lastExecuted;
+    if (batch != null
         && batch.holds(request)
         && unexecuted.stream().noneMatch(it -> it.holds(request))) {
       return batch.index;

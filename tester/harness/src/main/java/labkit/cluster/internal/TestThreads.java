@@ -77,10 +77,11 @@ public final class TestThreads {
    * check failed on a server's thread, where the test is now.
    */
   void addOrigin(Throwable failure) {
+    Thread body = threads.peek();
     if (failure instanceof CheckFailedError
         && Ownership.currentOwner() instanceof ServerInstance
         && !contains(Thread.currentThread())
-        && threads.peek() instanceof Thread body) {
+        && body != null) {
       Stream.of(body.getStackTrace())
           .filter(frame -> CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER)
           .reduce((_, outer) -> outer)

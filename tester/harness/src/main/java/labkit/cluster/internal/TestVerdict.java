@@ -107,7 +107,8 @@ public final class TestVerdict {
       return Optional.empty();
     }
     Throwable printable = RemoteThrowable.safeToPrint(failure);
-    if (Ownership.currentOwner() instanceof ThreadOwner owner) {
+    ThreadOwner owner = Ownership.currentOwner();
+    if (owner != null) {
       owner.testRun().parts().threads().addOrigin(printable);
     }
     firstFailure = printable;

@@ -92,7 +92,8 @@ final class TaskRunner {
   private void print(String line) {
     if (!executor.isSilentRerun() && !isRetrying) {
       toParent.accept(WorkerMessage.printed(line));
-      if (running instanceof TaskReport report) {
+      TaskReport report = running;
+      if (report != null) {
         report.onPrinted(line);
       }
     }
