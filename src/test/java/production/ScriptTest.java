@@ -27,6 +27,7 @@ import labkit.script.Action.OfServers;
 import labkit.script.Action.Promote;
 import labkit.script.Action.Read;
 import labkit.script.Action.Remove;
+import labkit.script.Action.SlowDown;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Transfer;
 import labkit.script.Action.Voters;
@@ -123,6 +124,11 @@ class ScriptTest {
   }
 
   @Test
+  void TestExploreNewcomers6C() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
   void TestExploreChanges6C() throws InterruptedException {
     TestScript();
   }
@@ -132,6 +138,7 @@ class ScriptTest {
     switch (call) {
       case Submit(int server, String key) -> calls.write(server, key);
       case ExpectProgress() -> calls.checkProgress();
+      case SlowDown(int server) -> calls.slowDown(server);
       case Read(int server, String key) -> calls.read(server, key);
       case Transfer(int server, int target) -> calls.transfer(server, target);
       case AddLearner(int target, int server) ->

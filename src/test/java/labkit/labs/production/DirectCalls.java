@@ -62,6 +62,11 @@ public final class DirectCalls {
     calls.add(new Call(server, "read(Get " + key + ")", clients.tryGet(key, server)));
   }
 
+  public void slowDown(int server) {
+    Expect.expect(cluster.servers().isRunning(server), "S%d is not running", server);
+    operator.slowDown(server);
+  }
+
   public void transfer(int server, int target) {
     Operator.Action action = Operator.Action.TRANSFER;
     calls.add(new Call(server, action.describe(target), operator.start(server, action, target)));

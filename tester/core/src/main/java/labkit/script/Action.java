@@ -265,6 +265,9 @@ public sealed interface Action {
 
   record Read(int server, String key) implements OfProduction {}
 
+  /** Makes the server's state machine take a while for each Put. */
+  record SlowDown(int server) implements OfProduction {}
+
   record Transfer(int server, int target) implements OfProduction {}
 
   record AddLearner(int target, int server) implements OfProduction {}

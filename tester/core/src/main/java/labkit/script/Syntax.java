@@ -63,6 +63,7 @@ import labkit.script.Action.Servers;
 import labkit.script.Action.SetClock;
 import labkit.script.Action.SetNetwork;
 import labkit.script.Action.SkipIfScenarioNotReached;
+import labkit.script.Action.SlowDown;
 import labkit.script.Action.StallPoint;
 import labkit.script.Action.StopHolding;
 import labkit.script.Action.Submit;
@@ -275,6 +276,7 @@ public record Syntax(String form, String example, Parser parser) {
               "expect SERVER has no pending calls",
               "expect S0 has no pending calls",
               args -> new ExpectReturned(args.server())),
+          new Syntax("slow down SERVER", "slow down S0", args -> new SlowDown(args.server())),
           new Syntax("voters COUNT", "voters 2", args -> new Voters(args.positiveInt())),
           new Syntax("read SERVER KEY", "read S0 k", args -> new Read(args.server(), args.word())),
           new Syntax(
