@@ -52,7 +52,7 @@ public final class ThreadStall {
   private final int selectedPoint;
   private final Consumer<String> announcer;
   private final List<String> places = new ArrayList<>();
-  private final Map<String, Set<Integer>> visitorsByPlace = new HashMap<>();
+  private final Map<List<String>, Set<Integer>> visitorsByPlace = new HashMap<>();
   private OptionalInt watchedServer = OptionalInt.empty();
   private @Nullable SimulatedThread held;
   private @Nullable String description;
@@ -122,9 +122,15 @@ public final class ThreadStall {
         || !thread.isPreemptible()) {
       return;
     }
-    String place = placeOf(thread);
-    Set<Integer> visitors = visitorsByPlace.computeIfAbsent(place, _ -> new HashSet<>());
-    if (!place.isEmpty() && visitors.size() < THREADS_PER_PLACE && visitors.add(thread.number())) {
+    List<StackFrame> frames = framesOf(thread);
+    // One line can synchronize several times, so a place is identified by its instructions.
+    List<String> key =
+        frames.stream()
+            .map(it -> it.getClassName() + "." + it.getMethodName() + "@" + it.getByteCodeIndex())
+            .toList();
+    Set<Integer> visitors = visitorsByPlace.computeIfAbsent(key, _ -> new HashSet<>());
+    if (!frames.isEmpty() && visitors.size() < THREADS_PER_PLACE && visitors.add(thread.number())) {
+      String place = describe(frames);
       places.add(place);
       if (places.size() == selectedPoint) {
         hold(thread, place);
@@ -149,21 +155,24 @@ public final class ThreadStall {
   }
 
   /** Where the thread is in the solution's code; empty if it should not stall there. */
-  private String placeOf(SimulatedThread thread) {
+  private List<StackFrame> framesOf(SimulatedThread thread) {
     List<StackFrame> frames = WALKER.walk(all -> all.dropWhile(ThreadStall::isSimulator).toList());
     List<StackFrame> own = frames.stream().filter(this::isOwn).toList();
     // The script itself calls getState(), and could not go on without the result.
     if (own.isEmpty() || own.getLast().getMethodName().equals("getState")) {
-      return "";
+      return List.of();
     }
     // Inside a critical section nothing can change, except the state of a layer below.
     if (thread.heldLocks.hasUserLock() && isOwn(frames.getFirst())) {
-      return "";
+      return List.of();
     }
+    return own.subList(0, Math.min(own.size(), FRAMES_PER_PLACE));
+  }
+
+  /** A synchronized method locks before its first line, so its frame has no line number yet. */
+  private static String describe(List<StackFrame> own) {
     return own.stream()
-        .filter(
-            frame -> frame.getLineNumber() > 0) // a synchronized method locks before its first line
-        .limit(FRAMES_PER_PLACE)
+        .filter(frame -> frame.getLineNumber() > 0)
         .map(frame -> frame.getFileName() + ":" + frame.getLineNumber())
         .reduce((inner, outer) -> inner + " (called from " + outer + ")")
         .orElse("the start of " + own.getFirst().getMethodName() + "()");

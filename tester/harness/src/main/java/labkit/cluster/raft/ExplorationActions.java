@@ -86,6 +86,7 @@ public final class ExplorationActions implements ScriptPlay.Performer {
     this.network = network;
     this.servers = servers;
     this.lab = lab;
+    network.messageKinds.assumesOneWayReplies = script.has(ExpectRecovery.class);
     int point = script.setting(StallPoint.class).map(StallPoint::number).orElse(Scenario.NO_STALL);
     stall = script.has(AllowStall.class) ? ThreadStall.install(packages, point, run::step) : null;
   }

@@ -47,6 +47,12 @@ final class MessageKinds {
   /** Assumed to be the method of the first request between servers: Raft begins with a vote. */
   private volatile String voteMethod = "";
 
+  /**
+   * Whether any unrecognized request may be a reply, even if no request has been recognized. That
+   * lets more designs win a scripted election, so it would make released tests stricter.
+   */
+  volatile boolean assumesOneWayReplies;
+
   static RaftMessage parse(Request request) {
     return RaftMessage.of(request.method(), MessageJson.whole(request.bytes()));
   }
@@ -89,7 +95,8 @@ final class MessageKinds {
 
   /** Whether a request is known not to be one of the paper's, so it may be a one-way reply. */
   boolean mayBeReply(Request request) {
-    return parsedKinds.contains(Kind.APPEND_ENTRIES) && parse(request).kind == Kind.OTHER;
+    return (assumesOneWayReplies || parsedKinds.contains(Kind.APPEND_ENTRIES))
+        && parse(request).kind == Kind.OTHER;
   }
 
   /** Whether clients have sent requests, but none named get or put. */
