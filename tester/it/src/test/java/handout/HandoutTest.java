@@ -163,7 +163,7 @@ class HandoutTest {
         docs/lab3.md docs/lab4.md
         docs/common-bugs.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
         docs/models.md docs/serve.md docs/simulated-test.md docs/threads.md
-        docs/script-reference.md docs/timeline.md docs/fields.md
+        docs/script-reference.md docs/timeline.md docs/fields.md docs/explore.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar

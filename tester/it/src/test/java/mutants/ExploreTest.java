@@ -78,7 +78,11 @@ class ExploreTest {
     assertThat(found).contains("is held at Rsm.java:" + line, "FAIL\trsm");
     String replayed =
         ShellCommand.run(StringUtils.substringBetween(found, "replay: ", "\n")).text();
-    assertThat(replayed).contains(StringUtils.substringBetween(found, "Fatal: ", ";"), ".html");
+    assertThat(replayed)
+        .contains(
+            StringUtils.substringBetween(found, "Fatal: ", ";"),
+            "is held at Rsm.java:" + line,
+            ".html");
   }
 
   @ParameterizedTest

@@ -77,10 +77,13 @@ public final class ThreadStall {
     return stall;
   }
 
-  /** Returns and forgets the summary of the last run that was prepared for a stall. */
-  public static Summary takeSummary() {
-    ThreadStall stall = latest;
+  public static void forgetLatest() {
     latest = null;
+  }
+
+  /** The summary of the last run that was prepared for a stall. */
+  public static Summary latestSummary() {
+    ThreadStall stall = latest;
     return stall == null
         ? new Summary(List.of(), Optional.empty())
         : new Summary(List.copyOf(stall.places), Optional.ofNullable(stall.description));

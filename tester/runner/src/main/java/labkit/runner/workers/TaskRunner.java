@@ -8,6 +8,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.cluster.RunSettings;
 import labkit.events.EventLog;
@@ -132,13 +133,14 @@ final class TaskRunner {
   private Exploration.Trial trialOf(TaskResult result) {
     return new Exploration.Trial(
         result,
-        ThreadStall.takeSummary(),
+        ThreadStall.latestSummary(),
         LatestRun.log().map(EventLog::scriptLine).orElse(0),
         wasAttacked);
   }
 
   private TaskResult runOnce(Task task) {
     wasAttacked = false;
+    ThreadStall.forgetLatest();
     uncaught.set(null);
     RecordedRun.forget(); // or LatestRun might return the previous test's events
     captureOutput(); // again: an earlier test may have replaced the streams
@@ -307,6 +309,15 @@ final class TaskRunner {
   }
 
   private void fail(TaskReport report, Failure failure, Optional<SimulatedReruns> reruns) {
+    Optional<String> stall = ThreadStall.latestSummary().stall();
+    if (stall.isPresent()) {
+      // No minimization: with other delays, the point's number would select a different stall.
+      report.fail(
+          failure.withLines(
+              Stream.concat(failure.lines().stream(), Stream.of("    stall: " + stall.get()))
+                  .toList()));
+      return;
+    }
     report.fail(failure);
     Minimization search =
         setup.simulation() == null ? Minimization.NONE : setup.simulation().minimization();
