@@ -89,6 +89,11 @@ class ScriptTest {
   }
 
   @Test
+  void TestExploreTerms6A() throws InterruptedException {
+    TestScript();
+  }
+
+  @Test
   void TestExploreReads6B() throws InterruptedException {
     TestScript();
   }
