@@ -27,6 +27,13 @@
       <version>${project.version}</version>
     </dependency>
     <dependency>
+      <!-- A project that depends only on this module and @SimulatedTest also gets timelines. -->
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-viewer</artifactId>
+      <version>${project.version}</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
     </dependency>
