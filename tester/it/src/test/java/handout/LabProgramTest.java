@@ -118,7 +118,8 @@ class LabProgramTest {
       // An editor or Git may remove files for a moment, in the middle of a build.
       Path tests = handout.folder().resolve("src/test");
       Path away = Files.move(tests, tests.resolveSibling("away"));
-      awaitText(out, "NoSuchFileException");
+      // The exact error depends on whether the next round had been prepared by then.
+      awaitText(out, "Compilation failed. Waiting for the next save.");
       handout.withReference();
       Files.move(away, tests);
       awaitText(out, "PASS: 1 tests passed");
