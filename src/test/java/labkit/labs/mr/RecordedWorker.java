@@ -70,7 +70,7 @@ final class RecordedWorker {
   }
 
   private List<KeyValue> map(String file, String contents) {
-    OpenCall call = begin(new TaskId(Kind.MAP, job.inputFiles.indexOf(file)), file, "map " + file);
+    OpenCall call = begin(new TaskId(Kind.MAP, job.inputFiles.indexOf(file)), file);
     List<KeyValue> pairs = application.map(file, contents);
     Map<String, Integer> values = new HashMap<>();
     pairs.forEach(pair -> values.merge(pair.key(), 1, Integer::sum));
@@ -91,7 +91,7 @@ final class RecordedWorker {
           me, key);
     }
     TaskId task = new TaskId(Kind.REDUCE, new KeyValue(key, "").reduceTask(job.reduceTasks));
-    OpenCall call = begin(task, key, "reduce " + key);
+    OpenCall call = begin(task, key);
     runInTester(() -> job.calls.reduces(me, key, values.size()));
     String value = application.reduce(key, values);
     end(call, value);
@@ -102,13 +102,16 @@ final class RecordedWorker {
     return ownValues.values().stream().mapToInt(values -> values.getOrDefault(key, 0)).sum();
   }
 
-  private OpenCall begin(TaskId task, String name, String label) {
+  private OpenCall begin(TaskId task, String name) {
     job.cluster.countOperation();
     return job.cluster
         .run()
         .callTest(() -> {
           // The operation comes first: a monitor explains more than CallLog does.
-          OperationRecorder.Running operation = job.cluster.operations().call(me, label);
+          OperationRecorder.Running operation =
+              task.kind() == Kind.MAP
+                  ? job.cluster.operations().callMap(me, name)
+                  : job.cluster.operations().callReduce(me, name);
           OpenCall call = new OpenCall(job.calls.begin(me, task, name), operation);
           open.add(call);
           job.crashes.onApplicationCall(me, task);
@@ -120,7 +123,7 @@ final class RecordedWorker {
     runInTester(() -> {
       job.calls.end(call.call);
       if (open.remove(call)) {
-        call.operation.done(result);
+        call.operation.doneWith(result);
       }
     });
   }

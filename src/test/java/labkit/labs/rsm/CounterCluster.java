@@ -16,7 +16,6 @@ import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.cluster.environment.OperationRecorder;
-import labkit.events.OperationText;
 import labkit.labs.rsm.Counter.Inc;
 import labkit.labs.rsm.Counter.IncRep;
 import labkit.labs.rsm.Counter.Null;
@@ -117,8 +116,7 @@ public final class CounterCluster {
 
   /** Submits an operation to one server. */
   public SubmitResult submitTo(int server, Object req) {
-    OperationRecorder.Running running =
-        cluster.operations().call(OperationText.submit(req.toString(), server));
+    OperationRecorder.Running running = cluster.operations().callSubmit(server, req);
     RsmPeer rsm = member(server).rsm;
     SubmitResult result =
         CheckFailedError.answered(
@@ -127,8 +125,8 @@ public final class CounterCluster {
             req,
             server);
     switch (result) {
-      case Done(Object value) -> running.done(shown(value));
-      case SubmitResult.WrongLeader _ -> running.refused(OperationText.WRONG_LEADER);
+      case Done(Object value) -> running.doneWith(printable(value));
+      case SubmitResult.WrongLeader _ -> running.refusedAsWrongLeader();
     }
     return result;
   }
@@ -170,6 +168,11 @@ public final class CounterCluster {
     return object == null || object instanceof String || isCounterType(object.getClass())
         ? String.valueOf(object)
         : "an object of " + object.getClass();
+  }
+
+  /** The object itself if it is one of the counter's records, or else a description of it. */
+  static Object printable(@Nullable Object object) {
+    return object != null && isCounterType(object.getClass()) ? object : shown(object);
   }
 
   private static boolean isCounterType(Class<?> type) {

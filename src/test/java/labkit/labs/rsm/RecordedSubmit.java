@@ -3,7 +3,6 @@ package labkit.labs.rsm;
 import java.util.Optional;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.OperationRecorder;
-import labkit.events.OperationText;
 import labkit.labs.rsm.Ledger.Added;
 import rsm.SubmitResult;
 import rsm.SubmitResult.Done;
@@ -12,16 +11,17 @@ import rsm.SubmitResult.Done;
 record RecordedSubmit(OperationRecorder.Running running) {
 
   static RecordedSubmit call(Cluster cluster, int server, Object request) {
-    return new RecordedSubmit(
-        cluster.operations().call(OperationText.submit(request.toString(), server)));
+    return new RecordedSubmit(cluster.operations().callSubmit(server, request));
   }
 
   /** Records the result, which is empty if the server crashed, and passes it on. */
   Optional<SubmitResult> returned(Optional<SubmitResult> result) {
     if (result.orElse(null) instanceof Done(Object value)) {
-      running.done(value instanceof Added ? value.toString() : CounterCluster.shown(value));
+      running.doneWith(value instanceof Added ? value : CounterCluster.printable(value));
+    } else if (result.isPresent()) {
+      running.refusedAsWrongLeader();
     } else {
-      running.refused(result.isPresent() ? OperationText.WRONG_LEADER : "server crashed");
+      running.refused("server crashed");
     }
     return result;
   }

@@ -192,11 +192,6 @@ class FolderJob extends AbstractMrTest {
         rows.put(worker, this);
       }
 
-      private void begins(String what) {
-        ends();
-        task.set(cluster.operations().call(worker, what));
-      }
-
       private void ends() {
         Running last = task.getAndSet(null);
         if (last != null) {
@@ -207,12 +202,14 @@ class FolderJob extends AbstractMrTest {
       @Override
       public void maps(String piece) {
         mapped.incrementAndGet();
-        begins("map " + piece);
+        ends();
+        task.set(cluster.operations().callMap(worker, piece));
       }
 
       @Override
       public void reduces() {
-        begins("reduce");
+        ends();
+        task.set(cluster.operations().call(worker, "reduce"));
       }
 
       @Override

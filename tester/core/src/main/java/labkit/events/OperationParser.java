@@ -6,8 +6,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Turns the labels that labs give their operations into types, once, as an event is created. It
- * understands the formats of {@link OperationText}.
+ * Turns the labels that custom labs give their operations into types, once, as an event is created.
+ * It understands the formats of {@link OperationText}.
  */
 final class OperationParser {
 

@@ -1,5 +1,7 @@
 package labkit.events;
 
+import java.lang.reflect.Field;
+import java.lang.reflect.RecordComponent;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,6 +16,24 @@ public record RecordValue(String type, Map<String, String> fields) implements Re
 
   public RecordValue {
     fields = Collections.unmodifiableMap(new TreeMap<>(fields));
+  }
+
+  /** Reads a record's fields. Any other object is known only by its text. */
+  public static RecordValue of(Object value) {
+    if (!(value instanceof Record)) {
+      return new RecordValue(value.toString(), Map.of());
+    }
+    Map<String, String> fields = new TreeMap<>();
+    for (RecordComponent component : value.getClass().getRecordComponents()) {
+      try {
+        Field field = value.getClass().getDeclaredField(component.getName());
+        field.setAccessible(true);
+        fields.put(component.getName(), String.valueOf(field.get(value)));
+      } catch (ReflectiveOperationException e) {
+        throw new IllegalArgumentException("cannot read " + value.getClass(), e);
+      }
+    }
+    return new RecordValue(value.getClass().getSimpleName(), fields);
   }
 
   @Override

@@ -16,6 +16,7 @@ public sealed interface Response permits Response.Found, Response.Code, RecordVa
     public static final Code OK = new Code("OK");
     public static final Code ERR_VERSION = new Code("ErrVersion");
     public static final Code ERR_NO_KEY = new Code("ErrNoKey");
+    public static final Code ERR_MAYBE = new Code("ErrMaybe");
     public static final Code HAS_LOCK = new Code(OperationText.HAS_LOCK);
     public static final Code WRONG_LEADER = new Code(OperationText.WRONG_LEADER);
 

@@ -1,5 +1,8 @@
 package labkit.cluster;
 
+import static labkit.events.Event.Answer.DONE;
+import static labkit.events.Event.Answer.MAYBE;
+import static labkit.events.Event.Answer.REFUSED;
 import static org.apiguardian.api.API.Status.INTERNAL;
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
@@ -13,6 +16,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.KvOperation;
 import labkit.events.Response;
+import labkit.events.Response.Code;
 import org.apiguardian.api.API;
 
 /**
@@ -59,22 +63,20 @@ public final class KvHistoryRecorder {
     public void returned(KvOutput output) {
       call.returned(output);
       if (events.isOn()) {
-        Response response =
-            output instanceof KvOutput.Found(String value, long version)
-                ? new Response.Found(value, version)
-                : new Response.Code(output.describe());
-        events.add(new Event.Returned(call.id(), outcomeOf(output), output.describe(), response));
+        events.add(returnEvent(call.id(), output));
       }
     }
   }
 
-  /** What a result says about whether its operation was executed. */
   @API(status = INTERNAL)
-  public static Event.Answer outcomeOf(KvOutput output) {
+  public static Event.Returned returnEvent(int operation, KvOutput output) {
     return switch (output) {
-      case KvOutput.Found _, KvOutput.Stored _ -> Event.Answer.DONE;
-      case KvOutput.NoKey _, KvOutput.WrongVersion _ -> Event.Answer.REFUSED;
-      case KvOutput.Maybe _ -> Event.Answer.MAYBE;
+      case KvOutput.Found(String value, long version) ->
+          new Event.Returned(operation, DONE, new Response.Found(value, version));
+      case KvOutput.Stored _ -> new Event.Returned(operation, DONE, Code.OK);
+      case KvOutput.NoKey _ -> new Event.Returned(operation, REFUSED, Code.ERR_NO_KEY);
+      case KvOutput.WrongVersion _ -> new Event.Returned(operation, REFUSED, Code.ERR_VERSION);
+      case KvOutput.Maybe _ -> new Event.Returned(operation, MAYBE, Code.ERR_MAYBE);
     };
   }
 
@@ -83,7 +85,8 @@ public final class KvHistoryRecorder {
     return requestOf(input).toString();
   }
 
-  private static KvOperation requestOf(KvInput input) {
+  @API(status = INTERNAL)
+  public static KvOperation requestOf(KvInput input) {
     return switch (input) {
       case KvInput.Get(String key) -> KvOperation.get(key);
       case KvInput.Put(String key, String value, long version) ->

@@ -2,8 +2,10 @@ package labkit.cluster;
 
 import static org.apiguardian.api.API.Status.MAINTAINED;
 
+import java.util.List;
 import labkit.cluster.environment.OperationRecorder;
 import labkit.events.OperationText;
+import labkit.events.Request;
 import org.apiguardian.api.API;
 import shardkv.ShardConfig;
 import shardkv.ShardController;
@@ -33,20 +35,24 @@ public final class RecordedControllers {
     public void initConfig(ShardConfig first) {
       call(
           OperationText.initConfig(first.num(), first.groups().keySet()),
+          new Request.Configure(/* isInitial= */ true, groupsOf(first)),
           () -> controller.initConfig(first));
     }
 
     @Override
     public void initController() {
-      call(OperationText.INIT_CONTROLLER, controller::initController);
+      call(
+          OperationText.INIT_CONTROLLER,
+          Request.Simple.INIT_CONTROLLER,
+          controller::initController);
     }
 
     @Override
     public ShardConfig query() {
-      OperationRecorder.Running running = operations.call(client, "query()");
+      OperationRecorder.Running running = operations.call(client, "query()", Request.Simple.OTHER);
       // answered() fails the test if the result is null.
       ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
-      running.done("configuration " + found.num());
+      running.doneWith("configuration " + found.num());
       return found;
     }
 
@@ -54,13 +60,18 @@ public final class RecordedControllers {
     public void changeConfigTo(ShardConfig next) {
       call(
           OperationText.changeConfigTo(next.num(), next.groups().keySet()),
+          new Request.Configure(/* isInitial= */ false, groupsOf(next)),
           () -> controller.changeConfigTo(next));
     }
 
-    private void call(String what, Runnable call) {
-      OperationRecorder.Running running = operations.call(client, what);
+    private static List<Integer> groupsOf(ShardConfig config) {
+      return config.groups().keySet().stream().sorted().toList();
+    }
+
+    private void call(String what, Request request, Runnable call) {
+      OperationRecorder.Running running = operations.call(client, what, request);
       call.run();
-      running.done("done");
+      running.doneWith("done");
     }
   }
 }

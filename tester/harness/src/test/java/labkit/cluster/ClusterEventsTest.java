@@ -9,6 +9,8 @@ import static labkit.cluster.Clusters.returning;
 import static labkit.cluster.Clusters.start;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import labkit.events.Caller;
@@ -16,6 +18,7 @@ import labkit.events.Event;
 import labkit.events.Event.Crashed;
 import labkit.events.Event.Saved;
 import labkit.events.Event.Started;
+import labkit.events.RecordValue;
 import org.junit.jupiter.api.Test;
 import raft.ApplyChannel;
 import raft.ApplyMsg;
@@ -178,6 +181,19 @@ class ClusterEventsTest {
     assertThat(failureOf((_, _) -> CheckFailedError.fatal("first line%nsecond line")))
         .startsWith("first line");
     assertThat(events().getLast()).isEqualTo(new Event.Failed("first line"));
+  }
+
+  private record Note(String text) {}
+
+  @Test
+  void keepsAValueThatLooksLikeALabelIntact() {
+    Note note = new Note("a, b=c]) to S9");
+    passes((cluster, _) -> cluster.operations().callSubmit(2, note).doneWith(note));
+    RecordValue value = new RecordValue("Note", Map.of("text", note.text()));
+    assertThat(events())
+        .contains(
+            new Event.Called(0, 0, "", "submit(" + note + ") to S2", value, Optional.of(2)),
+            new Event.Returned(0, Event.Answer.DONE, note.toString(), value));
   }
 
   @Test

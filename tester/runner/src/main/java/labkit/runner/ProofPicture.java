@@ -55,14 +55,12 @@ final class ProofPicture {
   private static void addEvents(Operation<KvInput, KvOutput> operation, List<Stamped> events) {
     KvInput input = operation.input();
     Event call =
-        new Event.Called(
-            operation.client(), operation.id(), input.key(), KvHistoryRecorder.shown(input));
+        new Event.Called(operation.client(), operation.id(), KvHistoryRecorder.requestOf(input));
     events.add(new Stamped(operation.call(), operation.callSeconds(), call));
     operation
         .returned()
         .ifPresent(end -> {
-          Event.Answer answer = KvHistoryRecorder.outcomeOf(end.output());
-          Event result = new Event.Returned(operation.id(), answer, end.output().describe());
+          Event result = KvHistoryRecorder.returnEvent(operation.id(), end.output());
           events.add(new Stamped(end.stamp(), end.seconds(), result));
         });
   }

@@ -14,6 +14,8 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.Request;
+import labkit.events.Response.Code;
 import org.apiguardian.api.API;
 
 /**
@@ -67,27 +69,29 @@ public final class RecordedLocks {
     return new DistributedLock() {
       @Override
       public void acquire() {
-        int operation = recordCall(client, OperationText.acquire(name));
+        int operation = recordCall(client, new Request.Lock(/* isAcquire= */ true, name));
         onAcquireCalled(name, client);
         lock.acquire();
-        run.events().add(new Event.Returned(operation, Event.Answer.DONE, OperationText.HAS_LOCK));
+        run.events().add(new Event.Returned(operation, Event.Answer.DONE, Code.HAS_LOCK));
         onAcquired(name, client);
       }
 
       @Override
       public void release() {
-        int operation = recordCall(client, OperationText.release(name));
+        int operation = recordCall(client, new Request.Lock(/* isAcquire= */ false, name));
         onReleaseCalled(name, client);
         lock.release();
         onReleased(name, client);
-        run.events().add(new Event.Returned(operation, Event.Answer.DONE, "done"));
+        run.events().add(new Event.Returned(operation, Event.Answer.DONE, new Code("done")));
       }
     };
   }
 
-  private int recordCall(int client, String what) {
+  private int recordCall(int client, Request.Lock call) {
+    String label =
+        call.isAcquire() ? OperationText.acquire(call.lock()) : OperationText.release(call.lock());
     int operation = nextOperationId.getAndIncrement();
-    run.events().add(new Event.Called(client, operation, /* key= */ "", what));
+    run.events().add(new Event.Called(client, operation, label, call));
     return operation;
   }
 
