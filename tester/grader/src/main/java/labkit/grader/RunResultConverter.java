@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.time.Duration;
 import labkit.Lab;
+import labkit.events.ViolationKind;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.GradingIdentity;
 import labkit.grader.grades.CompletedRun.Outcome;
@@ -54,6 +55,7 @@ public record RunResultConverter(
 
   private CompletedRun completedRun(
       TaskResult result, Outcome outcome, String failureKind, String reason, Duration cpu) {
+    ViolationKind violation = result.failure() == null ? null : result.failure().violationKind();
     return new CompletedRun(
         identity,
         key,
@@ -62,6 +64,7 @@ public record RunResultConverter(
         failureKind,
         sanitize(reason),
         result.failure() == null ? "" : sanitize(result.failure().firstViolation()),
+        violation == null ? null : violation.name(),
         result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),
         result.work().rpcs(),

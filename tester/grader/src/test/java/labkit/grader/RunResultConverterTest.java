@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import labkit.ProjectLayout;
+import labkit.events.Violation;
 import labkit.grader.grades.CompletedRun;
 import labkit.grader.grades.CompletedRun.RunKey;
 import labkit.grader.grades.Isolation;
@@ -34,6 +36,11 @@ class RunResultConverterTest {
 
     assertThat(converter.convert(passed, Duration.ZERO).hasPassed()).isTrue();
     assertThat(converter.convert(vacuous, Duration.ZERO).kind()).isEqualTo("NOTHING_HAPPENED");
+
+    Violation violation = new Violation(0, 0, Violation.Certainty.SURE, "", "lost", "", List.of());
+    TaskResult explained =
+        passed.failedWith(vacuous.requireFailure().explainedBy(List.of(violation)));
+    assertThat(converter.convert(explained, Duration.ZERO).violationKind()).isEqualTo("CUSTOM");
   }
 
   @ParameterizedTest

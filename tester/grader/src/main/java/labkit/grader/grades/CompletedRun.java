@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.Locale;
 import labkit.grader.grades.Plan.RaftImplementation;
 import labkit.runner.execution.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One finished run of one test with one seed, stored as a line of the {@link RunJournal}.
@@ -12,6 +13,7 @@ import labkit.runner.execution.Failure;
  * @param kind the kind of failure, such as {@code PANIC}; empty if the run passed
  * @param reason the failure message, in one line
  * @param firstWrong the first invariant violation; empty if unknown
+ * @param violationKind the name of its {@code ViolationKind}; null if none was recorded
  * @param hash a hash of the run's events; empty if the run never reached its end
  * @param virtualMs the simulated time that the run took
  * @param operations the number of client operations that the test counted
@@ -24,6 +26,7 @@ public record CompletedRun(
     String kind,
     String reason,
     String firstWrong,
+    @Nullable String violationKind,
     String hash,
     long virtualMs,
     long rpcs,
@@ -125,6 +128,7 @@ public record CompletedRun(
         NOT_DETERMINISTIC,
         why,
         "",
+        null,
         "",
         virtualMs,
         rpcs,

@@ -43,7 +43,7 @@ public final class FileFormat {
 
   /** Fields that are left out of a file when they are null. */
   private static final List<String> OPTIONAL_FIELDS =
-      List.of("kitVersion", "decision", "raft", "unusable", OUTDATED_FIELD);
+      List.of("kitVersion", "decision", "raft", "unusable", "violationKind", OUTDATED_FIELD);
 
   /** Earlier kits flagged an outdated grade with this exact sentence in {@code why}. */
   private static final JsonPrimitive LEGACY_OUTDATED =
@@ -117,7 +117,16 @@ public final class FileFormat {
     if (!hasSkipped) {
       versioned.remove(SKIPPED_FIELD);
     }
-    OPTIONAL_FIELDS.forEach(name -> versioned.asMap().remove(name, JsonNull.INSTANCE));
+    removeAbsentFields(versioned);
     return versioned;
+  }
+
+  private static void removeAbsentFields(JsonElement json) {
+    if (json instanceof JsonObject object) {
+      OPTIONAL_FIELDS.forEach(name -> object.asMap().remove(name, JsonNull.INSTANCE));
+      object.asMap().values().forEach(FileFormat::removeAbsentFields);
+    } else if (json instanceof JsonArray array) {
+      array.forEach(FileFormat::removeAbsentFields);
+    }
   }
 }

@@ -228,6 +228,12 @@ public record Scorer(
     CompletedRun first = runs.getFirst();
     int seedNumber = first.key().seedNumber();
     return new FailureGroup(
-        first.kind(), first.reason(), first.firstWrong(), runs.size(), seedNumber, first.hash());
+        first.kind(),
+        first.reason(),
+        first.firstWrong(),
+        first.violationKind(),
+        runs.size(),
+        seedNumber,
+        first.hash());
   }
 }

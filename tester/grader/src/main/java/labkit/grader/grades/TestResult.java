@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.apache.commons.lang3.Validate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The result of one test, in a lab part such as 3B, across all its seeds.
@@ -71,14 +72,26 @@ public record TestResult(
    * @param kind the kind of failure, such as a failed check, a timeout or a crash
    * @param reason the failure message of one example run
    * @param firstWrong the first invariant violation in that run; empty if unknown
+   * @param violationKind the name of its {@code ViolationKind}; null if none was recorded
    * @param run which of the test's seeds the example used, counting from 1
    * @param hash the hash of the example's events
    */
   public record FailureGroup(
-      String kind, String reason, String firstWrong, int count, int run, String hash) {
+      String kind,
+      String reason,
+      String firstWrong,
+      @Nullable String violationKind,
+      int count,
+      int run,
+      String hash) {
 
     public FailureGroup {
       Validate.isTrue(count > 0 && run >= 0, "count is %s, run is %s", count, run);
+    }
+
+    public FailureGroup(
+        String kind, String reason, String firstWrong, int count, int run, String hash) {
+      this(kind, reason, firstWrong, null, count, run, hash);
     }
 
     /** What these runs have in common: their {@link CompletedRun#groupingKey()}. */

@@ -10,13 +10,12 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
 import labkit.grader.grades.SubmissionResult;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
 import labkit.runner.execution.Failure;
-import org.apache.commons.lang3.Strings;
+import org.apache.commons.lang3.EnumUtils;
 
 /** Failures that share a cause, in one submission or across a class. */
 record FailureCause(List<Occurrence> occurrences) {
@@ -75,8 +74,8 @@ record FailureCause(List<Occurrence> occurrences) {
       return failure.kind().equals("RACE")
           || (failure.kind().equals("PANIC") && failure.reason().contains("Exception"));
     }
-    String violation = FeedbackText.firstViolation(failure, FeedbackText.MAX_MESSAGE_LENGTH);
-    return !ViolationKind.isSymptom(Strings.CS.removeStart(violation, Certainty.SUSPECTED.prefix));
+    ViolationKind kind = EnumUtils.getEnum(ViolationKind.class, failure.violationKind());
+    return kind == null || !kind.isSymptom();
   }
 
   int failedRunCount() {

@@ -51,6 +51,6 @@ public final class RunFixtures {
       String reason,
       String hash) {
     return new CompletedRun(
-        identity, key, Isolation.BOX, outcome, kind, reason, "", hash, 1000, 10, 5, 200);
+        identity, key, Isolation.BOX, outcome, kind, reason, "", null, hash, 1000, 10, 5, 200);
   }
 }

@@ -22,6 +22,7 @@ import labkit.grader.grades.SubmissionResult.Status;
 import labkit.grader.grades.TestList;
 import labkit.grader.grades.TestResult;
 import labkit.grader.grades.TestResult.FailureGroup;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -80,8 +81,8 @@ class PageOrderTest {
             "ada",
             List.of(part("3A", 0, ""), part("3B", 0, "")),
             failed(ELECTION, RUNS, ""),
-            failed(BACKUP, RUNS, "first wrong: " + symptom),
-            failed(REJOIN, 1, "first wrong: " + cause));
+            failed(BACKUP, RUNS, "first wrong: " + symptom, "STATE_MACHINE_SAFETY"),
+            failed(REJOIN, 1, "first wrong: " + cause, "VOTED_TWICE"));
 
     assertThat(feedback(result))
         .containsSubsequence("id=\"fix-first\"", cause, "id=\"other-failures\"", symptom);
@@ -251,7 +252,12 @@ class PageOrderTest {
   }
 
   private static TestResult failed(String name, int runs, String violation) {
-    FailureGroup failure = new FailureGroup("FATAL", "no agreement", violation, runs, 1, "ab12");
+    return failed(name, runs, violation, null);
+  }
+
+  private static TestResult failed(String name, int runs, String violation, @Nullable String kind) {
+    FailureGroup failure =
+        new FailureGroup("FATAL", "no agreement", violation, kind, runs, 1, "ab12");
     return new TestResult(name, partOf(name), RUNS - runs, RUNS, 0, 1, 0, 0, 1, List.of(failure));
   }
 

@@ -5,7 +5,9 @@ import java.util.List;
 import labkit.checker.CheckResult;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import org.apache.commons.lang3.StringUtils;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Why a test failed or a run was aborted.
@@ -14,6 +16,7 @@ import org.apache.commons.lang3.StringUtils;
  * @param location the file and line in the user's code; empty if there is none
  * @param lines the full report, at most one screenful
  * @param firstViolation the first invariant violation, in a few words; empty if none is known
+ * @param violationKind that violation's kind
  * @param cause whether the test was too slow, ran out of time, or failed for another reason
  */
 public record Failure(
@@ -22,6 +25,7 @@ public record Failure(
     String location,
     List<String> lines,
     String firstViolation,
+    @Nullable ViolationKind violationKind,
     Cause cause) {
 
   /** Determines the message's prefix, such as {@code panic: }. */
@@ -56,7 +60,7 @@ public record Failure(
   }
 
   Failure(Kind kind, String reason, String location, List<String> lines) {
-    this(kind, reason, location, lines, "", Cause.OTHER);
+    this(kind, reason, location, lines, "", null, Cause.OTHER);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -64,7 +68,7 @@ public record Failure(
   }
 
   public Failure withLines(List<String> newLines) {
-    return new Failure(kind, reason, location, newLines, firstViolation, cause);
+    return new Failure(kind, reason, location, newLines, firstViolation, violationKind, cause);
   }
 
   /**
@@ -90,7 +94,7 @@ public record Failure(
         .limit(1)
         .forEach(restart -> violationLines.add(INDENT + "also: " + restart.text()));
     newLines.addAll(Math.min(1, newLines.size()), violationLines);
-    return new Failure(kind, reason, location, newLines, first.title(), cause);
+    return new Failure(kind, reason, location, newLines, first.title(), first.kind(), cause);
   }
 
   /** A one-line summary, which includes the source location where that helps. */

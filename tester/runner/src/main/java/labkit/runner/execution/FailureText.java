@@ -59,6 +59,7 @@ public final class FailureText {
         locationAndCaller(check),
         lines(kind.prefix, message(check), places(check), check),
         /* firstViolation= */ "",
+        /* violationKind= */ null,
         check.failureCause());
   }
 
